@@ -128,7 +128,7 @@ class BackPressureTest {
                 .containsExactly(new Effect.RejectRead(READS_MAX + 1, new TooManyReads(READS_MAX)));
     }
 
-    /// The follower repeats the question by itself.
+    /// The follower retries the request.
     @Test
     void saysNothingToAFollowerWhoseReadIsOneTooMany() {
         for (var read = 1; read <= READS_MAX; read++) {

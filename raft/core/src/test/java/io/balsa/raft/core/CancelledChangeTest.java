@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Checks that a change that waits for a learner ends when the learner is removed. A removal that
-/// is refused does not end it.
+/// Checks that a change that waits for a learner is cancelled when the learner is removed. A
+/// rejected removal does not cancel it.
 class CancelledChangeTest {
     private static final EntryId LEARNED = new EntryId(2, 3);
 

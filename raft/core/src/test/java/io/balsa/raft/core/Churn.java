@@ -15,7 +15,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 
 /// A group whose members are added, removed, crash and transfer leadership at random, on a network
-/// that loses, repeats and reorders messages. Checks the safety rules after each step.
+/// that loses, duplicates and reorders messages. Checks the safety rules after each step.
 final class Churn {
     private static final int MEMBERS = 8;
     private static final MemberId OUTSIDER = MemberId.of(99);
@@ -159,8 +159,7 @@ final class Churn {
         member.seeCommit(raft.commitIndex());
     }
 
-    /// A process that is in no membership sends messages to each leader, of a later term or of the
-    /// leader's own.
+    /// A non-member sends messages to each leader, of a later term or of the leader's own.
     private void hearOutsider(int step) {
         for (var id = 1; id <= MEMBERS; id++) {
             var member = cluster.member(id);

@@ -20,7 +20,7 @@ class ChurnTest {
         churn.heal();
     }
 
-    /// Otherwise all changes could be refused, and nothing would be tested.
+    /// Otherwise all changes could be rejected, and nothing would be tested.
     @Test
     void triesSomething() {
         var moves = 0;

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 
 import java.util.TreeMap;
 
-/// Members that crashed, lost something or were left waiting get going again, and trust nothing
-/// that an earlier run has left behind.
+/// Checks that members resume after a crash, a loss or a stall, and trust nothing from an earlier
+/// incarnation.
 class CrashRecoveryTest {
     private static final EntryId FIRST = new EntryId(1, 1);
     private static final EntryId BLANK = new EntryId(2, 2);
 
-    /// A leader whose followers hold all of its log, with nothing under way.
+    /// A leader whose followers hold all of its log, with nothing in flight.
     private static LoneMember leaderAtRest() {
         var leader = LoneMember.leading(2, 1);
         leader.hear(TWO, new Appended(2, 2, 0));
@@ -69,7 +69,7 @@ class CrashRecoveryTest {
         assertThat(leader.sentTo(TWO)).isEmpty();
     }
 
-    /// Sending the same again and again would fill a slow connection with copies.
+    /// Resending at a fixed rate would fill a slow connection with duplicates.
     @Test
     void waitsTwiceAsLongForAFollowerThatWasOnlySlow() {
         var leader = leaderAtRest();
@@ -179,7 +179,7 @@ class CrashRecoveryTest {
         assertThat(member.sent(TWO, RequestPreVote.class)).isEqualTo(new RequestPreVote(3, FIRST));
     }
 
-    /// Else it would write down a group that it can never lead, and lead none.
+    /// Otherwise it would persist a group that it can never lead.
     @Test
     void doesNotBeginAGroupThatItHasNoVoteIn() {
         var member = new LoneMember(Ballot.NONE);
@@ -219,7 +219,7 @@ class CrashRecoveryTest {
         assertThat(follower.done(Effect.class)).isEmpty();
     }
 
-    /// Its log was empty, but it may have obeyed a leader.
+    /// Its log was empty, but it may have followed a leader.
     @Test
     void isLoyalAfterARestartWhenItHadABallotOnly() {
         var config = new RaftConfig(LoneMember.SELF, TIMING, Limits.DEFAULT);
@@ -254,7 +254,7 @@ class CrashRecoveryTest {
                 .containsExactly(new Effect.RejectChange(8, new ChangeRejection.LeadershipLost()));
     }
 
-    /// No other change is under way, so nobody is told to wait for one.
+    /// No other change is in progress, so the rejection must not say so.
     @Test
     void namesTheLimitWhenTooManyChangesThatAreNotNeededWaitForAQuorum() {
         var leader = ExampleGroups.leader();

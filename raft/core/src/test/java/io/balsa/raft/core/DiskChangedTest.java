@@ -105,7 +105,7 @@ class DiskChangedTest {
         }
 
         /// A transfer would not help. The others could not commit either, and the next leader would
-        /// have to write before it could answer reads.
+        /// have to write before it could serve reads.
         @Test
         void leadsOnWhereNoQuorumCouldWriteWithoutIt() {
             var leader = leader();
@@ -290,8 +290,8 @@ class DiskChangedTest {
             assertThat(member.sent(THREE, Vote.class).granted()).isTrue();
         }
 
-        /// The next leader's term cannot be written, so its heartbeats cannot be answered.
-        /// Otherwise one write for each answer would wait as long as the disk hangs.
+        /// The next leader's term cannot be persisted, so its heartbeats get no response. Otherwise
+        /// one write per response would queue up while the disk hangs.
         @Test
         void letsNothingPileUpThatWouldWaitForTheDisk() {
             var member = follower();

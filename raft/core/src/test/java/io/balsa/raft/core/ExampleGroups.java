@@ -72,8 +72,8 @@ final class ExampleGroups {
         return leader;
     }
 
-    /// A leader of term 2 that may answer with a lease and has committed its blank entry. All
-    /// clocks run at the same speed.
+    /// A leader of term 2 that may serve lease reads and has committed its blank entry. All clocks
+    /// run at the same rate.
     static LoneMember leaderByLease(MemberId... voters) {
         var leader = elected(0, voters);
         if (voters.length > 1) {
@@ -98,9 +98,9 @@ final class ExampleGroups {
         return leader;
     }
 
-    /// `follower` answers the leader's latest message: its disk has everything up to `matched`.
+    /// `follower` responds to the leader's latest message: its disk has everything up to `matched`.
     static void respond(LoneMember leader, MemberId follower, long matched) {
-        var stamp = leader.now() + 50; // After all that was sent by now.
+        var stamp = leader.now() + 50; // Later than every stamp sent so far.
         leader.hear(follower, new Message.Appended(2, matched, stamp));
     }
 

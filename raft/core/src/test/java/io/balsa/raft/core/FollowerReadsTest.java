@@ -16,7 +16,7 @@ import io.balsa.raft.core.Message.RequestReadIndex;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Checks that each read that a follower passes on to its leader, member 2, gets one answer.
+/// Checks that each read that a follower forwards to its leader, member 2, completes exactly once.
 class FollowerReadsTest {
     private static final Rejection NO_LEADER = new Rejection.NotLeader(null);
 
@@ -60,8 +60,8 @@ class FollowerReadsTest {
                 .containsExactlyInAnyOrder(new ReadAt(5, 9), new ReadAt(6, 9));
     }
 
-    /// The leader may have lost the follower for good, and with it the writes that the reads had to
-    /// see.
+    /// The leader may have permanently lost the follower, and with it the writes that the reads had
+    /// to see.
     @Test
     void areNotAnsweredByALeaseWhereAQuorumIsAskedFor() {
         ask(5, false);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// Checks how a leader treats proposals that other members pass on.
+/// Checks how a leader treats proposals that other members forward.
 class ForwardedProposalsTest {
     /// The same member led that earlier term as well, and may have accepted them already.
     @Test

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Runs the scripts in `src/test/resources/traces`, and compares the output of the members with the
-/// expected one in the same file. `-Dgolden.rewrite` writes the present output. Review the
-/// difference like code.
+/// Runs the scripts in `src/test/resources/traces`, and compares the members' output with the
+/// expected output in the same file. `-Dgolden.rewrite` records the actual output. Review the diff
+/// like code.
 class GoldenTraceTest {
     private static final Path FOLDER = Path.of("src/test/resources/traces");
 
@@ -36,7 +36,7 @@ class GoldenTraceTest {
         assertThat(played).isEqualTo(written);
     }
 
-    /// Returns the script with the present output in place of the expected one.
+    /// Returns the script with the actual output in place of the expected one.
     private static String play(String story) {
         var cluster = new TraceCluster();
         var script = new TraceScript(cluster);

@@ -63,7 +63,7 @@ class LastLeaderContactTest {
         assertThat(leader.raft().heardAt()).isEqualTo(round);
     }
 
-    /// Stamps are ahead of the clock when many are needed while it stands still.
+    /// Stamps run ahead of the clock when many are taken at the same instant.
     @Test
     void isNeverAheadOfTheClock() {
         var leader = LoneMember.leading(2, 1);

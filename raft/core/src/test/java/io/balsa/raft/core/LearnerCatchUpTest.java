@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Checks when learners have caught up and become voters, and when the leader gives them up (Raft
-/// thesis §4.2.1).
+/// Checks when learners have caught up and become voters, and when the leader abandons the change
+/// (Raft thesis §4.2.1).
 class LearnerCatchUpTest {
     @Test
     void becomeVotersByThemselvesWhenTheyHaveCaughtUpAndAreHeard() {
@@ -176,7 +176,7 @@ class LearnerCatchUpTest {
                         new Effect.RejectChange(8, new ChangeRejection.MemberExists(FOUR)));
     }
 
-    /// Lets time pass while member 4 does not answer.
+    /// Lets time pass while member 4 does not respond.
     private static void keepSilent(LoneMember leader) {
         for (var passed = 0L; passed <= 10 * TIMING.electionMaxNanos(); passed += 500) {
             leader.pass(500);

@@ -14,8 +14,8 @@ import io.balsa.raft.core.Message.HeartbeatResponse;
 
 import org.junit.jupiter.api.Test;
 
-/// Checks how long a leader answers reads with its lease (Raft thesis §6.4.1). All clocks run at
-/// the same speed here.
+/// Checks how long a leader serves reads from its lease (Raft thesis §6.4.1). All clocks run at the
+/// same rate here.
 class LeaseTest {
     private static final long LEASE = TIMING.electionMinNanos();
     private static final int STEPS = 20;
@@ -26,7 +26,7 @@ class LeaseTest {
         return !leader.done(Effect.ReadAt.class).isEmpty();
     }
 
-    /// Stamps advance by one with each step, even while the clock stands still.
+    /// Stamps advance by one with each step, even while the clock does not.
     private static void runAhead(LoneMember leader, long steps) {
         for (var step = 0; step < steps; step++) {
             leader.step(new Event.HeartbeatRequested());

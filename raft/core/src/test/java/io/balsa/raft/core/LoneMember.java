@@ -44,7 +44,7 @@ final class LoneMember {
         var config = new RaftConfig(SELF, TIMING, Limits.DEFAULT, options);
         raft = new Raft(config, state, _ -> 10, TraceCluster.dice(SELF));
         raft.start(0);
-        now = TIMING.electionMinNanos(); // Nobody counts on its loyalty any more.
+        now = TIMING.electionMinNanos(); // Its stickiness after the start has expired.
     }
 
     /// A leader of `term` that has committed its blank entry.

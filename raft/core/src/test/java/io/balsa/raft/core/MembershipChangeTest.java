@@ -280,7 +280,7 @@ class MembershipChangeTest {
         }
     }
 
-    /// A caller that repeats a change because the answer was lost gets a success.
+    /// A caller that retries a change because the response was lost gets a success.
     @Test
     void whatHoldsAlreadyChangesNothing() {
         var wishes =

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What member 1 is, by the effective and the committed membership, until the effective one is
-/// committed, too.
+/// The status of member 1 by the effective and the committed membership, until the effective one is
+/// also committed.
 class MembershipStatusTest {
     private static final Membership VOTING = voters(SELF, TWO);
     private static final Membership LEARNING =

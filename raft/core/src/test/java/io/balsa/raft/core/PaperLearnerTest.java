@@ -73,7 +73,7 @@ class PaperLearnerTest {
         assertThat(learner.raft().term()).isEqualTo(2);
     }
 
-    /// It may have been removed, and nobody would tell it otherwise.
+    /// It may have been removed, and would not find out otherwise.
     @Test
     void learnersThatHearNobodyAskAndNeverGoOnFromThere() {
         var learner = memberWith(new Membership(List.of(ids(TWO)), ids(SELF), at(SELF, TWO)));

@@ -242,8 +242,8 @@ class PaperMembershipTest {
         }
     }
 
-    /// A new voter that has not answered yet must not count as one that has confirmed the leader
-    /// for a read.
+    /// A new voter that has not responded yet must not count as having confirmed the leader for a
+    /// read.
     @Test
     void aNewVoterConfirmsNothingBeforeItHasAnswered() {
         var leader = leaderWith(FOUR);

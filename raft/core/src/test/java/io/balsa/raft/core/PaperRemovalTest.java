@@ -232,7 +232,7 @@ class PaperRemovalTest {
             assertThat(member.raft().membershipStatus()).isEqualTo(MembershipStatus.REMOVED);
         }
 
-        /// They would repeat the question for ever, and always get the same answer.
+        /// They would retry the request forever, and always get the same response.
         @Test
         void waitForNoReadOnceTheyAreTold() {
             var member = new LoneMember(new Ballot(2, null), 1);

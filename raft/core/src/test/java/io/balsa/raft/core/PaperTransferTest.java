@@ -102,7 +102,7 @@ class PaperTransferTest {
             assertThat(isTold(leader, TWO)).isFalse();
         }
 
-        /// The last target may have received the request just before it was given up.
+        /// The last target may have received the request just before the transfer was aborted.
         @Test
         void tellsTheNextTargetAtOnceAfterAnotherWasGivenUp() {
             var leader = leader();

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/// Checks the limits for messages to one follower that are sent ahead: three messages, or a hundred
-/// bytes.
+/// Checks the limits for pipelined messages to one follower: three messages, or a hundred bytes.
 class PendingBytesTest {
     private static final Limits LIMITS = new Limits(10, 1_000, 3, 100, 10, 1_000);
 

@@ -28,7 +28,7 @@ class ProcessPauseTest {
         return follower;
     }
 
-    /// A leader that has just received an answer from member 2.
+    /// A leader that has just received a response from member 2.
     private static LoneMember leader() {
         var leader = ExampleGroups.leaderByLease(SELF, TWO, THREE);
         leader.pass(TIMING.heartbeatNanos());
@@ -51,7 +51,7 @@ class ProcessPauseTest {
                 .isGreaterThanOrEqualTo(follower.now() + TIMING.electionMinNanos());
     }
 
-    /// The pause was longer than its loyalty, which ends without a separate timer event.
+    /// The pause was longer than its stickiness, which expires without a separate timer event.
     @Test
     void endsTheLoyaltyOfAFollowerBeforeItAnswersACandidate() {
         var follower = follower();
@@ -89,7 +89,7 @@ class ProcessPauseTest {
         assertThat(leader.sentTo(TWO)).isEmpty();
     }
 
-    /// Whatever the first event after the pause is, the lease has ended before.
+    /// Whatever the first event after the pause is, the lease has already expired.
     @Test
     void endsTheLeaseBeforeALeaderAnswersARead() {
         var leader = leader();
@@ -106,7 +106,7 @@ class ProcessPauseTest {
         assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
     }
 
-    /// The follower was not silent, so the leader continues. But the follower's promise, and with
+    /// The follower did respond, so the leader continues. But the follower's stickiness, and with
     /// it the lease, has expired.
     @Test
     void letsALeaderGoOnForAnAnswerThatWaitedButNotAnswerByLease() {
@@ -123,7 +123,7 @@ class ProcessPauseTest {
         assertThat(leader.done(Effect.ReadAt.class)).isEmpty();
     }
 
-    /// A repeated message is not a sign of life, however often it arrives.
+    /// A duplicate message is not a sign of life, however often it arrives.
     @Test
     void doesNotLetALeaderGoOnForAnAnswerThatItHasHeardBefore() {
         var leader = leader();
@@ -137,7 +137,7 @@ class ProcessPauseTest {
         assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
     }
 
-    /// Many entries are being sent, and each answer takes longer than the one before: in the end
+    /// Many entries are in flight, and each response takes longer than the previous one: eventually
     /// many election timeouts.
     @Test
     void letsALeaderGoOnWhoseFollowersAnswerSteadilyButLate() {

@@ -17,7 +17,7 @@ import io.balsa.raft.core.Message.HeartbeatResponse;
 
 import org.junit.jupiter.api.Test;
 
-/// Checks what a leader sends to a follower next, depending on its answers.
+/// Checks what a leader sends to a follower next, depending on its responses.
 class ProgressTest {
     private static FollowerProgress two(LoneMember leader) {
         return progress(leader, TWO);
@@ -64,7 +64,7 @@ class ProgressTest {
         assertThat(leader.sentTo(TWO)).noneMatch(AppendEntries.class::isInstance);
     }
 
-    /// Whatever the follower claims to have, repeating the same question would get the same answer.
+    /// Whatever the follower claims to have, the same probe would get the same response.
     @Test
     void goesBackByOneEntryAtLeast() {
         var leader = LoneMember.leading(4, 1, 2, 3);

@@ -143,7 +143,7 @@ class PurgeTest {
         assertThat(member.done(Effect.Commit.class)).containsExactly(new Effect.Commit(12));
     }
 
-    /// This is a late copy of a message. Its entries were purged since.
+    /// This is a late duplicate of a message. Its entries have since been purged.
     @Test
     void findsNothingNewInEntriesThatItHasPurged() {
         var member = memberThatKeeps(new Retention(0, 0));

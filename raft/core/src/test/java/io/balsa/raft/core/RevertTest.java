@@ -53,7 +53,7 @@ class RevertTest {
         assertThat(leader.sentTo(TWO)).containsExactly(new Isolate(2));
     }
 
-    /// The denial may have been sent before the acknowledgement and have arrived after it.
+    /// The conflict may have been sent before the acknowledgement and have arrived after it.
     @Test
     void ignoresADenialOfWhatWasSentBeforeTheAcknowledgementCame() {
         var leader = LoneMember.leading(2, 1);

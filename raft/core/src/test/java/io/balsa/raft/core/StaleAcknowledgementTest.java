@@ -15,8 +15,8 @@ import io.balsa.raft.core.Message.Proven;
 
 import org.junit.jupiter.api.Test;
 
-/// What a member acknowledged before it forgot says nothing of what it has: member 2, which is
-/// unproven under the id 77.
+/// What a member acknowledged before it lost its disk says nothing about what it has now. Member 2
+/// is unproven under the id 77.
 class StaleAcknowledgementTest {
     /// The message that would reveal the loss may itself be lost.
     @Test

@@ -13,8 +13,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/// A group for trace scripts, in which only the commands of the script make something happen.
-/// Writes down what each member does.
+/// A group for trace scripts, driven only by the script's commands. Records what each member does.
 final class TraceCluster {
     private static final long MILLI = 1_000_000;
     private static final long PROMOTION_LAG_ENTRIES_MAX = 2;
@@ -68,7 +67,7 @@ final class TraceCluster {
         retention = new RaftOptions.Retention(entries, 1 << 20);
     }
 
-    /// The clocks of members may differ by one percent, so leaders may answer reads with a lease.
+    /// The clock rates of members may differ by one percent, so leaders may serve lease reads.
     void allowLease() {
         drift = 0.01;
     }
@@ -245,7 +244,7 @@ final class TraceCluster {
         return new RandomGenerator() {
             @Override
             public long nextLong() {
-                return (1_000L * run) << 8; // The core takes what is above these bits.
+                return (1_000L * run) << 8; // The core uses the bits above these.
             }
 
             @Override

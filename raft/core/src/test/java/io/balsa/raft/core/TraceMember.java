@@ -71,7 +71,7 @@ final class TraceMember {
         start();
     }
 
-    /// Restarts after its log was damaged and removed. The snapshot is sound.
+    /// Restarts after its log was corrupted and removed. The snapshot is intact.
     void loseLog() {
         crash();
         ballot = ballot.withCorruption(log.lastEntry());

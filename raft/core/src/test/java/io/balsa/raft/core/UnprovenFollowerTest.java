@@ -25,7 +25,7 @@ class UnprovenFollowerTest {
         assertThat(unproven.isActive()).isFalse();
     }
 
-    /// Such an answer was sent before the follower lost its disk.
+    /// Such a response was sent before the follower lost its disk.
     @Test
     void isNotEndedByAnAnswerToWhatWasSentBefore() {
         hear(90, 77);
@@ -86,7 +86,7 @@ class UnprovenFollowerTest {
         assertThat(unproven.isActive()).isFalse();
     }
 
-    /// Answers to a snapshot have no stamp.
+    /// Responses to a snapshot have no stamp.
     @Test
     void letsAnAnswerToASnapshotCountOnceItIsOver() {
         assertThat(hear(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isTrue();

@@ -73,7 +73,7 @@ class KilledProcessTest {
         return last;
     }
 
-    /// Appends entries for ever, and prints the index of each when it is durable.
+    /// Appends entries forever, and prints the index of each when it is durable.
     static void main(String[] arguments) throws IOException {
         RocksLibrary.load();
         try (var log = new RocksLogFiles(Path.of(arguments[0])).open()) {

@@ -21,8 +21,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Damage before the last write is never taken for the work of a crash, and nothing but the last
-/// write is ever cut off. `-Dmutations.seconds=3600` goes on for an hour.
+/// Corruption before the last write is never mistaken for a torn write, and nothing but the last
+/// write is ever truncated. `-Dmutations.seconds=3600` runs for an hour.
 class MutatedWriteAheadLogTest {
     private static final long SECONDS = Long.getLong("mutations.seconds", 0);
     private static final int ROUNDS = 500;

@@ -90,7 +90,7 @@ class RocksLogFilesTest {
         }
         try (var log = files.open()) { // This writes it to a file.
             assertThat(bytes()).isGreaterThan(payload.capacity());
-            // That file reaches the level where it can be deleted a moment later.
+            // That file is compacted shortly afterwards to a level where it can be deleted.
             var deadline = System.nanoTime() + SECONDS.toNanos(30);
             for (var last = 3; bytes() > payload.capacity(); last++) {
                 assertThat(System.nanoTime()).isLessThan(deadline);

@@ -36,7 +36,7 @@ class DirectFileTest {
         disk = FileDisk.open(directory);
     }
 
-    /// Where the way around the cache is closed there is nothing to test.
+    /// There is nothing to test where direct I/O is unavailable.
     private DiskFile create(int bytes) throws IOException {
         var file = disk.create("file", bytes);
         assumeThat(file instanceof DirectFile).isTrue();
@@ -84,7 +84,7 @@ class DirectFileTest {
         assertThat(Files.readAllBytes(directory.resolve("file"))).isEqualTo(model);
     }
 
-    /// As a log does it: each at a slot, with what was written and what was not beside it.
+    /// As the log writes: each at a slot, between written and unwritten bytes.
     @Test
     void holdsWhatWasWrittenInPlaceAtEverySlotOfAPage() throws IOException {
         var random = new SplittableRandom(1);
@@ -176,7 +176,7 @@ class DirectFileTest {
         return buffer.limit(from + PAGE).position(from);
     }
 
-    /// As a log does it.
+    /// As the log writes.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void holdsWhatWasWrittenPieceByPiece(long seed) throws IOException {
@@ -210,7 +210,7 @@ class DirectFileTest {
         }
     }
 
-    /// Up to more than one write of the system carries.
+    /// Up to more than one system call writes.
     private static int length(SplittableRandom random) {
         return switch (random.nextInt(4)) {
             case 0 -> random.nextInt(1, 64);

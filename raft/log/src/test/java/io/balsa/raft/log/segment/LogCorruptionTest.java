@@ -24,7 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// Checks that changes of durable data are found, and that the log does not make them worse.
+/// Checks that corruption of durable data is detected, and that the log does not make it worse.
 class LogCorruptionTest {
     private static final int SEGMENT_BYTES = 4096;
 
@@ -71,7 +71,7 @@ class LogCorruptionTest {
             }
         }
         disk = disk.copy();
-        // Each frame has 128 bytes. One loses a bit of its payload, and one of its first mark.
+        // Each frame has 128 bytes. One loses a bit of its payload, and one of its opening marker.
         disk.bytes(Segment.name(1))[512 + 128 + 70] ^= 1;
         disk.bytes(Segment.name(1))[512 + 3 * 128 + 9] ^= 1;
 

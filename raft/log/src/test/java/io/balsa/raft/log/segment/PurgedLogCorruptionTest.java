@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
-/// Checks that changes of durable data are also found in a log that was purged and reset.
+/// Checks that corruption is also detected in a log that was purged and reset.
 class PurgedLogCorruptionTest {
     private static final int SEGMENT_BYTES = 4096;
 

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// A disk in memory that records all changes, so that a test can repeat them up to any point.
+/// A disk in memory that records all changes, so that a test can replay them up to any point.
 final class RecordingDisk implements Disk {
     private final TreeMap<String, byte[]> files = new TreeMap<>();
     private final List<Change> changes = new ArrayList<>();
@@ -26,7 +26,7 @@ final class RecordingDisk implements Disk {
     sealed interface Change {
         record Create(String name, long bytes) implements Change {}
 
-        @SuppressWarnings("ArrayRecordComponent") // Nobody compares changes.
+        @SuppressWarnings("ArrayRecordComponent") // Changes are never compared.
         record Write(String name, int position, byte[] bytes) implements Change {}
 
         record Rename(String from, String to) implements Change {}

@@ -32,7 +32,7 @@ class CheckedLogRulesTest {
     private final UnruledLog unruled = new UnruledLog();
     private final LogStore log = new CheckedLogStore(unruled);
 
-    /// A log that accepts everything, and answers as the test says.
+    /// A log that accepts everything, and returns what the test says.
     private static final class UnruledLog implements LogStore {
         private final MemoryLog log = new MemoryLog();
         private RecoveredLog recovery = log.recovery();

@@ -127,7 +127,7 @@ class DiskSnapshotsTest {
         }
     }
 
-    /// The content of the newest snapshot, or null when the store reports damage.
+    /// The content of the newest snapshot, or null when the store reports corruption.
     private byte @Nullable [] readOrNull() throws IOException {
         try (var store = DiskSnapshots.open(disk);
                 var file = requireNonNull(store.open())) {

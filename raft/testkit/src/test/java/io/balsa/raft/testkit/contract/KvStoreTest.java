@@ -18,9 +18,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// The server's store keeps the contract of state machines, its memory of answers included.
+/// The server's store honors the state machine contract, including its cached results.
 class KvStoreTest extends StateMachineContract<LazyResult, KvStore> {
-    /// Few and small, so that sessions and answers are forgotten all the time.
+    /// Few and small, so that sessions and cached results are evicted constantly.
     private static final SessionLimits LIMITS = new SessionLimits(3, 4, 2_000);
 
     @Override
@@ -58,7 +58,7 @@ class KvStoreTest extends StateMachineContract<LazyResult, KvStore> {
                         random.nextInt(10));
     }
 
-    /// Many enough that the store has several runs to share with its views.
+    /// Enough that the store has several runs to share with its views.
     private static Bytes key(RandomGenerator random) {
         return Bytes.of("key-" + random.nextInt(1_000));
     }

@@ -59,7 +59,7 @@ class MemberStoresTest {
         }
     }
 
-    /// Damages the content of the first file with this suffix.
+    /// Corrupts the content of the first file with this suffix.
     private void corrupt(String suffix) throws IOException {
         var name = disk.list().stream().filter(file -> file.endsWith(suffix)).findFirst();
         disk.flipBit(name.orElseThrow(), 8L * (suffix.equals(LOG) ? 1_000 : 4_200));

@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 
-/// A snapshot store that accepts everything, and answers as the test says.
+/// A snapshot store that accepts everything, and returns what the test says.
 final class MisbehavingSnapshotStore implements SnapshotStore {
     private final MemorySnapshots snapshots = new MemorySnapshots();
     boolean forgetsTheNewest;

@@ -24,8 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// Whatever happens to the files of a member, they are refused as damaged, or hold what was
-/// written. `-Dmutations.seconds=3600` goes on for an hour.
+/// Whatever happens to a member's files, they are either rejected as corrupt or hold what was
+/// written. `-Dmutations.seconds=3600` runs for an hour.
 class MutatedFilesTest {
     private static final long SECONDS = Long.getLong("mutations.seconds", 2);
     private static final int SEGMENT_BYTES = 4096;
