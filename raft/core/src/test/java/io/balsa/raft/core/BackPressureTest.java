@@ -23,7 +23,7 @@ class BackPressureTest {
     private final LoneMember leader = ExampleGroups.leader();
 
     @Test
-    void refusesTheFirstByteBeyondTheLimit() {
+    void rejectsTheFirstByteBeyondTheLimit() {
         propose(1, 1, BYTES_MAX - 10);
         propose(2, 1, 11);
         propose(3, 1, 10);
@@ -34,7 +34,7 @@ class BackPressureTest {
     }
 
     @Test
-    void refusesWhatIsAsLargeAsTheLimitWhenASingleByteWaits() {
+    void rejectsWhatIsAsLargeAsTheLimitWhenASingleByteWaits() {
         propose(1, 1, 1);
         propose(2, 1, BYTES_MAX);
 
@@ -42,7 +42,7 @@ class BackPressureTest {
     }
 
     @Test
-    void hasRoomAgainOnceAQuorumHoldsTheEntries() {
+    void acceptsProposalsAgainOnceAQuorumHoldsTheEntries() {
         propose(1, 1, BYTES_MAX);
 
         ExampleGroups.respond(leader, TWO, 3);
@@ -87,7 +87,7 @@ class BackPressureTest {
 
     /// Otherwise it could never be accepted.
     @Test
-    void takesInAProposalThatIsLargerThanTheLimitWhenNothingElseWaits() {
+    void acceptsAnOversizedProposalWhenNothingElseWaits() {
         propose(1, 1, 2 * BYTES_MAX);
         propose(2, 1, 1);
         ExampleGroups.respond(leader, TWO, 3);
@@ -99,7 +99,7 @@ class BackPressureTest {
     }
 
     @Test
-    void refusesTheFirstEntryBeyondTheLimit() {
+    void rejectsTheFirstEntryBeyondTheLimit() {
         propose(1, (int) ENTRIES_MAX - 1, 0);
         propose(2, 2, 0);
         propose(3, 1, 0);
@@ -115,7 +115,7 @@ class BackPressureTest {
     }
 
     @Test
-    void refusesTheFirstReadBeyondTheLimit() {
+    void rejectsTheFirstReadBeyondTheLimit() {
         for (var read = 1; read < READS_MAX; read++) {
             leader.raft().step(leader.now(), read(read));
         }
@@ -130,7 +130,7 @@ class BackPressureTest {
 
     /// The follower retries the request.
     @Test
-    void saysNothingToAFollowerWhoseReadIsOneTooMany() {
+    void dropsAFollowersReadBeyondTheLimit() {
         for (var read = 1; read <= READS_MAX; read++) {
             leader.raft().step(leader.now(), read(read));
         }

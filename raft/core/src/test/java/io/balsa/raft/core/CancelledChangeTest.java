@@ -36,7 +36,7 @@ class CancelledChangeTest {
         return new Effect.RejectChange(change, reason);
     }
 
-    private static void assertThatTheChangeGoesOn(LoneMember leader) {
+    private static void assertThatTheChangeContinues(LoneMember leader) {
         assertThat(leader.raft().membership().learners()).isEqualTo(ids(FOUR));
         respond(leader, FOUR, 3);
         assertThat(leader.raft().membership().voterSets().getLast()).contains(FOUR);
@@ -58,7 +58,7 @@ class CancelledChangeTest {
     }
 
     @Test
-    void endsWithARemovalThatIsPartOfMore() {
+    void endsWithARemovalInABatch() {
         var leader = leaderThatWaitsForFour();
         var removal =
                 new MembershipChange.Batch(
@@ -96,22 +96,22 @@ class CancelledChangeTest {
 
         assertThat(leader.done(Effect.RejectChange.class))
                 .containsExactly(rejected(9, new ChangeRejection.MembershipMismatch(LEARNED)));
-        assertThatTheChangeGoesOn(leader);
+        assertThatTheChangeContinues(leader);
     }
 
     @Test
-    void outlivesARemovalThatMakesNoSense() {
+    void outlivesAnInvalidRemoval() {
         var leader = leaderThatWaitsForFour();
 
         remove(leader, ids(FOUR, FIVE), null);
 
         assertThat(leader.done(Effect.RejectChange.class))
                 .containsExactly(rejected(9, new ChangeRejection.UnknownMember(FIVE)));
-        assertThatTheChangeGoesOn(leader);
+        assertThatTheChangeContinues(leader);
     }
 
     @Test
-    void outlivesARemovalWhileLeadershipIsHandedOver() {
+    void outlivesARemovalWhileLeadershipIsTransferred() {
         var leader = leaderThatWaitsForFour();
         leader.step(new Event.TransferRequested(6, TWO));
 

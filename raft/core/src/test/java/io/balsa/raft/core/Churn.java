@@ -45,7 +45,7 @@ final class Churn {
         for (var step = 0; step < steps; step++) {
             cluster.runQuietly(this::move);
             look();
-            hearOutsider(step);
+            sendFromNonMember(step);
         }
     }
 
@@ -133,12 +133,12 @@ final class Churn {
         for (var id = 1; id <= MEMBERS; id++) {
             var member = cluster.member(id);
             if (member.isRunning()) {
-                lookAt(member);
+                checkMember(member);
             }
         }
     }
 
-    private void lookAt(TraceMember member) {
+    private void checkMember(TraceMember member) {
         var raft = member.raft();
         if (raft.role() instanceof Role.Leader) {
             var self = requireNonNull(raft.leader());
@@ -160,7 +160,7 @@ final class Churn {
     }
 
     /// A non-member sends messages to each leader, of a later term or of the leader's own.
-    private void hearOutsider(int step) {
+    private void sendFromNonMember(int step) {
         for (var id = 1; id <= MEMBERS; id++) {
             var member = cluster.member(id);
             if (member.isRunning() && member.raft().role() instanceof Role.Leader) {
@@ -225,7 +225,7 @@ final class Churn {
         if (!condition) {
             cluster.show();
             cluster.showMembers();
-            throw new AssertionError(what + "\n" + cluster.takeTold());
+            throw new AssertionError(what + "\n" + cluster.takeOutput());
         }
     }
 }

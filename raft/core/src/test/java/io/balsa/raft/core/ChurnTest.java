@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 class ChurnTest {
     @ParameterizedTest(name = "-Dchurn.seed={0}")
     @MethodSource("seeds")
-    void staysSafeAndGoesOn(long seed) {
+    void staysSafeAndContinues(long seed) {
         var churn = new Churn(seed);
 
         churn.run(2_000);
@@ -22,7 +22,7 @@ class ChurnTest {
 
     /// Otherwise all changes could be rejected, and nothing would be tested.
     @Test
-    void triesSomething() {
+    void commitsSomeChanges() {
         var moves = 0;
         for (var seed = 1; seed <= 20; seed++) {
             var churn = new Churn(seed);

@@ -39,7 +39,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void tellsAFollowerAgainWhereTheirLogsAgree() {
+    void reprobesAFollowerThatForgotItsMatchIndex() {
         var leader = leaderAtRest();
 
         leader.hear(TWO, new HeartbeatResponse(2, 0, 0));
@@ -48,7 +48,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void doesNotProbeAFollowerWhoseEntriesAreOnTheirWay() {
+    void doesNotProbeAFollowerWithEntriesInFlight() {
         var leader = leaderAtRest();
         leader.propose(1);
         leader.forget();
@@ -59,7 +59,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void doesNotPesterAFollowerThatLostWhatItAcknowledged() {
+    void doesNotKeepProbingAFollowerThatLostAcknowledgedEntries() {
         var leader = leaderAtRest();
         leader.hear(TWO, new HeartbeatResponse(2, 0, 0));
         leader.forget();
@@ -85,7 +85,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void staysAsPatientUntilEntriesThatWereSentAheadArrive() {
+    void keepsItsBackoffUntilPipelinedEntriesArrive() {
         var leader = leaderAtRest();
         leader.propose(2);
         passHalfATimeout(leader);
@@ -97,7 +97,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void isAsImpatientAsAtFirstOnceEntriesThatWereSentAheadHaveArrived() {
+    void resetsItsBackoffOncePipelinedEntriesHaveArrived() {
         var leader = leaderAtRest();
         leader.propose(2);
         passHalfATimeout(leader);
@@ -113,7 +113,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void knowsThatNothingIsOnItsWayToAMemberThatCannotBeReached() {
+    void clearsInFlightMessagesToAnUnreachableMember() {
         var leader = leaderAtRest();
         leader.propose(2);
 
@@ -130,7 +130,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void takesALateAnswerToAReadThatItAskedForAgain() {
+    void acceptsALateResponseToARetriedRead() {
         var follower = new LoneMember(new Ballot(2, null), 1);
         follower.hear(TWO, new Heartbeat(2, 0, 3));
         follower.step(new Event.ReadRequested(5, false));
@@ -144,7 +144,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void refusesReadsThatWaitForAQuorumWhenALaterLeaderShowsUp() {
+    void rejectsReadsThatWaitForAQuorumWhenALaterLeaderAppears() {
         var leader = leaderAtRest();
         leader.step(new Event.ReadRequested(5, false));
 
@@ -155,7 +155,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void refusesReadsThatWaitForItsFirstEntryWhenALaterLeaderShowsUp() {
+    void rejectsReadsThatWaitForItsFirstEntryWhenALaterLeaderAppears() {
         var leader = LoneMember.leading(2, 1);
         leader.raft().step(leader.now(), new Event.ReadRequested(5, false));
 
@@ -166,7 +166,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void beginsTheGroupAlthoughACrashLeftTheBallotOfTheFirstAttemptAlone() {
+    void bootstrapsAfterACrashLeftOnlyTheBallot() {
         var addresses = new TreeMap<MemberId, String>();
         for (var id = 1; id <= 3; id++) {
             addresses.put(MemberId.of(id), "m" + id);
@@ -181,7 +181,7 @@ class CrashRecoveryTest {
 
     /// Otherwise it would persist a group that it can never lead.
     @Test
-    void doesNotBeginAGroupThatItHasNoVoteIn() {
+    void doesNotBootstrapAGroupInWhichItIsNotAVoter() {
         var member = new LoneMember(Ballot.NONE);
 
         member.step(new Event.Bootstrapped(ExampleGroups.voters(TWO, THREE)));
@@ -203,7 +203,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void refusesEntriesOfALaterTermThanTheirLeader() {
+    void rejectsEntriesOfALaterTermThanTheirLeader() {
         var entries = slice(FIRST, 3);
 
         assertThatThrownBy(() -> new AppendEntries(2, entries, 0, 0))
@@ -211,7 +211,7 @@ class CrashRecoveryTest {
     }
 
     @Test
-    void ignoresAnAnswerToAReadWhenItKnowsNoLeaderAnyMore() {
+    void ignoresAReadIndexResponseWithoutALeader() {
         var follower = new LoneMember(new Ballot(2, null), 1);
 
         follower.hear(TWO, new ReadIndex(2, 7, 1));
@@ -221,7 +221,7 @@ class CrashRecoveryTest {
 
     /// Its log was empty, but it may have followed a leader.
     @Test
-    void isLoyalAfterARestartWhenItHadABallotOnly() {
+    void isStickyAfterARestartWithOnlyABallot() {
         var config = new RaftConfig(LoneMember.SELF, TIMING, Limits.DEFAULT);
         var found = new PersistedState(new Ballot(2, null), LogSlice.EMPTY);
         var member = new Raft(config, found, _ -> 10, TraceCluster.dice(LoneMember.SELF));
@@ -236,7 +236,7 @@ class CrashRecoveryTest {
 
     /// It may have been deposed: the change may alter what a later leader has made of the group.
     @Test
-    void saysThatAChangeIsNotNeededOnlyOnceAQuorumHasConfirmedIt() {
+    void completesANoOpChangeOnlyOnceAQuorumHasConfirmedIt() {
         var leader = ExampleGroups.leader();
         var same = new MembershipChange.SetAddress(LoneMember.TWO, "m2");
 
@@ -256,7 +256,7 @@ class CrashRecoveryTest {
 
     /// No other change is in progress, so the rejection must not say so.
     @Test
-    void namesTheLimitWhenTooManyChangesThatAreNotNeededWaitForAQuorum() {
+    void reportsTheLimitWhenTooManyNoOpChangesWait() {
         var leader = ExampleGroups.leader();
         var same = new MembershipChange.SetAddress(LoneMember.TWO, "m2");
         for (var i = 0; i < 1_024; i++) {

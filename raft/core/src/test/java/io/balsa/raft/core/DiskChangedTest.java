@@ -46,7 +46,7 @@ class DiskChangedTest {
             leader.hear(member, new HeartbeatResponse(2, matched, leader.now()));
         }
 
-        private static void tellOfDisk(LoneMember leader, MemberId member, DiskState disk) {
+        private static void reportDisk(LoneMember leader, MemberId member, DiskState disk) {
             leader.hear(member, new HeartbeatResponse(2, 2, leader.now(), 0, disk));
         }
 
@@ -56,7 +56,7 @@ class DiskChangedTest {
 
         @ParameterizedTest
         @EnumSource(names = {"FULL", "STALLED"})
-        void handsOverAtOnceToAVoterThatHasEverything(DiskState disk) {
+        void transfersImmediatelyToAnUpToDateVoter(DiskState disk) {
             var leader = leader();
             leader.hear(THREE, new Appended(2, 3, leader.now()));
 
@@ -67,7 +67,7 @@ class DiskChangedTest {
         }
 
         @Test
-        void handsOverToWhoeverHasEverythingFirst() {
+        void transfersToTheFirstVoterThatCatchesUp() {
             var leader = leader();
             leader.step(becomes(DiskState.FULL));
             assertThat(isTold(leader, TWO)).isFalse();
@@ -78,7 +78,7 @@ class DiskChangedTest {
         }
 
         @Test
-        void takesNoProposalsWhileItHandsOver() {
+        void rejectsProposalsDuringTheTransfer() {
             var leader = leader();
             leader.step(becomes(DiskState.STALLED));
 
@@ -107,17 +107,17 @@ class DiskChangedTest {
         /// A transfer would not help. The others could not commit either, and the next leader would
         /// have to write before it could serve reads.
         @Test
-        void leadsOnWhereNoQuorumCouldWriteWithoutIt() {
+        void keepsLeadingIfNoQuorumCouldWriteWithoutIt() {
             var leader = leader();
-            tellOfDisk(leader, THREE, DiskState.FULL);
+            reportDisk(leader, THREE, DiskState.FULL);
             leader.hear(TWO, new Appended(2, 3, leader.now()));
             leader.forget();
 
             leader.step(becomes(DiskState.FULL));
             for (var i = 0; i < 30; i++) {
                 leader.pass(TIMING.electionMinNanos() / 10);
-                tellOfDisk(leader, TWO, DiskState.WRITABLE);
-                tellOfDisk(leader, THREE, DiskState.FULL);
+                reportDisk(leader, TWO, DiskState.WRITABLE);
+                reportDisk(leader, THREE, DiskState.FULL);
             }
 
             assertThat(leader.raft().role()).isEqualTo(new Role.Leader());
@@ -129,10 +129,10 @@ class DiskChangedTest {
 
         /// The next leader would need the vote of this member, which could not be written.
         @Test
-        void refusesToHandOverWhereNobodyCouldBeElectedWithoutIt() {
+        void rejectsATransferIfNoQuorumCouldPersistVotes() {
             var leader = leader();
             leader.hear(TWO, new Appended(2, 3, leader.now()));
-            tellOfDisk(leader, THREE, DiskState.FULL);
+            reportDisk(leader, THREE, DiskState.FULL);
             leader.step(becomes(DiskState.STALLED));
 
             leader.step(new Event.TransferRequested(6, TWO));
@@ -144,9 +144,9 @@ class DiskChangedTest {
         }
 
         @Test
-        void takesAHandoverBackThatNobodyCouldBeElectedAfterAnyMore() {
+        void abortsATransferOnceNoQuorumCouldPersistVotes() {
             var leader = leader();
-            tellOfDisk(leader, THREE, DiskState.FULL);
+            reportDisk(leader, THREE, DiskState.FULL);
             leader.step(new Event.TransferRequested(6, TWO));
 
             leader.step(becomes(DiskState.STALLED));
@@ -159,10 +159,10 @@ class DiskChangedTest {
         }
 
         @Test
-        void saysThatItsDiskDoesNotAnswerWhereNobodyElseCouldWrite() {
+        void reportsAStalledDiskIfNoOtherMemberCanWrite() {
             var leader = leader();
-            tellOfDisk(leader, TWO, DiskState.STALLED);
-            tellOfDisk(leader, THREE, DiskState.STALLED);
+            reportDisk(leader, TWO, DiskState.STALLED);
+            reportDisk(leader, THREE, DiskState.STALLED);
 
             leader.step(becomes(DiskState.STALLED));
             leader.propose(1);
@@ -172,21 +172,21 @@ class DiskChangedTest {
         }
 
         @Test
-        void handsOverOnceAQuorumCanWriteAgain() {
+        void transfersOnceAQuorumCanWriteAgain() {
             var leader = leader();
             leader.hear(THREE, new Appended(2, 3, leader.now()));
-            tellOfDisk(leader, TWO, DiskState.FULL);
+            reportDisk(leader, TWO, DiskState.FULL);
             leader.step(becomes(DiskState.FULL));
             assertThat(isTold(leader, THREE)).isFalse();
 
-            tellOfDisk(leader, TWO, DiskState.WRITABLE);
+            reportDisk(leader, TWO, DiskState.WRITABLE);
             leader.pass(1);
 
             assertThat(isTold(leader, THREE)).isTrue();
         }
 
         @Test
-        void leadsOnWhenItsDiskIsWellAgainInTime() {
+        void keepsLeadingIfItsDiskRecoversInTime() {
             var leader = leader();
             leader.step(becomes(DiskState.STALLED));
 
@@ -199,10 +199,10 @@ class DiskChangedTest {
         }
 
         @Test
-        void goesOnAnsweringReads() {
+        void keepsServingReads() {
             var leader = leader();
-            tellOfDisk(leader, TWO, DiskState.FULL);
-            tellOfDisk(leader, THREE, DiskState.FULL);
+            reportDisk(leader, TWO, DiskState.FULL);
+            reportDisk(leader, THREE, DiskState.FULL);
             leader.step(becomes(DiskState.FULL));
 
             leader.step(new Event.ReadRequested(5, false));
@@ -213,11 +213,11 @@ class DiskChangedTest {
         }
 
         @Test
-        void prefersAVoterThatCanWriteWhenItIsAskedToHandOver() {
+        void prefersAWritableVoterForARequestedTransfer() {
             var leader = leader();
             leader.hear(TWO, new Appended(2, 3, leader.now()));
             leader.hear(THREE, new Appended(2, 3, leader.now()));
-            tellOfDisk(leader, TWO, DiskState.FULL);
+            reportDisk(leader, TWO, DiskState.FULL);
 
             leader.step(new Event.TransferRequested(6, null));
 
@@ -225,9 +225,9 @@ class DiskChangedTest {
         }
 
         @Test
-        void holdsNoProposalsForOneThatCannotWriteAndSoNotTakeOver() {
+        void holdsNoProposalsForAnUnwritableTarget() {
             var leader = leader();
-            tellOfDisk(leader, TWO, DiskState.FULL);
+            reportDisk(leader, TWO, DiskState.FULL);
 
             leader.step(new Event.TransferRequested(6, TWO));
             leader.propose(1);
@@ -248,7 +248,7 @@ class DiskChangedTest {
         }
 
         @Test
-        void tellsItsLeader() {
+        void reportsItToItsLeader() {
             var member = follower();
 
             member.hear(TWO, new Heartbeat(2, 0, 6));
@@ -258,7 +258,7 @@ class DiskChangedTest {
         }
 
         @Test
-        void doesNotCampaignByItself() {
+        void doesNotCampaignAutomatically() {
             var member = follower();
 
             member.campaign();
@@ -277,7 +277,7 @@ class DiskChangedTest {
         }
 
         @Test
-        void promisesNoVoteThatItCouldNotWriteDown() {
+        void grantsNoVoteThatItCouldNotPersist() {
             var member = follower();
             member.pass(TIMING.electionMinNanos());
 
@@ -313,7 +313,7 @@ class DiskChangedTest {
         }
 
         @Test
-        void campaignsAgainOnceItsDiskIsWell() {
+        void campaignsAgainOnceItsDiskRecovers() {
             var member = follower();
 
             member.step(becomes(DiskState.WRITABLE));

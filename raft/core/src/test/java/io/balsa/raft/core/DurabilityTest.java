@@ -24,7 +24,7 @@ class DurabilityTest {
 
     /// Otherwise it would count the entries that replaced them.
     @Test
-    void countsNothingOfAWriteThatWasCutOffMeanwhile() {
+    void doesNotCountAWriteThatWasTruncatedMeanwhile() {
         var write = durability.begin(BALLOT, 8);
 
         durability.truncateAfter(6);

@@ -38,7 +38,7 @@ class FollowerReadsTest {
     }
 
     @Test
-    void areAnsweredWithAllThatWereAskedBeforeAndNoneAskedLater() {
+    void completeWithAllEarlierReadsAndNoLaterOnes() {
         ask(5, false);
         var second = ask(6, false);
         var third = ask(7, false);
@@ -50,7 +50,7 @@ class FollowerReadsTest {
     }
 
     @Test
-    void areAnsweredAlsoWhereALeaseWouldDo() {
+    void completeEvenWhereALeaseWouldSuffice() {
         ask(5, true);
         var question = ask(6, false);
 
@@ -63,7 +63,7 @@ class FollowerReadsTest {
     /// The leader may have permanently lost the follower, and with it the writes that the reads had
     /// to see.
     @Test
-    void areNotAnsweredByALeaseWhereAQuorumIsAskedFor() {
+    void areNotServedByALeaseWhenAQuorumIsRequired() {
         ask(5, false);
         var question = ask(6, true);
 
@@ -73,7 +73,7 @@ class FollowerReadsTest {
     }
 
     @Test
-    void areRefusedWhenALaterLeaderShowsUpWhetherTheyWereAskedOrNot() {
+    void areRejectedOnALeaderChangeWhetherSentOrNot() {
         ask(5, false);
         collect(6);
 
@@ -85,7 +85,7 @@ class FollowerReadsTest {
     }
 
     @Test
-    void areRefusedOnceWhenTheMemberHearsThatItWasRemoved() {
+    void areRejectedOnceWhenTheMemberHearsThatItWasRemoved() {
         var question = ask(5, false);
         collect(6);
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ForwardedProposalsTest {
     /// The same member led that earlier term as well, and may have accepted them already.
     @Test
-    void areRefusedWhenTheyWereMeantForAnEarlierTerm() {
+    void areRejectedWhenTheyWereMeantForAnEarlierTerm() {
         var leader = LoneMember.leading(3, 1);
 
         leader.step(new Event.Proposed(5, 1, 10, 2));

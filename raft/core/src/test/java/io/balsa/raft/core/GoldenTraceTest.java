@@ -25,7 +25,7 @@ class GoldenTraceTest {
 
     @ParameterizedTest
     @MethodSource("stories")
-    void membersDoWhatTheStorySays(Path story) throws IOException {
+    void membersProduceTheRecordedOutput(Path story) throws IOException {
         var written = Files.readString(story);
 
         var played = play(written);
@@ -46,7 +46,7 @@ class GoldenTraceTest {
                 played.append(line).append('\n');
             }
             block.commands().forEach(script::run);
-            var told = cluster.takeTold();
+            var told = cluster.takeOutput();
             played.append("----\n").append(told).append('\n');
         }
         return played.toString().stripTrailing() + "\n";

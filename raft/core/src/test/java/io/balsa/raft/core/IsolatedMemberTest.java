@@ -75,7 +75,7 @@ class IsolatedMemberTest {
     }
 
     @Test
-    void answersItsLeaderAgainOnceAnOperatorHasVouchedForIt() {
+    void respondsToItsLeaderAgainOnceAnOperatorHasVouchedForIt() {
         member.hear(TWO, new Isolate(2));
 
         member.step(new Event.VouchedFor(9));
@@ -87,7 +87,7 @@ class IsolatedMemberTest {
     }
 
     @Test
-    void waitsBeforeItLooksAgainWhenItHearsThatItWasRemoved() {
+    void waitsBeforeCheckingAgainWhenNotifiedOfItsRemoval() {
         member.campaign();
 
         member.hear(TWO, new Removed(2, 4));
@@ -106,7 +106,7 @@ class IsolatedMemberTest {
     }
 
     @Test
-    void takesALateVoteForNoPromise() {
+    void doesNotCountALateVoteAsAPreVote() {
         member.step(new Event.ElectionRequested(false));
         member.campaign();
         assertThat(member.raft().role()).isEqualTo(new Role.PreCandidate());
@@ -118,7 +118,7 @@ class IsolatedMemberTest {
     }
 
     @Test
-    void answersALeaderThatMayNotKnowThatItIsIsolated() {
+    void reportsItsIsolationToALeader() {
         isolate();
 
         member.hear(THREE, new Heartbeat(3, 0, 7));
@@ -196,7 +196,7 @@ class IsolatedMemberTest {
     /// The leader that isolated the member may no longer exist, and the member may have been
     /// removed since.
     @Test
-    void asksWhenItIsIsolatedAndHearsNobodyAndNeverGoesOnFromThere() {
+    void sendsPreVotesWhileIsolatedButNeverStartsAnElection() {
         isolate();
 
         member.campaign();

@@ -33,7 +33,7 @@ class LastLeaderContactTest {
     }
 
     @Test
-    void isWhenALeaderSentWhatAQuorumHasAnswered() {
+    void isWhenALeaderSentWhatAQuorumHasAcknowledged() {
         var leader = LoneMember.leading(2, 1);
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(TWO, Heartbeat.class).stamp();

@@ -36,7 +36,7 @@ class LeaderPriorityTest {
     }
 
     @Test
-    void aMemberOfNoPriorityCampaignsOnlyWhenItIsAskedTo() {
+    void aMemberWithPriorityZeroCampaignsOnlyOnRequest() {
         var member = withPriority(0);
 
         member.campaign();
@@ -49,7 +49,7 @@ class LeaderPriorityTest {
     }
 
     @Test
-    void aMemberThatIsSwitchedOffCampaignsOnlyWhenItIsAskedTo() {
+    void aMemberWithElectionsDisabledCampaignsOnlyOnRequest() {
         var member = withPriority(100);
         member.step(new Event.SwitchesSet(new Switches(false, true)));
 
@@ -61,7 +61,7 @@ class LeaderPriorityTest {
     }
 
     @Test
-    void aMemberWithAShorterLogWaitsLongerOnceBeforeItAsksAgain() {
+    void aPreCandidateWithAShorterLogBacksOffOnce() {
         var member = withPriority(100);
         member.campaign();
         var deadline = member.raft().deadline();
@@ -79,7 +79,7 @@ class LeaderPriorityTest {
     }
 
     @Test
-    void aCandidateWithAShorterLogWaitsLongerOnceBeforeItAsksAgain() {
+    void aCandidateWithAShorterLogBacksOffOnce() {
         var member = withPriority(100);
         member.step(new Event.ElectionRequested(false));
         var deadline = member.raft().deadline();
@@ -92,7 +92,7 @@ class LeaderPriorityTest {
     }
 
     @Test
-    void promisesForAnEarlierTermAreNone() {
+    void preVotesForAnEarlierTermDoNotCount() {
         var member = withPriority(100);
         member.campaign();
 
@@ -104,7 +104,7 @@ class LeaderPriorityTest {
     }
 
     @Test
-    void aLeaderThatIsAskedToCampaignLeadsOn() {
+    void aLeaderIgnoresARequestToCampaign() {
         var leader = leader();
 
         leader.step(new Event.ElectionRequested(true));
@@ -115,7 +115,7 @@ class LeaderPriorityTest {
     }
 
     @Test
-    void promisesThatArriveAfterTheElectionChangeNothing() {
+    void preVotesAfterTheElectionChangeNothing() {
         var leader = leader();
 
         leader.hear(THREE, new PreVote(2, true, false, FIRST));
@@ -127,7 +127,7 @@ class LeaderPriorityTest {
     }
 
     @Test
-    void aLeaderThatIsSwitchedOffIsSilentUntilItIsAsked() {
+    void aLeaderWithHeartbeatsDisabledSendsThemOnlyOnRequest() {
         var leader = leader();
         leader.step(new Event.SwitchesSet(new Switches(true, false)));
         leader.hear(TWO, new Appended(2, 3, leader.now()));

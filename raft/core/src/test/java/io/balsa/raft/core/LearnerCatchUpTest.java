@@ -31,7 +31,7 @@ import java.util.TreeSet;
 /// (Raft thesis §4.2.1).
 class LearnerCatchUpTest {
     @Test
-    void becomeVotersByThemselvesWhenTheyHaveCaughtUpAndAreHeard() {
+    void arePromotedAutomaticallyWhenCaughtUpAndResponsive() {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR, FIVE), true));
         leader.hear(TWO, new Appended(2, 3, 0));
@@ -78,7 +78,7 @@ class LearnerCatchUpTest {
     /// Before that, the entries that were committed at the beginning of the term are on their
     /// disks, but they do not know that these are committed.
     @Test
-    void becomeVotersOnlyOnceTheyAnswerWhatTellsThemOfACommitOfThisTerm() {
+    void becomeVotersOnlyAfterAcknowledgingACommitOfThisTerm() {
         var membership =
                 new Membership(
                         List.of(ids(SELF, TWO, THREE)),
@@ -163,7 +163,7 @@ class LearnerCatchUpTest {
     /// The first step of the change made a learner of the member at its new address. So no member
     /// has the address with which the change begins any more.
     @Test
-    void areGivenUpWithAChangeThatCannotGoOn() {
+    void areAbandonedWithAChangeThatCannotContinue() {
         var leader = leader();
         var move = new MembershipChange.SetAddress(FOUR, "elsewhere");
         var add = new MembershipChange.AddVoters(at(FOUR));
@@ -186,7 +186,7 @@ class LearnerCatchUpTest {
     }
 
     @Test
-    void areGivenUpWhenTheyAreToVoteAndAreSilentForLong() {
+    void areAbandonedWhenTheyAreToVoteAndAreSilentForLong() {
         var leader = leaderThatWaitsForFour();
 
         keepSilent(leader);
@@ -199,7 +199,7 @@ class LearnerCatchUpTest {
     }
 
     @Test
-    void stayLearnersWhenTheyCatchUpAfterTheyWereGivenUp() {
+    void stayLearnersWhenTheyCatchUpAfterTheyWereAbandoned() {
         var leader = leaderThatWaitsForFour();
         keepSilent(leader);
 
@@ -213,7 +213,7 @@ class LearnerCatchUpTest {
     }
 
     @Test
-    void stayLearnersWhileLeadershipIsHandedOver() {
+    void stayLearnersWhileLeadershipIsTransferred() {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR), true));
         leader.hear(TWO, new Appended(2, 3, leader.now()));
@@ -227,7 +227,7 @@ class LearnerCatchUpTest {
 
     /// They may be slow, and have much to receive.
     @Test
-    void areWaitedForAsLongAsTheyAnswer() {
+    void areWaitedForAsLongAsTheyRespond() {
         var leader = leaderThatWaitsForFour();
 
         for (var passed = 0L; passed <= 20 * TIMING.electionMaxNanos(); passed += 500) {

@@ -34,7 +34,7 @@ class LeaseTest {
     }
 
     @Test
-    void holdsForAsLongAsAQuorumIsLoyalSinceItWasSentWhatItAnswered() {
+    void lastsForTheElectionTimeoutFromWhatAQuorumAcknowledged() {
         var leader = ExampleGroups.leaderByLease(SELF, TWO, THREE);
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(TWO, Heartbeat.class).stamp();
@@ -65,7 +65,7 @@ class LeaseTest {
     }
 
     @Test
-    void holdsForEverWhereNobodyElseVotes() {
+    void neverExpiresWithASingleVoter() {
         var leader = ExampleGroups.leaderByLease(SELF);
         runAhead(leader, STEPS);
         leader.pass(100 * LEASE);
@@ -75,7 +75,7 @@ class LeaseTest {
 
     /// It is not known which leader an isolated member has promised to follow.
     @Test
-    void doesNotHoldWithoutAnyAnswerThatCounts() {
+    void doesNotHoldWithoutAResponseThatCounts() {
         var leader = ExampleGroups.leaderByLease(SELF, TWO, THREE);
         assertThat(answers(leader)).isTrue();
         runAhead(leader, 2 * LEASE);

@@ -14,7 +14,7 @@ class LogSliceTest {
     }
 
     @Test
-    void refusesWhatNoLogCanHold() {
+    void rejectsWhatNoLogCanHold() {
         refuses("terms cover the slice", 7);
         refuses("terms cover the slice", 5, new EntryId(2, 6));
         refuses("no gap", 9, new EntryId(2, 7));

@@ -73,7 +73,7 @@ class MembershipChangeTest {
         }
 
         @Test
-        void stayLearnersWhenSomebodyThinksBetterOfIt() {
+        void stayLearnersWhenAutoPromotionIsRevoked() {
             assertThat(reached(new AddLearners(at(5), false)).promotable()).isEmpty();
         }
 
@@ -96,7 +96,7 @@ class MembershipChangeTest {
         }
 
         @Test
-        void areRemovedForGood() {
+        void areRemovedPermanently() {
             assertThat(reached(new RemoveLearners(ids(5))))
                     .isEqualTo(
                             new Membership(
@@ -153,12 +153,12 @@ class MembershipChangeTest {
         }
 
         @Test
-        void areNotPromotedFromStrangers() {
+        void areNotPromotedFromNonMembers() {
             assertThat(rejected(new Promote(ids(4, 6)))).isEqualTo(unknown(6));
         }
 
         @Test
-        void areRemovedForGood() {
+        void areRemovedPermanently() {
             assertThat(reached(new RemoveVoters(ids(1, 2), false)))
                     .isEqualTo(
                             new Membership(
@@ -273,7 +273,7 @@ class MembershipChangeTest {
         }
 
         @Test
-        void areRefusedTogetherForTheFirstThatIsWrong() {
+        void areRejectedTogetherForTheFirstThatIsWrong() {
             var none = new RemoveVoters(ids(1, 2, 3), false);
             assertThat(rejected(new Batch(List.of(none, new Promote(ids(8))))))
                     .isEqualTo(unknown(8));
@@ -282,7 +282,7 @@ class MembershipChangeTest {
 
     /// A caller that retries a change because the response was lost gets a success.
     @Test
-    void whatHoldsAlreadyChangesNothing() {
+    void changesAreIdempotent() {
         var wishes =
                 List.of(
                         new AddLearners(at(5), true),

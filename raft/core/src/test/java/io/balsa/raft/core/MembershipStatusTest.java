@@ -45,14 +45,14 @@ class MembershipStatusTest {
     }
 
     @Test
-    void whoeverWasRemovedIsNothingElse() {
+    void aRemovedMemberHasNoOtherStatus() {
         assertThat(membershipStatus(GONE, GONE)).isEqualTo(MembershipStatus.REMOVED);
         assertThat(MembershipStatus.of(SELF, VOTING, VOTING, true))
                 .isEqualTo(MembershipStatus.REMOVED);
     }
 
     @Test
-    void whoeverIsInNoneIsAStranger() {
+    void aMemberOfNeitherIsNotAMember() {
         assertThat(membershipStatus(NEVER_THERE, Membership.NONE))
                 .isEqualTo(MembershipStatus.NOT_A_MEMBER);
         assertThat(membershipStatus(Membership.NONE, Membership.NONE))

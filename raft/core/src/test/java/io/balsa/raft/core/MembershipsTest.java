@@ -27,7 +27,7 @@ class MembershipsTest {
     }
 
     @Test
-    void looksForNobodyWhereAnotherHasTakenItsPlace() {
+    void dropsAnAddressThatAnotherMemberHasTaken() {
         var successor = new TreeMap<>(ExampleGroups.at(1, 2));
         successor.put(MemberId.of(4), ExampleGroups.at(3).get(MemberId.of(3)));
         var third = new MembershipEntry(new EntryId(2, 6), Membership.ofVoters(successor));

@@ -28,7 +28,7 @@ class OutboxTest {
     }
 
     @Test
-    void letsAProbeForThePlaceWhereLogsAgreeWait() {
+    void letsAProbeWaitForTheDisk() {
         state.vote(1, null);
         state.outbox().send(TWO, append());
 
@@ -40,7 +40,7 @@ class OutboxTest {
 
     /// An older message may acknowledge less than the disk has by now.
     @Test
-    void acknowledgesTheMostThatAnyMessageOfATurnBroughtAbout() {
+    void acknowledgesTheHighestIndexOfABatch() {
         state.outbox().send(TWO, new Message.Appended(1, 7, 30, 0));
         state.outbox().send(TWO, new Message.Appended(1, 5, 20, 0));
 
@@ -60,7 +60,7 @@ class OutboxTest {
     }
 
     @Test
-    void stillTellsALeaderThatItsTimeIsOverWhenYetAnotherTermBegins() {
+    void stillNotifiesAStaleLeaderWhenAnotherTermBegins() {
         var over = new Message.HeartbeatResponse(1, 0, Message.NO_STAMP);
         state.outbox().send(TWO, over);
 

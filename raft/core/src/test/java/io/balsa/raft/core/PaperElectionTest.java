@@ -94,7 +94,7 @@ class PaperElectionTest {
         }
 
         @Test
-        void section52_aCandidateVotesForItselfAndItsVoteIsDurableBeforeItAsks() {
+        void section52_aCandidatePersistsItsOwnVoteBeforeRequestingVotes() {
             var member = new LoneMember(new Ballot(1, null), 1);
             member.holdDisk();
 
@@ -136,7 +136,7 @@ class PaperElectionTest {
         }
 
         @Test
-        void section52_whoeverVotesGivesTheCandidateTimeToWin() {
+        void section52_grantingAVoteResetsTheElectionTimer() {
             var member = new LoneMember(new Ballot(3, null), 1);
             var deadline = member.raft().deadline();
             member.pass(deadline - member.now() - 1);
@@ -163,7 +163,7 @@ class PaperElectionTest {
         }
 
         @Test
-        void figure2_votedForIsOnDiskBeforeTheAnswer() {
+        void figure2_votedForIsOnDiskBeforeTheResponse() {
             var member = new LoneMember(new Ballot(1, null), 1);
             member.holdDisk();
 

@@ -75,7 +75,7 @@ class PaperLearnerTest {
 
     /// It may have been removed, and would not find out otherwise.
     @Test
-    void learnersThatHearNobodyAskAndNeverGoOnFromThere() {
+    void leaderlessLearnersSendPreVotesButNeverStartAnElection() {
         var learner = memberWith(new Membership(List.of(ids(TWO)), ids(SELF), at(SELF, TWO)));
 
         learner.campaign();
@@ -89,7 +89,7 @@ class PaperLearnerTest {
     }
 
     @Test
-    void learnersAskAsSeldomAsOthersCampaign() {
+    void learnersSendPreVotesOncePerElectionTimeout() {
         var learner = memberWith(new Membership(List.of(ids(TWO)), ids(SELF), at(SELF, TWO)));
 
         learner.campaign();
@@ -104,7 +104,7 @@ class PaperLearnerTest {
     }
 
     @Test
-    void learnersThatHearTheirLeaderAskNobody() {
+    void learnersWithALiveLeaderSendNoPreVotes() {
         var learner = memberWith(new Membership(List.of(ids(TWO)), ids(SELF), at(SELF, TWO)));
 
         for (var passed = 0L; passed <= 4 * TIMING.electionMaxNanos(); passed += 500) {
@@ -116,7 +116,7 @@ class PaperLearnerTest {
     }
 
     @Test
-    void learnersThatWereRemovedAreToldWhenTheyAskAndAskNoMore() {
+    void removedLearnersAreNotifiedAndSendNoMorePreVotes() {
         var learner = memberWith(new Membership(List.of(ids(TWO)), ids(SELF), at(SELF, TWO)));
         learner.campaign();
         learner.forget();
@@ -130,7 +130,7 @@ class PaperLearnerTest {
 
     /// It may have received the log only up to where it was added, and be gone again by now.
     @Test
-    void whoeverIsInNoMembershipAsksAndNeverCampaigns() {
+    void aNonMemberSendsPreVotesButNeverCampaigns() {
         var stranger = memberWith(voters(TWO, THREE));
 
         stranger.step(new Event.ElectionRequested(true));

@@ -103,7 +103,7 @@ class PaperMembershipTest {
         }
 
         @Test
-        void section6_aConfigurationThatIsOverwrittenIsTakenBack() {
+        void section6_anOverwrittenConfigurationIsRolledBack() {
             var member = new LoneMember(new Ballot(2, null), 1);
             var entry = new MembershipEntry(new EntryId(2, 2), voters(SELF, FOUR));
             member.hear(TWO, appendOf(new EntryId(1, 1), entry));
@@ -127,7 +127,7 @@ class PaperMembershipTest {
         }
 
         @Test
-        void section6_theChangeIsCompleteOnceTheNewConfigurationIsCommittedByItself() {
+        void section6_theChangeIsCompleteOnceTheNewConfigurationIsCommitted() {
             var leader = leader();
             change(leader, new RemoveVoters(ids(THREE), false));
             leader.hear(TWO, new Appended(2, 3, 0));
@@ -230,7 +230,7 @@ class PaperMembershipTest {
         }
 
         @Test
-        void whoeverWaitsHearsThatTheLeaderIsGone() {
+        void aPendingChangeFailsWhenLeadershipIsLost() {
             var leader = leader();
             change(leader, new AddVoters(at(FOUR)));
 
@@ -245,7 +245,7 @@ class PaperMembershipTest {
     /// A new voter that has not responded yet must not count as having confirmed the leader for a
     /// read.
     @Test
-    void aNewVoterConfirmsNothingBeforeItHasAnswered() {
+    void aNewVoterConfirmsNothingBeforeItHasResponded() {
         var leader = leaderWith(FOUR);
         leader.pass(70);
         leader.step(new Event.ReadRequested(5, false));

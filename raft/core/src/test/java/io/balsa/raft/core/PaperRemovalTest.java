@@ -53,7 +53,7 @@ class PaperRemovalTest {
         }
 
         @Test
-        void section6_handOverOnceTheNewConfigurationIsCommitted() {
+        void section6_transferOnceTheNewConfigurationIsCommitted() {
             var leader = removed();
             leader.hear(TWO, new Appended(2, 4, leader.now()));
             assertThat(leader.sentTo(TWO)).doesNotHaveAnyElementsOfTypes(TimeoutNow.class);
@@ -90,7 +90,7 @@ class PaperRemovalTest {
         }
 
         @Test
-        void section6_areToldByTheLogThatTheyAre() {
+        void section6_learnOfTheirRemovalFromTheLog() {
             var leader = leaderWithoutThree();
             leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now()));
             leader.hear(THREE, new Appended(2, 4, leader.now()));
@@ -106,7 +106,7 @@ class PaperRemovalTest {
         }
 
         @Test
-        void section6_areToldByTheVeryMessageThatSaysThatItIsCommitted() {
+        void section6_areNotifiedByTheMessageThatCarriesTheCommit() {
             var leader = leader();
             change(leader, new RemoveVoters(ids(THREE), false));
             leader.hear(TWO, new Appended(2, 3, 0));
@@ -123,7 +123,7 @@ class PaperRemovalTest {
         }
 
         @Test
-        void section6_areNotToldWhileTheyLackTheEntry() {
+        void section6_areNotNotifiedWhileTheyLackTheEntry() {
             var leader = leaderWithoutThree();
             leader.pass(TIMING.heartbeatNanos());
             var told = leader.sent(THREE, Heartbeat.class);
@@ -134,7 +134,7 @@ class PaperRemovalTest {
         }
 
         @Test
-        void section6_areGivenUpWhenTheyAreSilent() {
+        void section6_areAbandonedWhenTheyAreSilent() {
             var leader = leaderWithoutThree();
 
             for (var passed = 100L; passed < TIMING.electionMaxNanos(); passed += 100) {
@@ -149,7 +149,7 @@ class PaperRemovalTest {
         }
 
         @Test
-        void section6_holdNobodyUp() {
+        void section6_delayNoCommit() {
             var leader = leaderWithoutThree();
 
             leader.propose(1);
@@ -193,7 +193,7 @@ class PaperRemovalTest {
         }
 
         @Test
-        void section6_areToldWhenTheyAsk() {
+        void section6_areNotifiedWhenTheySendARequest() {
             var leader = leaderWithoutThree();
 
             leader.hear(THREE, new RequestPreVote(3, new EntryId(2, 2)));
@@ -208,7 +208,7 @@ class PaperRemovalTest {
         }
 
         @Test
-        void section6_aStrangerConfirmsNoRead() {
+        void section6_aNonMemberConfirmsNoRead() {
             var leader = leaderWithoutThree();
             var stranger = MemberId.of(9);
 
@@ -218,7 +218,7 @@ class PaperRemovalTest {
         }
 
         @Test
-        void section6_neverCampaignAgainOnceTheyAreTold() {
+        void section6_neverCampaignAgainOnceTheyAreNotified() {
             var member = new LoneMember(new Ballot(2, null), 1);
             member.campaign();
             assertThat(member.sentTo(TWO)).isNotEmpty();
@@ -234,7 +234,7 @@ class PaperRemovalTest {
 
         /// They would retry the request forever, and always get the same response.
         @Test
-        void waitForNoReadOnceTheyAreTold() {
+        void waitForNoReadOnceTheyAreNotified() {
             var member = new LoneMember(new Ballot(2, null), 1);
             member.hear(TWO, new Heartbeat(2, 0, 5));
             member.step(new Event.ReadRequested(1, false));
@@ -253,7 +253,7 @@ class PaperRemovalTest {
         /// Another member may know of the removal first. The leader continues until it knows of it
         /// itself.
         @Test
-        void doNotStopLeadingWhenTheyAreTold() {
+        void doNotStopLeadingWhenTheyAreNotified() {
             var leader = leader();
 
             leader.hear(TWO, new Removed(2, 4));
@@ -262,7 +262,7 @@ class PaperRemovalTest {
         }
 
         @Test
-        void section6_disturbNobodyWhileALeaderIsHeard() {
+        void section6_doNotDisruptALiveLeader() {
             var member = new LoneMember(new Ballot(2, null), 1);
             member.hear(TWO, new Heartbeat(2, 0, 5));
 

@@ -23,7 +23,7 @@ class PaperReplicationTest {
     @Nested
     class Followers {
         @Test
-        void section53_refusesEntriesWhosePreviousEntryItLacks() {
+        void section53_rejectsEntriesWhosePreviousEntryItLacks() {
             var member = new LoneMember(new Ballot(2, null), 1);
 
             member.hear(TWO, new AppendEntries(2, slice(new EntryId(2, 5), 2), 0, 3));
@@ -32,7 +32,7 @@ class PaperReplicationTest {
         }
 
         @Test
-        void section53_refusesEntriesWhosePreviousEntryHasAnotherTerm() {
+        void section53_rejectsEntriesWhosePreviousEntryHasAnotherTerm() {
             var member = new LoneMember(new Ballot(3, null), 1, 2, 2);
 
             member.hear(TWO, new AppendEntries(3, slice(new EntryId(3, 3), 3), 0, 3));
@@ -63,7 +63,7 @@ class PaperReplicationTest {
         }
 
         @Test
-        void figure2_answersOnceTheEntriesAreOnDisk() {
+        void figure2_respondsOnceTheEntriesAreOnDisk() {
             var member = new LoneMember(new Ballot(2, null), 1);
             member.holdDisk();
 
@@ -77,7 +77,7 @@ class PaperReplicationTest {
         /// Otherwise it could follow the leader of an earlier term again after a crash, and drop
         /// these entries.
         @Test
-        void figure2_answersOnceTheTermIsOnDiskAlsoWhereTheEntriesAre() {
+        void figure2_respondsOnlyOnceTheTermIsOnDiskEvenIfTheEntriesAre() {
             var member = new LoneMember(new Ballot(2, null), 1);
             member.holdDisk();
 
@@ -90,7 +90,7 @@ class PaperReplicationTest {
 
         /// The leader may have asked for the vote again while it sent the entries.
         @Test
-        void figure2_answersForEntriesAlsoWhenItVotesForTheirLeaderInTheSameTurn() {
+        void figure2_acknowledgesEntriesWhenItAlsoVotesInTheSameBatch() {
             var member = new LoneMember(new Ballot(2, null), 1);
 
             member.raft()
@@ -104,7 +104,7 @@ class PaperReplicationTest {
 
         /// A group's loop passes all waiting events to the core before it carries out any effect.
         @Test
-        void figure2_answersNoMoreForEntriesThatTheNextLeaderDropsInTheSameTurn() {
+        void figure2_doesNotAcknowledgeEntriesTruncatedInTheSameBatch() {
             var member = new LoneMember(new Ballot(2, null), 1, 2, 2);
             member.hear(TWO, new AppendEntries(2, slice(new EntryId(2, 3)), 0, 3));
             member.forget();
@@ -185,7 +185,7 @@ class PaperReplicationTest {
         }
 
         @Test
-        void section53_goesBackWhenAFollowerDisagreesAndTriesAgain() {
+        void section53_backsUpAndRetriesAfterAConflict() {
             var leader = LoneMember.leading(4, 1, 2, 3);
             assertThat(leader.sent(TWO, AppendEntries.class).entries().previous())
                     .isEqualTo(new EntryId(3, 3));
@@ -227,7 +227,7 @@ class PaperReplicationTest {
         }
 
         @Test
-        void section542_ignoresAnswersOfEarlierTerms() {
+        void section542_ignoresResponsesOfEarlierTerms() {
             var leader = LoneMember.leading(4, 1);
 
             leader.hear(TWO, new Appended(3, 2, 0));

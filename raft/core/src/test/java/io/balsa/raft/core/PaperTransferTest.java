@@ -55,7 +55,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void thesis310_bringsTheTargetUpToDateBeforeItTellsIt() {
+        void thesis310_catchesTheTargetUpBeforeSendingTimeoutNow() {
             var leader = leader();
 
             transfer(leader, TWO);
@@ -68,7 +68,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void tellsTheTargetAgainWhenTheMessageMayBeLost() {
+        void resendsTimeoutNow() {
             var leader = leader();
             leader.step(new Event.SwitchesSet(new Switches(true, false)));
             transfer(leader, TWO);
@@ -104,7 +104,7 @@ class PaperTransferTest {
 
         /// The last target may have received the request just before the transfer was aborted.
         @Test
-        void tellsTheNextTargetAtOnceAfterAnotherWasGivenUp() {
+        void sendsTimeoutNowImmediatelyAfterAnAbortedTransfer() {
             var leader = leader();
             leader.hear(TWO, new Appended(2, 3, leader.now()));
             leader.hear(THREE, new Appended(2, 3, leader.now()));
@@ -121,7 +121,7 @@ class PaperTransferTest {
 
         /// Otherwise writes would stop during the catch-up without need.
         @Test
-        void takesProposalsUntilTheTargetIsCloseBehind() {
+        void acceptsProposalsUntilTheTargetHasNearlyCaughtUp() {
             var leader = leader();
             leader.pass(TIMING.electionMinNanos() / 2);
             leader.hear(THREE, new HeartbeatResponse(2, 3, leader.now()));
@@ -138,7 +138,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void saysOfATargetThatNeverGotCloseThatItLagsBehind() {
+        void reportsATargetThatNeverCaughtUpAsTooFarBehind() {
             var leader = leader();
             leader.pass(TIMING.electionMinNanos() / 2);
             leader.hear(THREE, new HeartbeatResponse(2, 3, leader.now()));
@@ -168,7 +168,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void isNotDoneWhenItStepsDownForNobody() {
+        void failsWhenItStepsDownWithoutASuccessor() {
             var leader = leader();
             leader.pass(TIMING.electionMinNanos() / 2);
             transfer(leader, TWO);
@@ -182,7 +182,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void choosesTheVoterWithTheMostOfTheLogThatAnswers() {
+        void choosesTheResponsiveVoterWithTheLongestLog() {
             var leader = leader();
             leader.hear(THREE, new Appended(2, 3, leader.now()));
 
@@ -193,7 +193,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void keepsLeadershipWhenItIsToKeepIt() {
+        void keepsLeadershipWhenItIsTheTarget() {
             var leader = leader();
 
             transfer(leader, SELF);
@@ -215,7 +215,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void handsOverToVotersOnly() {
+        void transfersToVotersOnly() {
             var leader = leader();
 
             transfer(leader, MemberId.of(4));
@@ -225,7 +225,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void handsOverOnlyWhatItHas() {
+        void transfersOnlyAsTheLeader() {
             var follower = new LoneMember(new Ballot(2, null), 1);
             follower.hear(TWO, new Heartbeat(2, 0, 5));
 
@@ -246,7 +246,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void thesis310_standsAtOnceAndWithoutAskingFirst() {
+        void thesis310_campaignsImmediatelyWithoutAPreVote() {
             var member = follower();
 
             member.hear(TWO, new TimeoutNow(2));
@@ -256,7 +256,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void standsOnceHoweverOftenItIsTold() {
+        void campaignsOnceDespiteDuplicates() {
             var member = follower();
             member.hear(TWO, new TimeoutNow(2));
             member.forget();
@@ -268,7 +268,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void doesNotStandForALeaderOfAnEarlierTerm() {
+        void ignoresTimeoutNowOfAnEarlierTerm() {
             var member = follower();
 
             member.hear(THREE, new TimeoutNow(1));
@@ -277,7 +277,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void standsAlthoughItDoesNotCampaignByItself() {
+        void campaignsEvenWithElectionsDisabled() {
             var member = follower();
             member.step(new Event.SwitchesSet(new Switches(false, true)));
 
@@ -287,7 +287,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void asksFirstAgainWhenItIsNotElected() {
+        void returnsToPreVotesWhenItIsNotElected() {
             var member = follower();
             member.hear(TWO, new TimeoutNow(2));
             member.forget();
@@ -301,7 +301,7 @@ class PaperTransferTest {
     @Nested
     class TheVoters {
         @Test
-        void thesis423_areNotLoyalToALeaderThatWantsAnElection() {
+        void thesis423_ignoreLeaderStickinessInATransfer() {
             var voter = new LoneMember(new Ballot(2, null), 1);
             voter.hear(TWO, new Heartbeat(2, 0, 5));
             voter.forget();
@@ -312,7 +312,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void voteOnceAndForACompleteLogAllTheSame() {
+        void stillVoteOnceAndOnlyForAnUpToDateLog() {
             var voter = new LoneMember(new Ballot(2, null), 1, 2);
             voter.hear(TWO, new Heartbeat(2, 0, 5));
             voter.forget();

@@ -24,7 +24,7 @@ class PendingBytesTest {
     }
 
     @Test
-    void hasRoomForOneMessageHoweverLarge() {
+    void allowsOneMessageHoweverLarge() {
         assertThat(follower.isReadyFor(1_000, LIMITS)).isTrue();
 
         send(1, 1_000);
@@ -35,7 +35,7 @@ class PendingBytesTest {
     }
 
     @Test
-    void hasRoomForSoManyMessages() {
+    void limitsTheMessagesInFlight() {
         send(1, 0);
         send(2, 0);
         assertThat(follower.isReadyFor(0, LIMITS)).isTrue();
@@ -48,7 +48,7 @@ class PendingBytesTest {
     }
 
     @Test
-    void hasRoomForSoManyBytes() {
+    void limitsTheBytesInFlight() {
         send(1, 30);
         send(2, 30);
 
@@ -60,7 +60,7 @@ class PendingBytesTest {
     }
 
     @Test
-    void tellsWhenTheLastHasArrived() {
+    void reportsWhenTheLastHasArrived() {
         var pending = new PendingBytes();
         assertThat(pending.arrive(1)).isFalse();
         pending.add(1, 10);

@@ -53,7 +53,7 @@ class ProcessPauseTest {
 
     /// The pause was longer than its stickiness, which expires without a separate timer event.
     @Test
-    void endsTheLoyaltyOfAFollowerBeforeItAnswersACandidate() {
+    void expiresStickinessBeforeAFollowerRespondsToACandidate() {
         var follower = follower();
         var campaignPolicy = new Message.RequestVote(3, new EntryId(1, 1), false);
         follower.hear(THREE, campaignPolicy);
@@ -80,7 +80,7 @@ class ProcessPauseTest {
     }
 
     @Test
-    void endsTheTermOfALeaderThatNobodyAnsweredInTheMeantime() {
+    void deposesALeaderThatGotNoResponseMeanwhile() {
         var leader = leader();
 
         leader.pass(LATE);
@@ -91,7 +91,7 @@ class ProcessPauseTest {
 
     /// Whatever the first event after the pause is, the lease has already expired.
     @Test
-    void endsTheLeaseBeforeALeaderAnswersARead() {
+    void expiresTheLeaseBeforeALeaderServesARead() {
         var leader = leader();
         var read = new Event.ReadRequested(1, true);
         leader.step(read);
@@ -109,7 +109,7 @@ class ProcessPauseTest {
     /// The follower did respond, so the leader continues. But the follower's stickiness, and with
     /// it the lease, has expired.
     @Test
-    void letsALeaderGoOnForAnAnswerThatWaitedButNotAnswerByLease() {
+    void keepsTheLeaderButNotItsLeaseOnADelayedResponse() {
         var leader = leader();
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(TWO, Heartbeat.class).stamp();
@@ -125,7 +125,7 @@ class ProcessPauseTest {
 
     /// A duplicate message is not a sign of life, however often it arrives.
     @Test
-    void doesNotLetALeaderGoOnForAnAnswerThatItHasHeardBefore() {
+    void doesNotKeepTheLeaderOnADuplicateResponse() {
         var leader = leader();
         leader.pass(TIMING.heartbeatNanos());
         var response = new HeartbeatResponse(2, 2, leader.sent(TWO, Heartbeat.class).stamp());
@@ -140,7 +140,7 @@ class ProcessPauseTest {
     /// Many entries are in flight, and each response takes longer than the previous one: eventually
     /// many election timeouts.
     @Test
-    void letsALeaderGoOnWhoseFollowersAnswerSteadilyButLate() {
+    void keepsALeaderWhoseFollowersRespondSteadilyButLate() {
         var leader = leader();
         var rounds = new ArrayDeque<Long>();
         for (var round = 0; round < 100; round++) {

@@ -28,7 +28,7 @@ class ProgressTest {
     }
 
     @Test
-    void beginsBehindWhatAHeartbeatsAnswerSaysThatTheFollowerHolds() {
+    void startsAfterTheMatchIndexInAHeartbeatResponse() {
         var leader = LoneMember.leading(2, 1, 1, 1);
         leader.forget();
 
@@ -39,7 +39,7 @@ class ProgressTest {
     }
 
     @Test
-    void sendsAheadAgainOnceAFollowerThatWasAwayHoldsWhatItHeld() {
+    void resumesPipeliningOnceAReturningFollowerMatches() {
         var leader = ExampleGroups.leader();
         leader.step(new Event.Unreachable(TWO));
         assertThat(two(leader).phase()).isEqualTo(Phase.PROBING);
@@ -51,7 +51,7 @@ class ProgressTest {
     }
 
     @Test
-    void sendsNothingAgainThatALaterAnswerOfTheSameTurnCovers() {
+    void sendsNothingAgainThatALaterResponseOfTheSameBatchCovers() {
         var leader = ExampleGroups.leader();
         leader.propose(3);
         leader.step(new Event.Unreachable(TWO));
@@ -77,7 +77,7 @@ class ProgressTest {
     }
 
     @Test
-    void goesBackOnceForADenialThatArrivesTwice() {
+    void goesBackOnceForAConflictThatArrivesTwice() {
         var leader = LoneMember.leading(4, 1, 2, 3);
         var denial = new Conflict(4, 3, new EntryId(1, 1), leader.now());
         leader.hear(TWO, denial);
@@ -89,7 +89,7 @@ class ProgressTest {
     }
 
     @Test
-    void countsAFollowerFromItsFirstAnswerUntilItMayHaveForgottenSomething() {
+    void countsAFollowerFromItsFirstResponseUntilItMayHaveForgottenSomething() {
         var leader = LoneMember.leading(2, 1);
         assertThat(two(leader).counts()).isFalse();
 
@@ -168,7 +168,7 @@ class ProgressTest {
     }
 
     @Test
-    void goesOnWithASnapshotWhenALateDenialArrives() {
+    void continuesWithASnapshotWhenALateConflictArrives() {
         var leader = leaderThatSendsASnapshotToThree();
 
         leader.hear(THREE, new Conflict(2, 1, EntryId.NONE, leader.now()));
@@ -179,7 +179,7 @@ class ProgressTest {
 
     /// Earlier failures do not matter once a snapshot has arrived.
     @Test
-    void isAsPatientAsAtFirstOnceASnapshotHasArrived() {
+    void resetsItsBackoffOnceASnapshotHasArrived() {
         var follower = new Progress(1, 0);
         follower.onStuck();
         follower.onStuck();

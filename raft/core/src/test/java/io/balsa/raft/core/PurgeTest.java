@@ -57,7 +57,7 @@ class PurgeTest {
     }
 
     @Test
-    void keepsSoManyEntriesOfWhatASnapshotCovers() {
+    void retainsTheConfiguredNumberOfEntries() {
         var member = memberThatKeeps(new Retention(3, 1_000));
 
         member.step(new Event.SnapshotSaved(snapshot(9)));
@@ -67,7 +67,7 @@ class PurgeTest {
     }
 
     @Test
-    void keepsSoManyBytesOfWhatASnapshotCovers() {
+    void retainsTheConfiguredNumberOfBytes() {
         var member = memberThatKeeps(new Retention(1_000, 25));
 
         member.step(new Event.SnapshotSaved(snapshot(9)));
@@ -77,7 +77,7 @@ class PurgeTest {
     }
 
     @Test
-    void keepsSoManyBytesToTheLastOne() {
+    void retainsBytesUpToTheExactLimit() {
         var member = memberThatKeeps(new Retention(1_000, 30));
 
         member.step(new Event.SnapshotSaved(snapshot(9)));
@@ -108,7 +108,7 @@ class PurgeTest {
     }
 
     @Test
-    void takesNoOrdersFromAnOlderSnapshot() {
+    void ignoresAnOlderSnapshot() {
         var member = memberThatKeeps(new Retention(0, 0));
 
         member.step(new Event.SnapshotSaved(snapshot(8)));
@@ -118,7 +118,7 @@ class PurgeTest {
     }
 
     @Test
-    void purgesByHandOnlyWhatASnapshotHolds() {
+    void purgesManuallyOnlyWhatASnapshotHolds() {
         var member = memberThatKeeps(new Retention(100, 1_000));
 
         member.step(new Event.PurgeRequested(4));
@@ -157,7 +157,7 @@ class PurgeTest {
     }
 
     @Test
-    void goesOnFromASnapshotAndTheLogBehindIt() {
+    void continuesFromASnapshotAndTheLogAfterIt() {
         var log = slice(new EntryId(2, 6), 2, 3);
         var later = membership(new EntryId(3, 8), 1, 2, 3, 4);
         var member =
@@ -180,7 +180,7 @@ class PurgeTest {
     /// The state machine has its own disk and holds entry 8. So that entry was committed, and a
     /// snapshot may contain it even before a leader has said that it is committed.
     @Test
-    void goesOnFromWhatWasAppliedBehindTheSnapshot() {
+    void continuesFromWhatWasAppliedAfterTheSnapshot() {
         var log = slice(new EntryId(2, 6), 2, 3);
         var later = membership(new EntryId(3, 8), 1, 2, 3, 4);
         var member =
@@ -220,7 +220,7 @@ class PurgeTest {
     }
 
     @Test
-    void refusesALogThatEndsBeforeWhatWasApplied() {
+    void rejectsALogThatEndsBeforeWhatWasApplied() {
         assertThatThrownBy(() ->
                         new LoneMember(
                                 RaftOptions.DEFAULT,
@@ -233,7 +233,7 @@ class PurgeTest {
     }
 
     @Test
-    void refusesALogThatBeginsBehindItsSnapshot() {
+    void rejectsALogThatBeginsAfterItsSnapshot() {
         assertThatThrownBy(() ->
                         new LoneMember(
                                 RaftOptions.DEFAULT,

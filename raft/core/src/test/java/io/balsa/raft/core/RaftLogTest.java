@@ -61,7 +61,7 @@ class RaftLogTest {
     }
 
     @Test
-    void goesOnBehindAnotherPlaceOnceReset() {
+    void continuesAfterTheNewBaseOnceReset() {
         log.reset(new SnapshotMetadata(new EntryId(3, 20), MembershipEntry.NONE));
 
         assertThat(log.lastEntry()).isEqualTo(new EntryId(3, 20));
@@ -73,7 +73,7 @@ class RaftLogTest {
     }
 
     @Test
-    void tellsTheSizesOfProposalsUntilTheShellKnowsThem() {
+    void reportsTheSizesOfProposalsUntilTheShellKnowsThem() {
         log.append(2, 2, 20);
         log.append(2, 1, 30);
 

@@ -28,7 +28,7 @@ class RetiringLeaderTest {
     }
 
     @Test
-    void isWhoeverWasChosenWhileItWasBeingRemoved() {
+    void isTheTargetChosenDuringItsRemoval() {
         change(leader, new MembershipChange.ReplaceVoters(at(TWO, THREE), false));
         leader.step(new Event.TransferRequested(6, THREE));
 

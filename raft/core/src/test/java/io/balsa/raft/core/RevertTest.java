@@ -55,7 +55,7 @@ class RevertTest {
 
     /// The conflict may have been sent before the acknowledgement and have arrived after it.
     @Test
-    void ignoresADenialOfWhatWasSentBeforeTheAcknowledgementCame() {
+    void ignoresAConflictOfWhatWasSentBeforeTheAcknowledgementCame() {
         var leader = LoneMember.leading(2, 1);
         var probe = leader.sent(TWO, AppendEntries.class);
         leader.hear(TWO, new Appended(2, 2, probe.stamp()));
@@ -80,7 +80,7 @@ class RevertTest {
     }
 
     @Test
-    void ignoresADenialOfWhatWasSentLastBeforeTheAcknowledgementCame() {
+    void ignoresAConflictOfWhatWasSentLastBeforeTheAcknowledgementCame() {
         var leader = leader();
         var probe = probeOfTwo(leader);
         leader.hear(TWO, new Appended(2, 2, probe.stamp()));
@@ -108,7 +108,7 @@ class RevertTest {
     }
 
     @Test
-    void sendsAnIsolatedMemberNothingButThatItIsOne() {
+    void sendsAnIsolatedMemberOnlyTheIsolationNotice() {
         var leader = leader();
         isolateTwo(leader);
 
@@ -133,7 +133,7 @@ class RevertTest {
     }
 
     @Test
-    void doesNotTakeTheWordOfAnIsolatedMemberForAQuorum() {
+    void doesNotCountAnIsolatedMemberTowardsAQuorum() {
         var leader = leader();
         isolateTwo(leader);
 
@@ -165,7 +165,7 @@ class RevertTest {
     }
 
     @Test
-    void ignoresAlsoALateAnswerToWhatWasSentLastBeforeTheReadmission() {
+    void ignoresAlsoALateResponseToWhatWasSentLastBeforeTheReadmission() {
         var leader = leader();
         var probe = probeOfTwo(leader);
         leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
@@ -222,7 +222,7 @@ class RevertTest {
     }
 
     @Test
-    void ignoresAStrangerThatSaysThatItIsIsolated() {
+    void ignoresAnIsolationReportFromANonMember() {
         var leader = leader();
 
         leader.hear(MemberId.of(9), new Isolated(2, EntryId.NONE));
@@ -231,7 +231,7 @@ class RevertTest {
     }
 
     @Test
-    void takesBackAnAllowanceThatWasNotUsed() {
+    void revokesAnUnusedPermission() {
         var leader = leader();
         leader.step(new Event.RevertAllowed(9, TWO, true));
         leader.step(new Event.RevertAllowed(9, TWO, false));
@@ -240,7 +240,7 @@ class RevertTest {
     }
 
     @Test
-    void refusesAPermissionThatMeansNothing() {
+    void rejectsAMeaninglessPermission() {
         var leader = leader();
         leader.step(new Event.RevertAllowed(5, MemberId.of(9), true));
         var follower = new LoneMember(new Ballot(2, null), 1);

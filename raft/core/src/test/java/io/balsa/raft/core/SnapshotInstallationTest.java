@@ -44,7 +44,7 @@ class SnapshotInstallationTest {
     }
 
     @Test
-    void putsTheSnapshotInPlaceOfTheWholeLog() {
+    void replacesTheWholeLogWithTheSnapshot() {
         var member = follower();
 
         member.step(received(SNAPSHOT));
@@ -115,7 +115,7 @@ class SnapshotInstallationTest {
     }
 
     @Test
-    void restoresBeforeItCommitsWhatComesBehind() {
+    void restoresBeforeItCommitsLaterEntries() {
         var member = follower();
         member.holdDisk();
         member.step(received(SNAPSHOT));
@@ -145,7 +145,7 @@ class SnapshotInstallationTest {
     /// Two different entries cannot both be committed at the same index, so committed entries stay,
     /// whatever a snapshot says.
     @Test
-    void neverGoesBackBehindWhatIsCommitted() {
+    void neverRollsBackCommittedEntries() {
         var member = follower();
         var old = new MembershipEntry(new EntryId(1, 1), membership(1, 2, 3));
 

@@ -50,7 +50,7 @@ class StaleAcknowledgementTest {
 
     /// However late it arrives: the member has received all committed entries since, but not these.
     @Test
-    void ignoresAnEarlierAnswerOfAMemberThatWasProvenSince() {
+    void ignoresAnEarlierResponseOfAMemberThatWasProvenSince() {
         var leader = leader();
         leader.propose(1);
         var entries = leader.sent(TWO, AppendEntries.class);
@@ -69,7 +69,7 @@ class StaleAcknowledgementTest {
 
     /// It was sent before the member lost its disk, so it acknowledges lost entries.
     @Test
-    void ignoresAnEarlierAnswerOfAMemberThatIsUnprovenNow() {
+    void ignoresAnEarlierResponseOfAMemberThatIsUnprovenNow() {
         var leader = leader();
         leader.propose(1);
         var entries = leader.sent(TWO, AppendEntries.class);

@@ -33,7 +33,7 @@ final class TraceCluster {
     /// A message that was sent and has not arrived.
     private record Letter(MemberId from, MemberId to, Message message) {}
 
-    String takeTold() {
+    String takeOutput() {
         var text = told.toString();
         told.setLength(0);
         return text;

@@ -17,7 +17,7 @@ class UnprovenFollowerTest {
     }
 
     @Test
-    void beginsWithTheWordOfTheFollowerAndEndsWithAnAnswerToWhatWasSentLater() {
+    void beginsWithTheFollowersReportAndEndsWithALaterResponse() {
         assertThat(hear(90, 77)).isTrue();
         assertThat(unproven.isActive()).isTrue();
 
@@ -27,7 +27,7 @@ class UnprovenFollowerTest {
 
     /// Such a response was sent before the follower lost its disk.
     @Test
-    void isNotEndedByAnAnswerToWhatWasSentBefore() {
+    void isNotEndedByAResponseToWhatWasSentBefore() {
         hear(90, 77);
 
         assertThat(hear(SENT, Message.NO_UNPROVEN_ID)).isFalse();
@@ -36,7 +36,7 @@ class UnprovenFollowerTest {
     }
 
     @Test
-    void isNotBegunAgainByItsLateAnswersHoweverManyCameSince() {
+    void isNotBegunAgainByItsLateResponsesHoweverManyCameSince() {
         hear(90, 77);
         hear(SENT + 1, Message.NO_UNPROVEN_ID);
         hear(SENT + 2, Message.NO_UNPROVEN_ID);
@@ -75,7 +75,7 @@ class UnprovenFollowerTest {
     }
 
     @Test
-    void isOverForGoodForWhatTheFollowerSaidBefore() {
+    void isNotRevivedByEarlierResponses() {
         hear(90, 77);
         hear(SENT + 1, Message.NO_UNPROVEN_ID);
 
@@ -88,7 +88,7 @@ class UnprovenFollowerTest {
 
     /// Responses to a snapshot have no stamp.
     @Test
-    void letsAnAnswerToASnapshotCountOnceItIsOver() {
+    void countsASnapshotResponseOnceTheFollowerIsProven() {
         assertThat(hear(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isTrue();
         hear(90, 77);
         assertThat(hear(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isFalse();

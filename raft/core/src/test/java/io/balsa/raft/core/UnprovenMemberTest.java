@@ -142,7 +142,7 @@ class UnprovenMemberTest {
     }
 
     @Test
-    void doesNotTakeTheWordOfAnUnprovenMemberForAQuorum() {
+    void doesNotCountAnUnprovenMemberTowardsAQuorum() {
         var leader = leader();
         leader.step(new Event.ReadRequested(1, false));
         var round = leader.sent(TWO, Heartbeat.class);
@@ -156,7 +156,7 @@ class UnprovenMemberTest {
 
     /// A conflict does not tell whether the member still has what it acknowledged.
     @Test
-    void doesNotTakeAConflictForTheWordOfAQuorum() {
+    void doesNotCountAConflictTowardsAQuorum() {
         var leader = LoneMember.leading(2, 1);
         var probe = leader.sent(TWO, AppendEntries.class);
         leader.hear(THREE, new Appended(2, 2, probe.stamp()));
@@ -183,7 +183,7 @@ class UnprovenMemberTest {
 
     /// The first message with that information may have been lost.
     @Test
-    void isToldAgainWithHeartbeatsUntilItAnswersAsAProvenOne() {
+    void isNotifiedWithEachHeartbeatUntilItRespondsAsProven() {
         var leader = leader();
         leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now(), 77));
         leader.pass(TIMING.heartbeatNanos());
@@ -256,7 +256,7 @@ class UnprovenMemberTest {
     }
 
     @Test
-    void isNotAskedAgainForWhatItDeniedBeforeItWasReadmitted() {
+    void isNotReprobedForWhatItDeniedBeforeItsReadmission() {
         var leader = leader();
         var early = leader.now();
         leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now()));
@@ -271,7 +271,7 @@ class UnprovenMemberTest {
     }
 
     @Test
-    void isNobodyWhereTheLeaderKnowsNoSuchMember() {
+    void isIgnoredIfTheLeaderKnowsNoSuchMember() {
         var leader = leader();
 
         leader.hear(ExampleGroups.FOUR, new Conflict(2, 2, EntryId.NONE, leader.now()));

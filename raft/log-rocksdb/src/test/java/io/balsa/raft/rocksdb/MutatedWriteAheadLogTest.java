@@ -81,7 +81,7 @@ class MutatedWriteAheadLogTest {
     }
 
     @Test
-    void isRefusedOrLosesOnlyItsLastWrite() throws IOException {
+    void isRejectedOrLosesOnlyItsLastWrite() throws IOException {
         var sound = written();
         var withoutLast = Arrays.copyOf(sound, starts.getLast());
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();

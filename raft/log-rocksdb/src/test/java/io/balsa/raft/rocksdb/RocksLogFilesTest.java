@@ -66,7 +66,7 @@ class RocksLogFilesTest {
     }
 
     @Test
-    void refusesWritesBeforeTheDiskIsFull() throws IOException {
+    void rejectsWritesBeforeTheDiskIsFull() throws IOException {
         try (var log = files.open()) {
             freeBytes.set(RocksLog.FREE_BYTES_MIN - 1);
             var write = new LogWrite(null, 2, List.of(blank(3)));
@@ -107,7 +107,7 @@ class RocksLogFilesTest {
     }
 
     @Test
-    void isReadByNobodyOnceItIsClosed() throws IOException {
+    void cannotBeReadOnceClosed() throws IOException {
         var log = files.open();
         log.close();
         assertThatThrownBy(() -> log.read(1, 2, 0)).hasMessageContaining("closed");
@@ -170,7 +170,7 @@ class RocksLogFilesTest {
     }
 
     @Test
-    void refusesALogThatMustNotBeUsed() throws IOException {
+    void rejectsALogThatMustNotBeUsed() throws IOException {
         try (var log = files.open()) {
             log.markUnusable("it has diverged");
         }

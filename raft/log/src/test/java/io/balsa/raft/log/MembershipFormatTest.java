@@ -31,7 +31,7 @@ class MembershipFormatTest {
                     members(5, 6));
 
     @Test
-    void bringsBackWhatWasEncoded() {
+    void decodesWhatWasEncoded() {
         for (var membership : List.of(Membership.NONE, JOINT)) {
             var bytes = MembershipFormat.encode(membership);
             assertThat(MembershipFormat.decode(bytes)).isEqualTo(membership);
@@ -40,7 +40,7 @@ class MembershipFormatTest {
     }
 
     @Test
-    void isWrittenInOneWayOnly() {
+    void hasACanonicalEncoding() {
         var bytes = MembershipFormat.encode(Membership.ofVoters(addresses("a")));
         assertThat(HexFormat.of().formatHex(array(bytes)))
                 .isEqualTo(
@@ -64,7 +64,7 @@ class MembershipFormatTest {
         "01000000000100000000000000010001ff, an address is not UTF-8",
         "0100000000010000000000000001000561, in the middle"
     })
-    void refusesWhatIsNoMembership(String hex, String reason) {
+    void rejectsInvalidEncodings(String hex, String reason) {
         var bytes = ByteBuffer.wrap(HexFormat.of().parseHex(hex));
         assertThatThrownBy(() -> MembershipFormat.decode(bytes))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -72,7 +72,7 @@ class MembershipFormatTest {
     }
 
     @Test
-    void refusesEveryBeginningOfAMembership() {
+    void rejectsEveryTruncatedEncoding() {
         var bytes = array(MembershipFormat.encode(JOINT));
         for (var length = 0; length < bytes.length; length++) {
             var part = ByteBuffer.wrap(Arrays.copyOf(bytes, length));
@@ -82,7 +82,7 @@ class MembershipFormatTest {
     }
 
     @Test
-    void answersNoiseWithARefusalOrWithWhatItsBytesSay() {
+    void rejectsRandomBytesOrDecodesThemExactly() {
         var random = new SplittableRandom(1);
         var bytes = array(MembershipFormat.encode(JOINT));
         for (var i = 0; i < 5_000; i++) {
@@ -98,7 +98,7 @@ class MembershipFormatTest {
     }
 
     @Test
-    void refusesToEncodeAnAddressThatIsTooLong() {
+    void rejectsToEncodeAnAddressThatIsTooLong() {
         var membership = Membership.ofVoters(addresses("x".repeat(70_000)));
         assertThatThrownBy(() -> MembershipFormat.encode(membership))
                 .isInstanceOf(IllegalArgumentException.class)

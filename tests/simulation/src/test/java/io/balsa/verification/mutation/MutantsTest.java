@@ -72,7 +72,7 @@ class MutantsTest {
 
     /// A reason for a mutant that no longer exists must be deleted.
     @Test
-    void excusesNothingThatIsNotThere() throws Exception {
+    void listsOnlyExistingMutantsAsEquivalent() throws Exception {
         var names = Mutants.all().stream().map(Mutant::name).toList();
 
         assertThat(names).containsAll(EquivalentMutants.read().keySet());

@@ -21,7 +21,7 @@ class CorruptionSimulationTest {
     private static final int SEEDS = 40;
 
     @Test
-    void losesNothingAndComesBack() throws IOException {
+    void losesNothingAndRecovers() throws IOException {
         var coverage = new Coverage();
         var seeds = Seeds.chosen().limit(Integer.getInteger("sim.seeds", SEEDS)).toArray();
         for (var seed : seeds) {

@@ -53,13 +53,13 @@ class ServiceSimulationTest {
 
     @ParameterizedTest(name = "-Dsim.seed={0}")
     @MethodSource("seeds")
-    void leasesAndWatchesKeepTheirPromises(long seed) throws IOException {
+    void leasesAndWatchesKeepTheirGuarantees(long seed) throws IOException {
         coverage.add(Seeds.verify(seed, BALSA, TRACES));
     }
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void meetsAllThatItIsFor() {
+    void reachesTheRequiredCoverage() {
         assumeTrue(coverage.of("seeds") >= SEEDS, "fewer seeds than in a build");
 
         for (var wanted :

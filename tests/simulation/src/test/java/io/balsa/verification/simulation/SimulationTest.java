@@ -35,14 +35,14 @@ class SimulationTest {
 
     @ParameterizedTest(name = "-Dsim.seed={0}")
     @MethodSource("io.balsa.raft.testkit.simulation.Seeds#chosen")
-    void staysSafeUnderFaultsAndComesBackOnceTheyEnd(long seed) throws IOException {
+    void staysSafeUnderFaultsAndRecoversOnceTheyEnd(long seed) throws IOException {
         coverage.add(Seeds.verify(seed, BALSA, TRACES));
     }
 
     /// Otherwise faults without any effect would let every test pass.
     @Test
     @Order(Integer.MAX_VALUE)
-    void meetsAllThatItIsForInTheSeedsOfABuild() {
+    void reachesTheRequiredCoverageInTheSeedsOfABuild() {
         assumeTrue(coverage.of("seeds") >= Seeds.DEFAULT_COUNT, "fewer seeds than in a build");
 
         assertThat(RequiredCoverage.uncovered(coverage)).as(coverage.toString()).isEmpty();
@@ -54,16 +54,16 @@ class SimulationTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("pinned")
-    void meetsInAPinnedSeedWhatItIsPinnedFor(PinnedSeed pinned) throws IOException {
+    void eachPinnedSeedCoversItsSituation(PinnedSeed pinned) throws IOException {
         assumeTrue(Long.getLong("sim.seed") == null, "only one seed is wanted");
 
-        var metHere = Seeds.verify(pinned.seed(), BALSA, TRACES);
+        var coverageHere = Seeds.verify(pinned.seed(), BALSA, TRACES);
 
-        assertThat(metHere.of(pinned.covers())).as(pinned.covers()).isPositive();
+        assertThat(coverageHere.of(pinned.covers())).as(pinned.covers()).isPositive();
     }
 
     @Test
-    void repeatsARunToTheByte() {
+    void reproducesARunExactly() {
         for (var seed = 1; seed <= 5; seed++) {
             var first = Simulation.trace(seed, BALSA);
             var second = Simulation.trace(seed, BALSA);
@@ -74,13 +74,13 @@ class SimulationTest {
     }
 
     @Test
-    void looksNoDifferentWhenItIsWrittenDown() {
+    void hasTheSameDigestWhenTraced() {
         assertThat(Simulation.run(7, BALSA).digest())
                 .isEqualTo(Simulation.trace(7, BALSA).digest());
     }
 
     @Test
-    void looksDifferentWithEachSeed() {
+    void hasADifferentDigestWithEachSeed() {
         var digests =
                 LongStream.rangeClosed(1, 5).map(seed -> Simulation.run(seed, BALSA).digest());
 
@@ -89,7 +89,7 @@ class SimulationTest {
 
     /// Salted collections and identity hash codes differ between processes, but not within one.
     @Test
-    void repeatsARunInAnotherProcess() throws IOException, InterruptedException {
+    void reproducesARunInAnotherProcess() throws IOException, InterruptedException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var other =
                 new ProcessBuilder(

@@ -34,7 +34,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void becomesTheMembersAndStaysSo() throws IOException {
+    void recordsItsMemberAndCanBeReopened() throws IOException {
         openAndClose();
         openAndClose();
         assertThat(Files.readString(path.resolve("FORMAT")))
@@ -52,7 +52,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void keepsADiskInAFolderOfItsOwn() throws IOException {
+    void keepsADiskInADirectoryOfItsOwn() throws IOException {
         try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             directory.disk("log").create("file", 10).close();
         }
@@ -63,7 +63,7 @@ class DataDirectoryTest {
 
     /// It would delete the spare file of the first disk.
     @Test
-    void refusesASecondDiskOfTheSameNameWhileItIsOpen() throws IOException {
+    void rejectsASecondDiskOfTheSameNameWhileItIsOpen() throws IOException {
         try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             var disk = directory.disk("log");
             disk.prepare(2 << 20, 0);
@@ -81,7 +81,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void refusesToBeUsedTwiceAndNamesTheProcess() throws IOException {
+    void rejectsToBeUsedTwiceAndNamesTheProcess() throws IOException {
         try (var first = DataDirectory.open(path, CLUSTER, MEMBER)) {
             assertThat(first.path()).isEqualTo(path);
             assertRejected()
@@ -91,7 +91,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void belongsToNobodyWhenWhoeverClaimedItGivesItBack() throws IOException {
+    void isUnownedAgainOnceItsClaimIsReleased() throws IOException {
         try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
             directory.disk("log").create("segment", 2 << 20).close();
             directory.claim().close();
@@ -114,21 +114,21 @@ class DataDirectoryTest {
     }
 
     @Test
-    void refusesTheFolderOfAnotherMember() throws IOException {
+    void rejectsTheDirectoryOfAnotherMember() throws IOException {
         openAndClose();
         assertThatThrownBy(() -> DataDirectory.open(path, CLUSTER, MemberId.of(3)))
                 .hasMessageContaining("belongs to member 2, not to member 3");
     }
 
     @Test
-    void refusesTheFolderOfAnotherCluster() throws IOException {
+    void rejectsTheDirectoryOfAnotherCluster() throws IOException {
         openAndClose();
         assertThatThrownBy(() -> DataDirectory.open(path, 1, MEMBER))
                 .hasMessageContaining("cluster 000000000000cafe, not to 0000000000000001");
     }
 
     @Test
-    void refusesTheFolderOfAnotherGroup() throws IOException {
+    void rejectsTheDirectoryOfAnotherGroup() throws IOException {
         DataDirectory.open(path, CLUSTER, MEMBER, 2).close();
         DataDirectory.open(path, CLUSTER, MEMBER, 2).close();
         assertRejected()
@@ -145,7 +145,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void refusesAnotherVersionOfTheFormat() throws IOException {
+    void rejectsAnUnknownFormatVersion() throws IOException {
         openAndClose();
         var file = path.resolve("FORMAT");
         Files.writeString(file, Files.readString(file).replace("version = 1", "version = 7"));
@@ -156,14 +156,14 @@ class DataDirectoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "something else", TITLE, WITHOUT_GROUP, WITHOUT_GROUP + "kind = 2"})
-    void refusesAFormatFileThatSaysNothing(String text) throws IOException {
+    void rejectsAnUnreadableFormatFile(String text) throws IOException {
         openAndClose();
         Files.writeString(path.resolve("FORMAT"), text);
         assertRejected().hasMessageContaining("FORMAT cannot be read");
     }
 
     @Test
-    void refusesAFolderWithFilesOfSomebodyElseAndLeavesItAlone() throws IOException {
+    void rejectsADirectoryWithForeignFilesAndLeavesItUnchanged() throws IOException {
         Files.createDirectories(path);
         Files.writeString(path.resolve("thesis.txt"), "");
         assertRejected().hasMessageContaining("thesis.txt").hasMessageContaining("empty directory");
@@ -171,7 +171,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void goesOnWhereACrashStoppedItsCreation() throws IOException {
+    void continuesWhereACrashStoppedItsCreation() throws IOException {
         Files.createDirectories(path);
         Files.writeString(path.resolve("LOCK"), "1");
         Files.writeString(path.resolve("FORMAT.new"), "Balsa da");
@@ -180,7 +180,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void refusesAFileInThePlaceOfAFolder() throws IOException {
+    void rejectsAFileInThePlaceOfADirectory() throws IOException {
         Files.createDirectories(path.getParent());
         Files.writeString(path, "");
         assertThatThrownBy(this::openAndClose).isInstanceOf(IOException.class);

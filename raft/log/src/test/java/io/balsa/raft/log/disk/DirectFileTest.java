@@ -64,7 +64,7 @@ class DirectFileTest {
 
     /// As after a restart: what is in the last page is only known to the disk.
     @Test
-    void goesOnInTheMiddleOfAPageWhenItIsOpenedAgain() throws IOException {
+    void continuesInTheMiddleOfAPageWhenItIsOpenedAgain() throws IOException {
         var random = new SplittableRandom(1);
         var model = new byte[BYTES];
         var end = PAGE + 5 * SLOT;
@@ -147,7 +147,7 @@ class DirectFileTest {
 
     /// Such a buffer is only read.
     @Test
-    void copiesWhatDoesNotLieAsOnTheDisk() throws IOException {
+    void copiesAnUnalignedBuffer() throws IOException {
         var random = new SplittableRandom(1);
         var model = new byte[4 * PAGE];
         try (var file = create(4 * PAGE)) {
@@ -179,7 +179,7 @@ class DirectFileTest {
     /// As the log writes.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void holdsWhatWasWrittenPieceByPiece(long seed) throws IOException {
+    void holdsWhatWasWrittenChunkByChunk(long seed) throws IOException {
         var random = new SplittableRandom(seed);
         var model = new byte[BYTES];
         try (var file = create(BYTES)) {

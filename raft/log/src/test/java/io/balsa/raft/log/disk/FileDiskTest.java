@@ -35,7 +35,7 @@ class FileDiskTest {
     }
 
     @Test
-    void givesAwayAFileMadeReadyBefore() throws IOException {
+    void usesAPreallocatedFile() throws IOException {
         var bytes = 2 << 20;
         disk.prepare(bytes, 0);
         disk.prepare(bytes, 0.5);
@@ -104,7 +104,7 @@ class FileDiskTest {
     }
 
     @Test
-    void refusesNamesThatLeadElsewhere() {
+    void rejectsNamesWithAPath() {
         for (var name : new String[] {"", "..", "../file", "a/file", "/tmp/file"}) {
             assertThatThrownBy(() -> disk.delete(name))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -113,7 +113,7 @@ class FileDiskTest {
     }
 
     @Test
-    void appendsBehindWhatIsThere() throws IOException {
+    void appendsAfterWhatIsThere() throws IOException {
         try (var file = disk.grow("file")) {
             assertThat(file.size()).isZero();
             file.append(ByteBuffer.wrap(new byte[] {1, 2, 3}));
@@ -134,7 +134,7 @@ class FileDiskTest {
     }
 
     @Test
-    void letsReadersOfADeletedOrReplacedFileGoOn() throws IOException {
+    void letsReadersOfADeletedOrReplacedFileContinue() throws IOException {
         try (var old = disk.create("old", 5);
                 var deleted = disk.create("deleted", 5)) {
             old.write(0, ByteBuffer.wrap(new byte[] {1}));

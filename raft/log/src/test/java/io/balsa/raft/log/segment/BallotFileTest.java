@@ -70,7 +70,7 @@ class BallotFileTest {
     }
 
     @Test
-    void refusesTwoDamagedCopies() throws IOException {
+    void rejectsTwoCorruptCopies() throws IOException {
         var disk = diskWith(OLD);
         disk.bytes("ballot")[20] ^= 1;
         disk.bytes("ballot")[4096 + 21] ^= 1;

@@ -22,7 +22,7 @@ class CrashPointsTest {
 
     @ParameterizedTest(name = "-Dlog.seed={0}")
     @MethodSource("fewSeeds")
-    void comesBackBeforeOrAfterTheLastWriteFromEveryByteOfEveryWrite(long seed) throws IOException {
+    void recoversBeforeOrAfterTheLastWriteFromEveryByteOfEveryWrite(long seed) throws IOException {
         var history = RandomLogHistory.withPurges(seed, SEGMENT_BYTES, 24);
         var random = new SplittableRandom(seed);
         replay(
@@ -41,7 +41,7 @@ class CrashPointsTest {
 
     @ParameterizedTest(name = "-Dlog.seed={0}")
     @MethodSource("manySeeds")
-    void comesBackBeforeOrAfterTheLastWriteWhateverSectorsArrived(long seed) throws IOException {
+    void recoversBeforeOrAfterTheLastWriteWhateverSectorsArrived(long seed) throws IOException {
         var history = RandomLogHistory.withPurges(seed, SEGMENT_BYTES, 40);
         var random = new SplittableRandom(seed);
         replay(

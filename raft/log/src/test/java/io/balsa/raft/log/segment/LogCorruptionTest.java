@@ -47,7 +47,7 @@ class LogCorruptionTest {
 
     /// Zeros in a payload must not be taken for sectors that were never written.
     @Test
-    void findsEveryFlippedBitBesidePayloadsOfZeros() throws IOException {
+    void findsEveryFlippedBitNextToPayloadsOfZeros() throws IOException {
         disk = new RecordingDisk();
         var ballot = new Ballot(1, null);
         var payload = ByteBuffer.allocate(1800).put(700, (byte) 1);
@@ -61,7 +61,7 @@ class LogCorruptionTest {
     }
 
     @Test
-    void reportsEveryDamagedFrameOfAFileWithTheEntriesAroundIt() throws IOException {
+    void reportsEveryCorruptFrameOfAFileWithTheEntriesAroundIt() throws IOException {
         disk = new RecordingDisk();
         try (var log = SegmentedLog.open(disk, SEGMENT_BYTES)) {
             for (var index = 1; index <= 6; index++) {
@@ -139,7 +139,7 @@ class LogCorruptionTest {
     }
 
     @Test
-    void findsAMarkThatIsGoneWithoutItsSector() throws IOException {
+    void findsAMissingMarkerInAWrittenSector() throws IOException {
         var history = new RandomLogHistory(3, 1 << 16, 40);
         var last = (Change.Write) history.disk().changes().getLast();
         var corrupted = history.disk().copy();
@@ -153,7 +153,7 @@ class LogCorruptionTest {
     }
 
     @Test
-    void findsFilesThatAreCutOff() {
+    void findsFilesThatAreTruncated() {
         for (var name : segments()) {
             for (var length = 0; length < disk.bytes(name).length; length += 37) {
                 var corrupted = disk.copy();
@@ -165,7 +165,7 @@ class LogCorruptionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 31, 32, 4095, 4096, 4100, 4128, 8191})
-    void losesNoBallotToAFileThatIsCutOff(int length) throws IOException {
+    void losesNoBallotToAFileThatIsTruncated(int length) throws IOException {
         var corrupted = disk.copy();
         corrupted.replace("ballot", Arrays.copyOf(disk.bytes("ballot"), length));
         if (length >= 4128) {
@@ -186,7 +186,7 @@ class LogCorruptionTest {
 
     /// The file would only say which entries were purged, and no segment is missing.
     @Test
-    void makesTheBaseOfALogAgainThatWasNeverPurged() throws IOException {
+    void recreatesTheBaseOfALogThatWasNeverPurged() throws IOException {
         var corrupted = without("base");
         assertThat(recover(corrupted)).isEqualTo(state);
         assertThat(corrupted.bytes("base")).isEqualTo(disk.bytes("base"));
@@ -248,7 +248,7 @@ class LogCorruptionTest {
     }
 
     @Test
-    void refusesASegmentOfAnotherVersion() {
+    void rejectsASegmentOfAnotherVersion() {
         var name = segments().getFirst();
         var bytes = disk.bytes(name);
         bytes[11] = 2;

@@ -50,7 +50,7 @@ class PurgedLogCorruptionTest {
     }
 
     @Test
-    void findsABaseThatIsCutOff() {
+    void findsABaseThatIsTruncated() {
         for (var length = 0; length < 4096 + 48; length += 16) {
             var corrupted = disk.copy();
             corrupted.replace("base", Arrays.copyOf(disk.bytes("base"), length));

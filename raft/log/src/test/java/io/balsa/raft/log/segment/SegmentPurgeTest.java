@@ -54,7 +54,7 @@ class SegmentPurgeTest {
         log.purge(new EntryId(1, 7));
         assertThat(segments()).containsExactly(Segment.name(2), Segment.name(3));
         reopen();
-        assertBeginsBehind(new EntryId(1, 7));
+        assertBeginsAfter(new EntryId(1, 7));
     }
 
     @Test
@@ -72,7 +72,7 @@ class SegmentPurgeTest {
     }
 
     @Test
-    void touchesTheDiskForNothingThatGoes() throws IOException {
+    void doesNotTouchTheDiskIfNoSegmentIsDeleted() throws IOException {
         append(1, 1, 20);
         log.purge(new EntryId(1, 7));
         disk.changes().clear();
@@ -83,7 +83,7 @@ class SegmentPurgeTest {
     }
 
     @Test
-    void needsNoRoomOnTheDisk() throws IOException {
+    void needsNoDiskSpace() throws IOException {
         append(1, 1, 20);
         disk.limitFiles(0);
         log.purge(new EntryId(1, 20));
@@ -99,7 +99,7 @@ class SegmentPurgeTest {
         log.purge(new EntryId(1, 8));
         assertThat(segments()).containsExactly(Segment.name(2));
         reopen();
-        assertBeginsBehind(new EntryId(1, 7));
+        assertBeginsAfter(new EntryId(1, 7));
         append(1, 9, 1);
     }
 
@@ -114,14 +114,14 @@ class SegmentPurgeTest {
         log.purge(new EntryId(1, 3));
         assertThat(segments().getFirst()).isEqualTo(Segment.name(2));
         reopen();
-        assertBeginsBehind(new EntryId(1, 3));
+        assertBeginsAfter(new EntryId(1, 3));
         assertThat(log.recovery().log().termStarts())
                 .containsExactly(new EntryId(3, 4), new EntryId(4, 10));
         assertThat(log.read(4, 14, Long.MAX_VALUE)).hasSize(11);
     }
 
     @Test
-    void isDamagedWhenTheBaseNamesAnotherEntry() throws IOException {
+    void isCorruptWhenTheBaseNamesAnotherEntry() throws IOException {
         append(1, 1, 20);
         log.purge(new EntryId(1, 7));
         log.close();
@@ -224,7 +224,7 @@ class SegmentPurgeTest {
         assertThat(log.read(7, 20, 1000)).isEmpty();
         append(3, 501, 3);
         reopen();
-        assertBeginsBehind(new EntryId(3, 500));
+        assertBeginsAfter(new EntryId(3, 500));
         assertThat(log.read(501, 503, Long.MAX_VALUE)).hasSize(3);
     }
 
@@ -241,7 +241,7 @@ class SegmentPurgeTest {
     }
 
     @Test
-    void resetsOnlyWhenThereIsRoomForWhatFollows() throws IOException {
+    void resetsOnlyWhenThereIsSpaceForWhatFollows() throws IOException {
         append(1, 1, 7);
         disk.limitFiles(3);
         var base = new EntryId(2, 70);
@@ -251,12 +251,12 @@ class SegmentPurgeTest {
         disk.limitFiles(4);
         log.write(write);
         reopen();
-        assertBeginsBehind(base);
+        assertBeginsAfter(base);
         assertThat(log.read(71, 75, Long.MAX_VALUE)).isEqualTo(write.entries());
     }
 
     @Test
-    void refusesToDropOrResetWhatWasPurged() throws IOException {
+    void rejectsToDropOrResetWhatWasPurged() throws IOException {
         append(1, 1, 20);
         log.purge(new EntryId(1, 16));
         for (var write :
@@ -269,7 +269,7 @@ class SegmentPurgeTest {
         assertThatThrownBy(() -> log.purge(new EntryId(1, 21))).isInstanceOf(BrokenInvariant.class);
     }
 
-    private void assertBeginsBehind(EntryId base) throws IOException {
+    private void assertBeginsAfter(EntryId base) throws IOException {
         assertThat(log.repairs()).isEmpty();
         assertThat(log.recovery().log().previous()).isEqualTo(base);
         assertThat(log.read(base.index(), base.index() + 1, 1000)).isEmpty();

@@ -64,7 +64,7 @@ class SegmentedLogTest {
     }
 
     @Test
-    void touchesTheDiskForNothingThatChanges() throws IOException {
+    void doesNotTouchTheDiskIfNothingChanges() throws IOException {
         disk.changes().clear();
         log.write(new LogWrite(null, 0, List.of()));
         assertThat(disk.changes()).isEmpty();
@@ -118,7 +118,7 @@ class SegmentedLogTest {
     }
 
     @Test
-    void triesAgainWhenAFullDiskHasRoom() throws IOException {
+    void acceptsARetryOnceAFullDiskHasSpace() throws IOException {
         var entries = entries(1, 1, 50, 300);
         disk.limitFiles(3);
         var write = new LogWrite(null, 0, entries);
@@ -130,7 +130,7 @@ class SegmentedLogTest {
     }
 
     @Test
-    void refusesEntriesThatLeaveAHoleOrGoBackInTerms() throws IOException {
+    void rejectsEntriesThatLeaveAHoleOrGoBackInTerms() throws IOException {
         log.write(new LogWrite(null, 0, entries(5, 1, 1, 1)));
         disk.changes().clear();
         for (var write :
@@ -145,7 +145,7 @@ class SegmentedLogTest {
     }
 
     @Test
-    void refusesSegmentSizesThatMakeNoSense() {
+    void rejectsInvalidSegmentSizes() {
         for (var bytes : new int[] {0, 100, 4097, Integer.MAX_VALUE}) {
             assertThatThrownBy(() -> SegmentedLog.open(disk, bytes))
                     .isInstanceOf(IllegalArgumentException.class);

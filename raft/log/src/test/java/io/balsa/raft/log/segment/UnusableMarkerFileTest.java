@@ -33,7 +33,7 @@ class UnusableMarkerFileTest {
 
     /// A crash may happen after the file was created and before its text was written.
     @Test
-    void aMarkCountsWithoutItsWords() throws IOException {
+    void anEmptyMarkerFileStillCounts() throws IOException {
         SegmentedLog.open(FileDisk.open(directory)).close();
         Files.createFile(directory.resolve(UnusableMarkerFile.NAME));
 

@@ -55,7 +55,7 @@ public abstract class LogDirectoryCrashContract {
     }
 
     @Test
-    void comesBackFromAPowerFailureDuringAnyWrite() throws IOException {
+    void recoversFromAPowerFailureDuringAnyWrite() throws IOException {
         var failures = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
             var place = directory.resolve("log-" + seed);
@@ -140,7 +140,7 @@ public abstract class LogDirectoryCrashContract {
     }
 
     @Test
-    void tellsEveryBitThatFlippedOrIsAsItWas() throws IOException {
+    void detectsEveryFlippedBitOrIsUnchanged() throws IOException {
         var place = directory.resolve("log");
         var workload = workload(1);
         for (var i = 0; i < CHANGES; i += CHANGES / 2) {

@@ -35,7 +35,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
     }
 
     @Test
-    void givesUpItsFront() throws IOException {
+    void purgesAPrefix() throws IOException {
         var entries = append(0, commandsOfSize(BYTES, 1, 200));
         store().purge(new EntryId(1, 150));
         assertThat(read(151, 200)).isEqualTo(entries.subList(150, 200));
@@ -49,7 +49,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
     }
 
     @Test
-    void givesUpMoreAndMoreAndNeverGoesBack() throws IOException {
+    void purgesRepeatedlyAndNeverRegresses() throws IOException {
         var random = new SplittableRandom(5);
         var all = new ArrayList<Entry>();
         var purged = 0L;
@@ -93,7 +93,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
     }
 
     @Test
-    void tellsTheMembershipsBehindItsBase() throws IOException {
+    void reportsTheMembershipsAfterItsBase() throws IOException {
         for (var index = 10L; index <= 100; index += 10) {
             append(index - 10, commandsOfSize(BYTES, index - 9, 9));
             append(index - 1, List.of(membership(new EntryId(1, index), (int) index / 20 + 1)));
@@ -108,7 +108,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
     }
 
     @Test
-    void remembersTermsAndSizesBehindItsBase() throws IOException {
+    void remembersTermsAndSizesAfterItsBase() throws IOException {
         append(0, commandsOfSize(BYTES, 1, 50));
         append(50, commands(3, 51, 50));
         append(100, commands(6, 101, 50));
@@ -136,7 +136,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
 
     /// The dropped entries may be before and after the place of the purge.
     @Test
-    void beginsBehindTheRightEntryWhateverWasDroppedBefore() throws IOException {
+    void beginsAfterTheRightEntryWhateverWasDroppedBefore() throws IOException {
         var all = new ArrayList<Entry>();
         var purged = 0;
         for (var round = 1; round <= 20; round++) {
@@ -155,7 +155,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
     }
 
     @Test
-    void isEmptyBehindItsBaseAfterAReset() throws IOException {
+    void isEmptyAfterItsBaseAfterAReset() throws IOException {
         append(0, commandsOfSize(BYTES, 1, 100));
         var base = new EntryId(4, 500);
         store().write(LogWrite.reset(new Ballot(4, null), base));
@@ -170,7 +170,7 @@ public abstract class LogPurgeContract extends LogReadersContract {
     }
 
     @Test
-    void goesOnBehindAnEntryItNeverHad() throws IOException {
+    void continuesAfterAnEntryItNeverHad() throws IOException {
         store().write(LogWrite.reset(null, new EntryId(2, 77)));
         var entries = append(77, commands(3, 78, 20));
         assertThat(read(78, 97)).isEqualTo(entries);

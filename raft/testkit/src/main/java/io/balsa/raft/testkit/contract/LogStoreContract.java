@@ -183,7 +183,7 @@ public abstract class LogStoreContract extends LogPurgeContract {
     }
 
     @Test
-    void goesOnWhereItStoppedAgainAndAgain() throws IOException {
+    void resumesAppendingAfterEachReopen() throws IOException {
         var all = new ArrayList<Entry>();
         for (var round = 0; round < 10; round++) {
             all.addAll(append(all.size(), commands(round + 1L, all.size() + 1L, 30)));
@@ -209,7 +209,7 @@ public abstract class LogStoreContract extends LogPurgeContract {
     }
 
     @Test
-    void readsEachEntryByItself() throws IOException {
+    void readsEachEntryIndividually() throws IOException {
         var entries = append(0, commands(1, 1, 50));
         for (var entry : entries) {
             var index = entry.id().index();

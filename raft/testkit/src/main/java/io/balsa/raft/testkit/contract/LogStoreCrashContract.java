@@ -46,7 +46,7 @@ public abstract class LogStoreCrashContract {
     }
 
     @Test
-    void comesBackWithAllThatWasWrittenWhereverThePowerFails() throws IOException {
+    void recoversAllWritesWhereverThePowerFails() throws IOException {
         for (var seed = 1; seed <= SEEDS; seed++) {
             var isDone = false;
             for (var operations = 0; !isDone; operations++) {
@@ -94,7 +94,7 @@ public abstract class LogStoreCrashContract {
     }
 
     @Test
-    void losesNothingOnAFullDiskAndGoesOnWhenThereIsRoom() throws IOException {
+    void losesNothingOnAFullDiskAndResumesWhenThereIsSpace() throws IOException {
         var rejections = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
             var disk = new SimulatedDisk(new SplittableRandom(seed));
@@ -154,7 +154,7 @@ public abstract class LogStoreCrashContract {
     }
 
     @Test
-    void comesBackFromAFullDiskWithAllThatWasWritten() throws IOException {
+    void recoversFromAFullDiskWithAllThatWasWritten() throws IOException {
         var rejections = 0;
         for (var seed = 1; seed <= SEEDS; seed++) {
             var disk = new SimulatedDisk(new SplittableRandom(seed));
@@ -233,7 +233,7 @@ public abstract class LogStoreCrashContract {
     }
 
     @Test
-    void bringsNoWrongEntriesFromADiskThatReadsWrong() throws IOException {
+    void returnsNoWrongEntriesUnderReadFaults() throws IOException {
         var disk = new SimulatedDisk(new SplittableRandom(1));
         var workload = workload(1, PAYLOAD_BYTES);
         run(workload, disk);
@@ -247,7 +247,7 @@ public abstract class LogStoreCrashContract {
     }
 
     @Test
-    void tellsEveryBitThatFlippedOrIsAsItWas() throws IOException {
+    void detectsEveryFlippedBitOrIsUnchanged() throws IOException {
         for (var flip = 0; flip < BITS_FLIPPED; flip++) {
             var disk = new SimulatedDisk(new SplittableRandom(flip));
             var workload = workload(3, PAYLOAD_BYTES);

@@ -85,7 +85,7 @@ public abstract class NetworkFaultsContract {
     }
 
     @Test
-    void neverDeliversWhatWasDamaged() throws Exception {
+    void neverDeliversWhatWasCorrupt() throws Exception {
         for (int place = 3_000; place < 200_000; place += 19_973) {
             try (var network = network(250, 8)) {
                 var link = connect(network);

@@ -83,7 +83,7 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
     }
 
     @Test
-    void refusesADeltaWithoutASnapshot() {
+    void rejectsADeltaWithoutASnapshot() {
         assertThat(store().chain()).isEqualTo(SnapshotChain.NONE);
         assertThatThrownBy(() -> store().extend(metadata(1, 10))).isInstanceOf(IOException.class);
     }
@@ -128,7 +128,7 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
     }
 
     @Test
-    void refusesDeltasThatDoNotFollow() throws IOException {
+    void rejectsDeltasThatDoNotFollow() throws IOException {
         write(metadata(1, 10), noise(1_000));
         var delta = noise(100);
         try (var incoming = receiveDelta(11, metadata(1, 30), delta)) {

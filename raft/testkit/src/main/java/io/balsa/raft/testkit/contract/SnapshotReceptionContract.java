@@ -31,7 +31,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
     }
 
     @Test
-    void goesOnWithAReceptionThatWasClosed() throws IOException {
+    void resumesATransferThatWasClosed() throws IOException {
         var content = noise(1_000_000);
         for (var end = 0; end <= content.length; end += 125_000) {
             try (var incoming = receive(metadata(3, 10), content)) {
@@ -47,7 +47,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
     }
 
     @Test
-    void goesOnWithAReceptionAfterARestart() throws IOException {
+    void resumesATransferAfterARestart() throws IOException {
         var content = noise(1_000_000);
         try (var incoming = receive(metadata(3, 10), content)) {
             feed(incoming, content, 700_000);
@@ -63,7 +63,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
     }
 
     @Test
-    void beginsAnewWithOtherContent() throws IOException {
+    void restartsWithOtherContent() throws IOException {
         var first = noise(200_000);
         var second = noise(200_001);
         try (var incoming = receive(metadata(3, 10), first)) {
@@ -78,7 +78,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
     }
 
     @Test
-    void dropsWhatIsNotWhatItsSenderNamed() throws IOException {
+    void discardsContentWithTheWrongChecksum() throws IOException {
         var content = noise(200_000);
         var changed = content.clone();
         changed[100_000] ^= 1;
@@ -94,7 +94,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
     }
 
     @Test
-    void refusesMoreOrLessThanItsSenderNamed() throws IOException {
+    void rejectsContentOfTheWrongSize() throws IOException {
         var content = noise(1_000);
         try (var incoming = receive(metadata(3, 10), content)) {
             feed(incoming, content, 999);
@@ -108,7 +108,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
     }
 
     @Test
-    void refusesAContentThatIsNotOfItsMark() {
+    void rejectsAnIdThatDoesNotMatchItsMetadata() {
         var id = new SnapshotId(new EntryId(1, 9), 1, 1);
         assertThatThrownBy(() -> store().receive(id, metadata(1, 10)))
                 .isInstanceOf(IllegalArgumentException.class);

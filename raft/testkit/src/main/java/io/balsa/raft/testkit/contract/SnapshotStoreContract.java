@@ -105,7 +105,7 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
     }
 
     @Test
-    void givesUpADraftWhenAnotherIsBegun() throws IOException {
+    void discardsADraftWhenAnotherIsBegun() throws IOException {
         var first = store().begin(metadata(1, 10));
         first.stream().write(noise(10));
         try (var second = store().begin(metadata(1, 20))) {

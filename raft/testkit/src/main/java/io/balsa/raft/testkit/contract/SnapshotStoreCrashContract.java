@@ -41,7 +41,7 @@ public abstract class SnapshotStoreCrashContract {
     }
 
     @Test
-    void comesBackWithTheNewestOrTheOneUnderWayWhereverThePowerFails() throws IOException {
+    void recoversTheOldOrTheNewSnapshotWhereverThePowerFails() throws IOException {
         var found = new HashSet<Long>();
         for (var seed = 1L; seed <= SEEDS; seed++) {
             var isDone = false;
@@ -110,7 +110,7 @@ public abstract class SnapshotStoreCrashContract {
     }
 
     @Test
-    void receivesOnceThereIsRoomOnAFullDisk() throws IOException {
+    void receivesOnceThereIsSpaceOnAFullDisk() throws IOException {
         var disk = disk(1);
         var workload = new SnapshotWorkload();
         try (var store = checked(disk)) {
@@ -160,7 +160,7 @@ public abstract class SnapshotStoreCrashContract {
     }
 
     @Test
-    void handsOutNoWrongBytesWhenReadsGoWrong() throws IOException {
+    void returnsNoWrongBytesUnderReadFaults() throws IOException {
         var disk = disk(1);
         try (var store = checked(disk)) {
             new SnapshotWorkload().write(store, 1);
@@ -180,7 +180,7 @@ public abstract class SnapshotStoreCrashContract {
     }
 
     @Test
-    void tellsEveryBitThatFlippedOrIsAsItWas() throws IOException {
+    void detectsEveryFlippedBitOrIsUnchanged() throws IOException {
         var corrupted = 0;
         for (var flip = 0; flip < BITS_FLIPPED; flip++) {
             var disk = disk(flip);

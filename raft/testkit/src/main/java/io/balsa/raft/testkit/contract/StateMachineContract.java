@@ -116,7 +116,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
     }
 
     @Test
-    void comesBackFromASnapshotAndGoesOnAlike() throws IOException {
+    void restoresASnapshotAndContinuesIdentically() throws IOException {
         var machine = machine();
         apply(machine, 1, commands(4, COMMANDS));
         var copy = machine();
@@ -144,7 +144,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
     }
 
     @Test
-    void comesBackFromASnapshotOfASnapshot() throws IOException {
+    void recoversFromASnapshotOfASnapshot() throws IOException {
         var machine = machine();
         apply(machine, 1, commands(9, COMMANDS));
         var second = machine();
@@ -171,7 +171,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
     }
 
     @Test
-    void writesAViewWhileItGoesOn() throws Exception {
+    void writesAViewWhileItContinues() throws Exception {
         var machine = machine();
         var expected = machine();
         var first = apply(machine, 1, commands(12, COMMANDS));
@@ -206,7 +206,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
     }
 
     @Test
-    void readsASnapshotThatComesInSmallPieces() throws IOException {
+    void readsASnapshotThatComesInSmallChunks() throws IOException {
         var machine = machine();
         apply(machine, 1, commands(20, COMMANDS));
         var copy = machine();

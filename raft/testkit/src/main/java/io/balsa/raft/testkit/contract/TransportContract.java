@@ -70,7 +70,7 @@ public abstract class TransportContract extends TransportLinksContract {
     }
 
     @Test
-    void losesWhatIsForAGroupThatHasNotJoinedAndGoesOn() {
+    void losesWhatIsForAGroupThatHasNotJoinedAndContinues() {
         var two = new Mailbox();
         var one = network().open(ONE);
         var stray = one.join(SECOND, new Mailbox());
@@ -84,7 +84,7 @@ public abstract class TransportContract extends TransportLinksContract {
     }
 
     @Test
-    void saysThatAMemberIsUnreachableOnceTheWayToItIsCut() {
+    void reportsAMemberUnreachableOnceItsLinkIsCut() {
         var one = new Mailbox();
         var two = new Mailbox();
         var link = network().open(ONE).join(FIRST, one);
@@ -98,7 +98,7 @@ public abstract class TransportContract extends TransportLinksContract {
     }
 
     @Test
-    void saysThatAMemberWhichNeverWasThereIsUnreachable() {
+    void reportsAMemberUnreachableThatNeverStarted() {
         var one = new Mailbox();
         var link = network().open(ONE).join(FIRST, one);
 
@@ -120,7 +120,7 @@ public abstract class TransportContract extends TransportLinksContract {
     }
 
     @Test
-    void deliversAgainOnceTheWayIsHealed() {
+    void deliversAgainOnceTheLinkIsHealed() {
         var one = new Mailbox();
         var two = new Mailbox();
         var link = network().open(ONE).join(FIRST, one);
@@ -138,7 +138,7 @@ public abstract class TransportContract extends TransportLinksContract {
 
     @Test
     @Timeout(120)
-    void neverBlocksWhereNobodyListens() {
+    void neverBlocksOnAnUnreachableMember() {
         var link = network().open(ONE).join(FIRST, new Mailbox());
 
         for (int i = 0; i < FLOOD; i++) {
@@ -147,7 +147,7 @@ public abstract class TransportContract extends TransportLinksContract {
     }
 
     @Test
-    void listensToNobodyOfAnotherCluster() {
+    void rejectsMembersOfAnotherCluster() {
         var one = new Mailbox();
         var outsider = new Mailbox();
         network().open(ONE).join(FIRST, one);
@@ -159,7 +159,7 @@ public abstract class TransportContract extends TransportLinksContract {
     }
 
     @Test
-    void dropsWhatIsTooLargeAndGoesOn() {
+    void dropsWhatIsTooLargeAndContinues() {
         var one = new Mailbox();
         var two = new Mailbox();
         var link = network().open(ONE).join(FIRST, one);

@@ -41,7 +41,7 @@ public abstract class TransportLinksContract extends TransportFixture {
     }
 
     @Test
-    void refusesAGroupThatHasJoinedUntilItsLinkIsClosed() {
+    void rejectsAGroupThatHasJoinedUntilItsLinkIsClosed() {
         var first = new Mailbox();
         var second = new Mailbox();
         var link = network().open(ONE).join(FIRST, new Mailbox());
@@ -103,7 +103,7 @@ public abstract class TransportLinksContract extends TransportFixture {
     }
 
     @Test
-    void followsAMemberToTheAddressThatItIsToldLast() {
+    void usesAMembersLatestAddress() {
         var one = new Mailbox();
         var two = new Mailbox();
         var three = new Mailbox();
@@ -145,7 +145,7 @@ public abstract class TransportLinksContract extends TransportFixture {
     }
 
     @Test
-    void takesAnAddressThatItDoesNotUnderstandForNone() {
+    void ignoresAnUnparsableAddress() {
         var two = new Mailbox();
         var link = network().open(ONE).join(FIRST, new Mailbox());
         network().open(TWO).join(FIRST, two);

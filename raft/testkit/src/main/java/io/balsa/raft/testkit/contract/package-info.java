@@ -14,9 +14,9 @@
 ///   `remembersTheMembershipsThatWereNotDropped`
 /// - `last_membership_in_log_multi_step`: `findsTheMembershipsAmongManyEntries`
 /// - `get_membership_from_empty_log_and_sm`, `get_initial_state_membership_from_empty_log_and_sm`:
-///   `isEmptyBehindItsBaseAfterAReset`; the membership is the snapshot's:
+///   `isEmptyAfterItsBaseAfterAReset`; the membership is the snapshot's:
 ///   `readsBackWhatWasWrittenOfAnySize`
-/// - `get_membership_from_log_le_sm_last_applied`: `tellsTheMembershipsBehindItsBase`, and in
+/// - `get_membership_from_log_le_sm_last_applied`: `reportsTheMembershipsAfterItsBase`, and in
 ///   raft-node `RestoredStateTest#findsOneMembershipWhereSnapshotAndLogHoldTheSame`
 /// - `get_membership_from_log_gt_sm_last_applied_1`, `_2`,
 ///   `get_initial_state_membership_from_log_insm_is_smaller`:
@@ -25,8 +25,8 @@
 ///   `RestoredStateTest#takesTheMembershipOfTheSnapshotThatIsNewerThanThatOfTheLog`,
 ///   `#takesTheMembershipOfTheSnapshotWhenTheLogHasNoneBehindIt`
 /// - `get_initial_state_with_state`: `remembersBallotAndLogTogether`
-/// - `get_initial_state_last_log_gt_sm`: `givesUpItsFront`
-/// - `get_initial_state_last_log_lt_sm`: `goesOnBehindAnEntryItNeverHad`
+/// - `get_initial_state_last_log_gt_sm`: `purgesAPrefix`
+/// - `get_initial_state_last_log_lt_sm`: `continuesAfterAnEntryItNeverHad`
 /// - `get_initial_state_inverted_log_order`:
 ///   `RestoredStateTest#refusesASnapshotOfAnEarlierTermThanTheLogBeginsWith`; what was not
 ///   committed may be of a later term:
@@ -35,7 +35,7 @@
 ///   `RestoredStateTest#refusesASnapshotThatEndsWithAnotherEntryThanTheLogBeginsBehind`; what was
 ///   not committed may differ: `#beginsAnewBehindASnapshotThatTheLogContradicts`
 /// - `get_initial_state_log_ids`, `get_log_id`: `remembersTermsAndSizes`,
-///   `remembersTermsAndSizesBehindItsBase`
+///   `remembersTermsAndSizesAfterItsBase`
 /// - `get_initial_state_re_apply_committed`: no store keeps the commit index, because the group
 ///   tells it again: `RestoredStateTest#appliesWhatWasCommittedBehindTheSnapshotOnceMore`
 /// - `save_vote`: `remembersTheLastBallot`, `changesTheBallotAloneWithoutTouchingTheLog`
@@ -43,19 +43,20 @@
 /// - `limited_get_log_entries`: `readsNoMoreThanFitsButAtLeastOne`
 /// - `leader_bounded_stream`: `leavesOutWhatWasDroppedMeanwhile`: entries carry their terms, and
 ///   the reader compares
-/// - `try_get_log_entry`: `readsEachEntryByItself`
+/// - `try_get_log_entry`: `readsEachEntryIndividually`
 /// - `log_reader_reads_new_entries`: `showsAWriteToOtherThreadsOnceItReturned`
 /// - `get_log_state`, `last_id_in_log`: `knowsItsEndWhenAllIsPurged`
 /// - `purge_logs_upto_0`: `purgesNothingThroughTheBeginning`
-/// - `purge_logs_upto_5`: `givesUpItsFront`, `givesUpMoreAndMoreAndNeverGoesBack`
-/// - `purge_logs_upto_20` (beyond the end): a reset: `goesOnBehindAnEntryItNeverHad`
+/// - `purge_logs_upto_5`: `purgesAPrefix`, `purgesRepeatedlyAndNeverRegresses`
+/// - `purge_logs_upto_20` (beyond the end): a reset: `continuesAfterAnEntryItNeverHad`
 /// - `delete_logs_after_11`: `keepsEverythingUpToItsEnd`
 /// - `delete_logs_after_5`: `dropsWhatFollowsTheEntriesToKeep`
 /// - `delete_logs_after_0`, `_none`: `dropsEverything`
-/// - `append_to_log`: `goesOnWhereItStoppedAgainAndAgain`
+/// - `append_to_log`: `resumesAppendingAfterEachReopen`
 /// - `snapshot_meta`, `snapshot_meta_optional`: `startsWithoutASnapshot`,
 ///   `movesToLaterEntriesAndNeverBack`
-/// - `transfer_snapshot`: `receivesWhatAnotherMemberWrote`, `comesBackFromASnapshotAndGoesOnAlike`
+/// - `transfer_snapshot`: `receivesWhatAnotherMemberWrote`,
+///   `restoresASnapshotAndContinuesIdentically`
 /// - `apply_single`, `apply_multiple`: `goesThroughTheSameStatesWithTheSameCommands`
 /// - `last_applied_state`: `hasTheEffectOfACommandWithItsIdWhereverThePowerFails`, and in raft-node
 ///   `DurableStateMachineTest#goesOnWhereItStandsInTheLog`, checked by

@@ -63,7 +63,7 @@ class BrokenStateMachinesTest {
 
     @ParameterizedTest
     @MethodSource("brokenMachines")
-    void isFoundOut(Broken broken) {
+    void isDetected(Broken broken) {
         for (var trial : broken.trials) {
             var test =
                     new WordCounterTest() {
@@ -87,7 +87,7 @@ class BrokenStateMachinesTest {
     }
 
     @Test
-    void knowsMoreThanOneWay() {
+    void coversSeveralKindsOfBug() {
         assertThat(brokenMachines()).hasSizeGreaterThan(5);
     }
 

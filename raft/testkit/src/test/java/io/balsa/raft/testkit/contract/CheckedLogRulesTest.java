@@ -29,11 +29,11 @@ import java.util.function.UnaryOperator;
 
 /// Checks that the run-time check of logs names each broken rule.
 class CheckedLogRulesTest {
-    private final UnruledLog unruled = new UnruledLog();
+    private final MisbehavingLog unruled = new MisbehavingLog();
     private final LogStore log = new CheckedLogStore(unruled);
 
     /// A log that accepts everything, and returns what the test says.
-    private static final class UnruledLog implements LogStore {
+    private static final class MisbehavingLog implements LogStore {
         private final MemoryLog log = new MemoryLog();
         private RecoveredLog recovery = log.recovery();
         private @Nullable IOException failure;
@@ -118,7 +118,7 @@ class CheckedLogRulesTest {
     }
 
     @Test
-    void aFullDiskIsTriedAgain() throws IOException {
+    void aWriteToAFullDiskIsRetried() throws IOException {
         unruled.failure = new DiskFullException("simulated full disk");
         assertThatThrownBy(() -> write(0, commands(1, 1, 2))).isInstanceOf(DiskFullException.class);
         unruled.failure = null;
@@ -128,7 +128,7 @@ class CheckedLogRulesTest {
     }
 
     @Test
-    void nobodyWritesAfterAFailure() {
+    void noWriteFollowsAFailure() {
         unruled.failure = new IOException("broken in this test");
         assertThatThrownBy(() -> write(0, commands(1, 1, 2))).isSameAs(unruled.failure);
         unruled.failure = null;
@@ -144,7 +144,7 @@ class CheckedLogRulesTest {
     }
 
     @Test
-    void answersAreWhatWasAskedFor() throws IOException {
+    void readsReturnWhatWasRequested() throws IOException {
         write(0, commands(1, 1, 10));
         var rule = "requested range without gaps";
         unruled.lie = entries -> entries.subList(1, entries.size());
@@ -162,21 +162,21 @@ class CheckedLogRulesTest {
     }
 
     @Test
-    void nobodyUsesWhatWasClosed() throws IOException {
+    void aClosedStoreIsNotUsed() throws IOException {
         log.close();
         assertBreaks("closed store", () -> log.read(1, 1, 1));
         assertBreaks("closed store", () -> write(0, List.of()));
     }
 
     @Test
-    void recoveryTellsTheSizeOfEveryEntry() {
+    void recoveryReportsTheSizeOfEveryEntry() {
         var noSizes = new EntrySizeTable(1);
         unruled.recovery = new RecoveredLog(Ballot.NONE, oneEntry(List.of()), noSizes);
         assertBreaks("the size of every entry", () -> new CheckedLogStore(unruled));
     }
 
     @Test
-    void recoveryTellsMembershipsOfEntriesThatAreThere() {
+    void recoveryReportsMembershipsOfEntriesThatAreThere() {
         var sizes = new EntrySizeTable(1);
         sizes.append(7);
         var rule = "memberships of existing entries";

@@ -21,11 +21,11 @@ import java.nio.ByteBuffer;
 class CheckedMachineRulesTest {
     private static final String ONE_THREAD = "one thread at a time applies, views and restores";
 
-    private final UnruledMachine unruled = new UnruledMachine();
+    private final MisbehavingMachine unruled = new MisbehavingMachine();
     private final CheckedStateMachine<Integer> machine = new CheckedStateMachine<>(unruled);
 
     /// A state machine that behaves as the test says.
-    private static final class UnruledMachine implements StateMachine<Integer> {
+    private static final class MisbehavingMachine implements StateMachine<Integer> {
         private EntryId applied = EntryId.NONE;
         private Runnable meanwhile = () -> {};
 

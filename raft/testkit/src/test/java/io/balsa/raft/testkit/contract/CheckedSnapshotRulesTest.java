@@ -47,14 +47,14 @@ class CheckedSnapshotRulesTest {
     }
 
     @Test
-    void aSnapshotCoversTheMembershipItTells() {
+    void aSnapshotCoversTheMembershipItReports() {
         var early = new MembershipEntry(new EntryId(1, 11), voters(1));
         var rule = "including that of its membership";
         assertBreaks(rule, () -> store.begin(new SnapshotMetadata(MARK.last(), early)));
     }
 
     @Test
-    void nobodyUsesAStoreThatWasClosed() throws IOException {
+    void aClosedStoreIsNotUsed() throws IOException {
         store.close();
         assertBreaks("a closed store", () -> store.begin(MARK));
         assertBreaks("a closed store", store::open);
@@ -87,7 +87,7 @@ class CheckedSnapshotRulesTest {
     }
 
     @Test
-    void nobodyUsesADraftThatIsOver() throws IOException {
+    void anEndedDraftIsNotUsed() throws IOException {
         var rule = "a failed, finished or closed draft";
         var finished = store.begin(MARK);
         finished.finish();
@@ -108,7 +108,7 @@ class CheckedSnapshotRulesTest {
     }
 
     @Test
-    void whatIsReceivedIsWhatWasAskedFor() {
+    void theIncomingSnapshotIsTheRequestedOne() {
         unruled.id = CheckedSnapshotRulesTest::ofOtherBytes;
         assertBreaks("the incoming snapshot is the requested one", this::receive);
     }
@@ -133,7 +133,7 @@ class CheckedSnapshotRulesTest {
     }
 
     @Test
-    void nobodyUsesAReceptionThatIsOver() throws IOException {
+    void anEndedIncomingSnapshotIsNotUsed() throws IOException {
         var rule = "a failed, finished or closed incoming snapshot";
         var closed = receive();
         closed.close();
@@ -154,7 +154,7 @@ class CheckedSnapshotRulesTest {
     }
 
     @Test
-    void theContentOfAFileIsOfWhatItStandsFor() throws IOException {
+    void theIdOfAFileMatchesItsMetadata() throws IOException {
         write();
         unruled.id = CheckedSnapshotRulesTest::ofAnotherEntry;
         assertBreaks("a file's id matches its metadata", store::open);
@@ -173,7 +173,7 @@ class CheckedSnapshotRulesTest {
     }
 
     @Test
-    void nobodyReadsFromAFileThatWasClosed() throws IOException {
+    void aClosedFileIsNotRead() throws IOException {
         write();
         var file = requireNonNull(store.open());
         file.close();

@@ -34,7 +34,7 @@ class DiskSnapshotsTest {
     private final SnapshotWorkload life = new SnapshotWorkload();
 
     @Test
-    void losesOnlyTheLastOfALongReceptionWhenThePowerFails() throws IOException {
+    void losesOnlyTheLastOfALongTransferWhenThePowerFails() throws IOException {
         var content = noise(50 << 20);
         var metadata = metadata(1);
         var id = new SnapshotId(metadata.last(), content.length, checksum(content));
@@ -55,7 +55,7 @@ class DiskSnapshotsTest {
     }
 
     @Test
-    void leavesNothingBehindOnAFullDisk() throws IOException {
+    void leavesNothingAfterOnAFullDisk() throws IOException {
         var full = 0;
         try (var store = DiskSnapshots.open(disk)) {
             life.write(store, 1);
@@ -84,7 +84,7 @@ class DiskSnapshotsTest {
     }
 
     @Test
-    void tellsEveryFlippedBit() throws IOException {
+    void reportsEveryFlippedBit() throws IOException {
         var content = noise(300);
         try (var store = DiskSnapshots.open(disk);
                 var draft = store.begin(metadata(1))) {
@@ -113,7 +113,7 @@ class DiskSnapshotsTest {
     }
 
     @Test
-    void tellsFlippedBitsInManyBlocks() throws IOException {
+    void reportsFlippedBitsInManyBlocks() throws IOException {
         try (var store = DiskSnapshots.open(disk)) {
             life.write(store, 1);
         }
@@ -156,7 +156,7 @@ class DiskSnapshotsTest {
     }
 
     @Test
-    void deletesAReceptionThatANewerSnapshotMadeUseless() throws IOException {
+    void deletesATransferThatANewerSnapshotMadeUseless() throws IOException {
         try (var store = DiskSnapshots.open(disk)) {
             life.receive(store, 1, CONTENT_BYTES / 2);
             life.write(store, 2);
@@ -166,7 +166,7 @@ class DiskSnapshotsTest {
     }
 
     @Test
-    void refusesDeltasWithoutWhatTheyContinue() throws IOException {
+    void rejectsDeltasWithoutWhatTheyContinue() throws IOException {
         try (var store = DiskSnapshots.open(disk)) {
             life.writeWithDelta(store);
         }
@@ -239,7 +239,7 @@ class DiskSnapshotsTest {
     }
 
     @Test
-    void refusesAFileUnderAnotherName() throws IOException {
+    void rejectsAFileUnderAnotherName() throws IOException {
         try (var store = DiskSnapshots.open(disk)) {
             life.write(store, 1);
         }

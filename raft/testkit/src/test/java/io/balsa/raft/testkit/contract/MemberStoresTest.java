@@ -82,7 +82,7 @@ class MemberStoresTest {
     }
 
     @Test
-    void leavesSoundFilesAlone() throws IOException {
+    void leavesIntactFilesAlone() throws IOException {
         purge();
         var stores = repair();
         assertThat(stores.repairs()).isEmpty();
@@ -112,7 +112,7 @@ class MemberStoresTest {
 
     /// The member may have received some entries again, and more than it had.
     @Test
-    void remembersTheLaterEndIfItsLogIsDamagedAgain() throws IOException {
+    void remembersTheLaterEndIfItsLogIsCorruptAgain() throws IOException {
         corrupt(LOG);
         var stores = repair();
         var ballot = BALLOT.withCorruption(LAST);
@@ -130,7 +130,7 @@ class MemberStoresTest {
     }
 
     @Test
-    void beginsEmptyIfTheLogNeedsTheDamagedSnapshot() throws IOException {
+    void beginsEmptyIfTheLogNeedsTheCorruptSnapshot() throws IOException {
         purge();
         corrupt(SNAPSHOTS);
         var stores = repair();
@@ -139,14 +139,14 @@ class MemberStoresTest {
     }
 
     @Test
-    void beginsWithoutATermIfTheBallotIsDamagedToo() throws IOException {
+    void beginsWithoutATermIfTheBallotIsCorruptToo() throws IOException {
         disk.flipBit("ballot", 100);
         disk.flipBit("ballot", 8 * 4_096 + 100);
         assertFound(repair(), Ballot.NONE.withCorruption(Ballot.UNKNOWN), 0, SNAPSHOT);
     }
 
     @Test
-    void keepsDamagedFilesUntilTheMemberHasEverythingAgain() throws IOException {
+    void keepsCorruptFilesUntilTheMemberHasEverythingAgain() throws IOException {
         corrupt(LOG);
         var stores = repair();
         assertThat(disk.list()).contains("0000000001.log.damaged");
@@ -157,7 +157,7 @@ class MemberStoresTest {
     }
 
     @Test
-    void refusesDataThatMustNotBeUsed() throws IOException {
+    void rejectsDataThatMustNotBeUsed() throws IOException {
         try (var log = SegmentedLog.open(disk, SEGMENT_BYTES)) {
             log.markUnusable("it has diverged");
         }
@@ -168,7 +168,7 @@ class MemberStoresTest {
     }
 
     @Test
-    void reportsADamagedSnapshotIfItMayNotRepair() throws IOException {
+    void reportsACorruptSnapshotIfItMayNotRepair() throws IOException {
         var name = disk.list().stream().filter(file -> file.endsWith(SNAPSHOTS)).findFirst();
         disk.flipBit(name.orElseThrow(), 100);
         assertThatThrownBy(() -> MemberStores.open(files(), disk, false))

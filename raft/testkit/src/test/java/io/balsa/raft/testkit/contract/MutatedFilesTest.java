@@ -68,7 +68,7 @@ class MutatedFilesTest {
     }
 
     @Test
-    void areRefusedOrHoldWhatWasWritten() throws IOException {
+    void areRejectedOrHoldWhatWasWritten() throws IOException {
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
         var rejected = 0;
         var read = 0;

@@ -37,7 +37,7 @@ class LinearizabilityCheckerTest {
 
     /// 1: put a ─ put b 2: get a
     @Test
-    void refusesAStaleRead() {
+    void rejectsAStaleRead() {
         put(1, "a", 0, 1);
         put(1, "b", 2, 3);
         get(2, "a", 4, 5);
@@ -57,7 +57,7 @@ class LinearizabilityCheckerTest {
 
     /// 1: ├─── put a ───┤ 2: get a 3: get –
     @Test
-    void refusesAValueThatComesAndGoes() {
+    void rejectsAValueThatComesAndGoes() {
         put(1, "a", 0, 10);
         get(2, "a", 1, 2);
         get(3, null, 5, 6);
@@ -67,7 +67,7 @@ class LinearizabilityCheckerTest {
 
     /// 1: ├─── put a ───┤ 2: ├─── put b ───┤ 3: get a ─ get b
     @Test
-    void refusesAnOrderOfWritesThatChangesAfterThem() {
+    void rejectsAnOrderOfWritesThatChangesAfterThem() {
         put(1, "a", 0, 10);
         put(2, "b", 0, 10);
         get(3, "a", 11, 12);
@@ -98,7 +98,7 @@ class LinearizabilityCheckerTest {
 
     /// 1: put a … 2: get a
     @Test
-    void refusesAReadOfAWriteThatIsStillToCome() {
+    void rejectsAReadOfAWriteThatIsStillToCome() {
         open(1, new Action.Put("a"), 5);
         get(2, "a", 0, 1);
 
@@ -107,7 +107,7 @@ class LinearizabilityCheckerTest {
 
     /// 1: put a … (once) 2: get a ─ delete ─ get a
     @Test
-    void refusesAnOpenWriteThatHappensTwice() {
+    void rejectsAnOpenWriteThatHappensTwice() {
         open(1, new Action.Put("a"), 0);
         get(2, "a", 1, 2);
         ended(2, new Action.Delete(), new Result.Deleted(true), 3, 4);
@@ -118,7 +118,7 @@ class LinearizabilityCheckerTest {
 
     /// 1: ├ cas – → a: yes ┤ 2: ├ cas – → b: yes ┤
     @Test
-    void refusesTwoWinnersOfOneComparison() {
+    void rejectsTwoWinnersOfOneComparison() {
         ended(1, new Action.CompareAndSet(null, "a"), new Result.Compared(true), 0, 10);
         ended(2, new Action.CompareAndSet(null, "b"), new Result.Compared(true), 0, 10);
 
@@ -136,7 +136,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void judgesKeysOneByOneAndNamesTheBadOne() {
+    void checksKeysSeparatelyAndNamesTheBadOne() {
         operations.add(
                 new RecordedOperation<>(1, "x", new Action.Put("a"), 0, 1, new Result.Done()));
         operations.add(
@@ -193,7 +193,7 @@ class LinearizabilityCheckerTest {
 
     @Test
     @Timeout(120)
-    void refusesTheHistoryOfARegisterThatWentBack() {
+    void rejectsTheHistoryOfARegisterThatWentBack() {
         for (var seed = 0; seed < 300; seed++) {
             operations.clear();
             runARealRegister(new SplittableRandom(seed), 40);

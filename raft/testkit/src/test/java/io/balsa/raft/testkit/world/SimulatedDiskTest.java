@@ -32,7 +32,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void refusesEverythingWithoutPower() throws IOException {
+    void rejectsEverythingWithoutPower() throws IOException {
         var file = disk.create("a", FILE_BYTES);
         disk.cutPower();
 
@@ -107,7 +107,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void flipsTheBitItIsTold() throws IOException {
+    void flipsTheGivenBit() throws IOException {
         disk.create("a", 2).write(0, bytes("ab"));
 
         disk.flipBit("a", 8);
@@ -161,7 +161,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void hasNoRoomForMoreThanItsLimitInAFileThatGrows() throws IOException {
+    void limitsAGrowingFileToItsCapacity() throws IOException {
         disk.limitCapacity(100);
         var file = disk.grow("a");
         file.append(bytes("x".repeat(60)));
@@ -187,7 +187,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void spoilsAsManyReadsAsItIsTold() throws IOException {
+    void failsReadsAtTheGivenRate() throws IOException {
         disk.create("a", 1).write(0, bytes("a"));
         disk.setReadFaults(new ReadFaults(0.2, 0.2));
         var errors = 0;

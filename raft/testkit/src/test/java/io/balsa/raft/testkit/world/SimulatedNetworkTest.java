@@ -52,7 +52,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void losesRepeatsAndReordersAsItsConditionsSay() {
+    void losesDuplicatesAndReordersAsConfigured() {
         network.setConditions(new NetworkConditions(DELAY, DELAY, 0.2, 0.2, 0, 1, false));
         sendHundred();
 
@@ -81,7 +81,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void deliversToAPausedMemberOnceItGoesOn() {
+    void deliversToAPausedMemberOnceItContinues() {
         processOfTwo.pause();
         linkOfOne.send(TWO, message(1));
         time.runUntil(10_000);
@@ -92,7 +92,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void tellsTheSenderThatAMemberIsGone() {
+    void reportsTheSenderThatAMemberIsGone() {
         processOfTwo.crash();
         linkOfOne.send(TWO, message(1));
         time.runUntil(10_000);

@@ -21,7 +21,7 @@ class SimulatedRuntimeTest {
     private final List<Long> runs = new ArrayList<>();
 
     @Test
-    void foldsWakesThatComeBeforeTheRun() {
+    void coalescesWakeUpsBeforeTheRun() {
         var lane = machine(DriftingClock.TRUE).boot().lane("a", this::noteRun);
 
         lane.wake();
@@ -54,7 +54,7 @@ class SimulatedRuntimeTest {
     }
 
     @Test
-    void keepsAppointmentsByTheMachinesOwnClock() {
+    void firesTimersByTheMachinesOwnClock() {
         var machine = machine(new DriftingClock(1_000, 2));
         var runtime = machine.boot();
         var shown = new ArrayList<Long>();
@@ -67,7 +67,7 @@ class SimulatedRuntimeTest {
     }
 
     @Test
-    void keepsOnlyTheLatestAppointment() {
+    void keepsOnlyTheLatestTimer() {
         var lane = machine(DriftingClock.TRUE).boot().lane("a", this::noteRun);
 
         lane.wakeAt(50);
