@@ -44,7 +44,7 @@ final class Churn {
     void run(int steps) {
         for (var step = 0; step < steps; step++) {
             cluster.runQuietly(this::move);
-            look();
+            checkSafety();
             sendFromNonMember(step);
         }
     }
@@ -74,7 +74,7 @@ final class Churn {
     }
 
     private void deliverSome() {
-        for (var letter = random.nextInt(8); letter >= 0; letter--) {
+        for (var envelope = random.nextInt(8); envelope >= 0; envelope--) {
             cluster.deliverOne(random);
         }
     }
@@ -129,7 +129,7 @@ final class Churn {
 
     /// Checks Election Safety, State Machine Safety and Log Matching of committed entries (Figure
     /// 3).
-    private void look() {
+    private void checkSafety() {
         for (var id = 1; id <= MEMBERS; id++) {
             var member = cluster.member(id);
             if (member.isRunning()) {
@@ -195,7 +195,7 @@ final class Churn {
                 cluster.pass(50);
                 cluster.deliverAll();
             });
-            look();
+            checkSafety();
         }
         var leader = soleLeader();
         var membership = leader.raft().membership();

@@ -20,7 +20,7 @@ class ClockTest {
         var log = new LogSlice(EntryId.NONE, List.of(FIRST), 1, List.of(membership));
         var config = new RaftConfig(SELF, TIMING, Limits.DEFAULT);
         var found = new PersistedState(new Ballot(1, null), log);
-        var member = new Raft(config, found, _ -> 10, TraceCluster.dice(SELF));
+        var member = new Raft(config, found, _ -> 10, TraceCluster.random(SELF));
         member.start(LONG_BEFORE_ZERO);
 
         var now = member.deadline();

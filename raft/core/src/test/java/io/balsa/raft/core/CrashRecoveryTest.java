@@ -224,7 +224,7 @@ class CrashRecoveryTest {
     void isStickyAfterARestartWithOnlyABallot() {
         var config = new RaftConfig(LoneMember.SELF, TIMING, Limits.DEFAULT);
         var found = new PersistedState(new Ballot(2, null), LogSlice.EMPTY);
-        var member = new Raft(config, found, _ -> 10, TraceCluster.dice(LoneMember.SELF));
+        var member = new Raft(config, found, _ -> 10, TraceCluster.random(LoneMember.SELF));
         member.start(0);
 
         member.step(0, new Event.Received(TWO, new RequestPreVote(3, FIRST)));

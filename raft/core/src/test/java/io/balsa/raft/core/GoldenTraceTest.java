@@ -15,39 +15,39 @@ import java.util.List;
 /// expected output in the same file. `-Dgolden.rewrite` records the actual output. Review the diff
 /// like code.
 class GoldenTraceTest {
-    private static final Path FOLDER = Path.of("src/test/resources/traces");
+    private static final Path DIRECTORY = Path.of("src/test/resources/traces");
 
-    static List<Path> stories() throws IOException {
-        try (var stories = Files.list(FOLDER)) {
-            return stories.sorted().toList();
+    static List<Path> traces() throws IOException {
+        try (var traces = Files.list(DIRECTORY)) {
+            return traces.sorted().toList();
         }
     }
 
     @ParameterizedTest
     @MethodSource("stories")
-    void membersProduceTheRecordedOutput(Path story) throws IOException {
-        var written = Files.readString(story);
+    void membersProduceTheRecordedOutput(Path trace) throws IOException {
+        var written = Files.readString(trace);
 
         var played = play(written);
 
         if (System.getProperty("golden.rewrite") != null) {
-            Files.writeString(story, played);
+            Files.writeString(trace, played);
         }
         assertThat(played).isEqualTo(written);
     }
 
     /// Returns the script with the actual output in place of the expected one.
-    private static String play(String story) {
+    private static String play(String trace) {
         var cluster = new TraceCluster();
         var script = new TraceScript(cluster);
         var played = new StringBuilder();
-        for (var block : blocks(story)) {
+        for (var block : blocks(trace)) {
             for (var line : block.words()) {
                 played.append(line).append('\n');
             }
             block.commands().forEach(script::run);
-            var told = cluster.takeOutput();
-            played.append("----\n").append(told).append('\n');
+            var output = cluster.takeOutput();
+            played.append("----\n").append(output).append('\n');
         }
         return played.toString().stripTrailing() + "\n";
     }
@@ -59,11 +59,11 @@ class GoldenTraceTest {
         }
     }
 
-    private static List<Block> blocks(String story) {
+    private static List<Block> blocks(String trace) {
         var blocks = new ArrayList<Block>();
         var words = new ArrayList<String>();
         var isInOutput = false;
-        for (var line : story.lines().toList()) {
+        for (var line : trace.lines().toList()) {
             if (line.equals("----")) {
                 blocks.add(new Block(List.copyOf(words)));
                 words.clear();

@@ -96,9 +96,9 @@ class LearnerCatchUpTest {
         leader.hear(TWO, new Appended(3, 3, leader.now()));
         assertThat(configured(leader)).isEmpty();
 
-        var told = leader.sent(FOUR, Message.Heartbeat.class);
-        assertThat(told.commit()).isEqualTo(3);
-        leader.hear(FOUR, new Message.HeartbeatResponse(3, 3, told.stamp()));
+        var output = leader.sent(FOUR, Message.Heartbeat.class);
+        assertThat(output.commit()).isEqualTo(3);
+        leader.hear(FOUR, new Message.HeartbeatResponse(3, 3, output.stamp()));
         assertThat(configured(leader)).hasSize(1);
     }
 

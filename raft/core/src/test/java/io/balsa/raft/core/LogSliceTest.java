@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 
 class LogSliceTest {
-    private static void refuses(String why, long lastIndex, EntryId... termStarts) {
+    private static void assertRejects(String why, long lastIndex, EntryId... termStarts) {
         assertThatThrownBy(() ->
                         new LogSlice(new EntryId(2, 5), List.of(termStarts), lastIndex, List.of()))
                 .hasMessageContaining(why);
@@ -15,12 +15,12 @@ class LogSliceTest {
 
     @Test
     void rejectsWhatNoLogCanHold() {
-        refuses("terms cover the slice", 7);
-        refuses("terms cover the slice", 5, new EntryId(2, 6));
-        refuses("no gap", 9, new EntryId(2, 7));
-        refuses("terms never decrease", 9, new EntryId(1, 6));
-        refuses("terms never decrease", 9, new EntryId(4, 6), new EntryId(3, 8));
-        refuses("indexes increase", 9, new EntryId(3, 6), new EntryId(4, 6));
-        refuses("ends after its last term starts", 7, new EntryId(3, 6), new EntryId(4, 8));
+        assertRejects("terms cover the slice", 7);
+        assertRejects("terms cover the slice", 5, new EntryId(2, 6));
+        assertRejects("no gap", 9, new EntryId(2, 7));
+        assertRejects("terms never decrease", 9, new EntryId(1, 6));
+        assertRejects("terms never decrease", 9, new EntryId(4, 6), new EntryId(3, 8));
+        assertRejects("indexes increase", 9, new EntryId(3, 6), new EntryId(4, 6));
+        assertRejects("ends after its last term starts", 7, new EntryId(3, 6), new EntryId(4, 8));
     }
 }

@@ -42,7 +42,7 @@ final class LoneMember {
     /// A member that restores `state` from its disk. Its entries have 10 bytes each.
     LoneMember(RaftOptions options, PersistedState state) {
         var config = new RaftConfig(SELF, TIMING, Limits.DEFAULT, options);
-        raft = new Raft(config, state, _ -> 10, TraceCluster.dice(SELF));
+        raft = new Raft(config, state, _ -> 10, TraceCluster.random(SELF));
         raft.start(0);
         now = TIMING.electionMinNanos(); // Its stickiness after the start has expired.
     }

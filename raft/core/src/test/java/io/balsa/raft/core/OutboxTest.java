@@ -14,7 +14,7 @@ class OutboxTest {
                             MemberId.of(1), LoneMember.TIMING, Limits.DEFAULT, RaftOptions.DEFAULT),
                     PersistedState.NONE,
                     _ -> 10,
-                    TraceCluster.dice(MemberId.of(1)));
+                    TraceCluster.random(MemberId.of(1)));
 
     /// Messages that waited are sent without their entries, which are no longer in memory.
     @Test

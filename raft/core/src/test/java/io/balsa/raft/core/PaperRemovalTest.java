@@ -95,10 +95,10 @@ class PaperRemovalTest {
             leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now()));
             leader.hear(THREE, new Appended(2, 4, leader.now()));
             leader.pass(TIMING.heartbeatNanos());
-            var told = leader.sent(THREE, Heartbeat.class);
-            assertThat(told.commit()).isEqualTo(4);
+            var output = leader.sent(THREE, Heartbeat.class);
+            assertThat(output.commit()).isEqualTo(4);
 
-            leader.hear(THREE, new HeartbeatResponse(2, 4, told.stamp()));
+            leader.hear(THREE, new HeartbeatResponse(2, 4, output.stamp()));
             leader.pass(TIMING.heartbeatNanos());
 
             assertThat(leader.sentTo(THREE)).isEmpty();
@@ -114,10 +114,10 @@ class PaperRemovalTest {
             leader.forget();
             leader.raft().step(leader.now(), new Event.HeartbeatRequested());
             leader.hear(TWO, new Appended(2, 4, 0));
-            var told = leader.sent(THREE, Heartbeat.class);
-            assertThat(told.commit()).isEqualTo(4);
+            var output = leader.sent(THREE, Heartbeat.class);
+            assertThat(output.commit()).isEqualTo(4);
 
-            leader.hear(THREE, new HeartbeatResponse(2, 4, told.stamp()));
+            leader.hear(THREE, new HeartbeatResponse(2, 4, output.stamp()));
 
             assertThat(leader.raft().matched()).doesNotContainKey(THREE);
         }
@@ -126,9 +126,9 @@ class PaperRemovalTest {
         void section6_areNotNotifiedWhileTheyLackTheEntry() {
             var leader = leaderWithoutThree();
             leader.pass(TIMING.heartbeatNanos());
-            var told = leader.sent(THREE, Heartbeat.class);
+            var output = leader.sent(THREE, Heartbeat.class);
 
-            leader.hear(THREE, new HeartbeatResponse(2, 3, told.stamp()));
+            leader.hear(THREE, new HeartbeatResponse(2, 3, output.stamp()));
 
             assertThat(leader.raft().matched()).containsEntry(THREE, 3L);
         }

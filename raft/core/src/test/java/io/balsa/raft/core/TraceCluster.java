@@ -20,9 +20,9 @@ final class TraceCluster {
     private static final Timing TIMING = new Timing(100 * MILLI, 1_000 * MILLI, 2_000 * MILLI);
 
     private final SortedMap<MemberId, TraceMember> members = new TreeMap<>();
-    private final List<Letter> letters = new ArrayList<>();
+    private final List<Envelope> envelopes = new ArrayList<>();
     private final SortedMap<MemberId, Integer> priorities = new TreeMap<>();
-    private final StringBuilder told = new StringBuilder();
+    private final StringBuilder output = new StringBuilder();
     private Limits limits = Limits.DEFAULT;
     private RaftOptions.Retention retention = RaftOptions.Retention.DEFAULT;
     private double drift = RaftOptions.NO_LEASE;
@@ -31,17 +31,17 @@ final class TraceCluster {
     private Set<MemberId> apart = new TreeSet<>();
 
     /// A message that was sent and has not arrived.
-    private record Letter(MemberId from, MemberId to, Message message) {}
+    private record Envelope(MemberId from, MemberId to, Message message) {}
 
     String takeOutput() {
-        var text = told.toString();
-        told.setLength(0);
+        var text = output.toString();
+        output.setLength(0);
         return text;
     }
 
     void tell(String line) {
         if (!isQuiet) {
-            told.append(line).append('\n');
+            output.append(line).append('\n');
         }
     }
 
@@ -94,39 +94,40 @@ final class TraceCluster {
 
     /// Delivers messages until there are none left.
     void deliverAll() {
-        while (!letters.isEmpty()) {
-            deliver(letters.removeFirst());
+        while (!envelopes.isEmpty()) {
+            deliver(envelopes.removeFirst());
         }
     }
 
     void deliver(MemberId from, MemberId to) {
-        for (var letter : take(one -> one.from().equals(from) && one.to().equals(to))) {
-            deliver(letter);
+        for (var envelope : take(one -> one.from().equals(from) && one.to().equals(to))) {
+            deliver(envelope);
         }
     }
 
-    private void deliver(Letter letter) {
-        if (member(letter.to().value()).isRunning()) {
-            member(letter.to().value()).step(new Event.Received(letter.from(), letter.message()));
+    private void deliver(Envelope envelope) {
+        if (member(envelope.to().value()).isRunning()) {
+            member(envelope.to().value())
+                    .step(new Event.Received(envelope.from(), envelope.message()));
         }
     }
 
     void drop(MemberId from, MemberId to) {
-        for (var letter : take(one -> one.from().equals(from) && one.to().equals(to))) {
-            tell(letter.from() + "-x " + letter.to() + " " + letter.message());
+        for (var envelope : take(one -> one.from().equals(from) && one.to().equals(to))) {
+            tell(envelope.from() + "-x " + envelope.to() + " " + envelope.message());
         }
     }
 
     /// Loses all messages to and from `member`.
     void dropAllOf(MemberId member) {
-        take(letter -> letter.from().equals(member) || letter.to().equals(member));
+        take(envelope -> envelope.from().equals(member) || envelope.to().equals(member));
     }
 
     void duplicate(MemberId from, MemberId to) {
-        letters.stream()
+        envelopes.stream()
                 .filter(one -> one.from().equals(from) && one.to().equals(to))
                 .toList()
-                .forEach(letters::add);
+                .forEach(envelopes::add);
     }
 
     // ---- At random ----
@@ -138,23 +139,23 @@ final class TraceCluster {
 
     /// Delivers one message, or loses it if sender and receiver are separated.
     void deliverOne(SplittableRandom random) {
-        if (!letters.isEmpty()) {
-            var letter = letters.remove(random.nextInt(letters.size()));
-            if (apart.contains(letter.from()) == apart.contains(letter.to())) {
-                deliver(letter);
+        if (!envelopes.isEmpty()) {
+            var envelope = envelopes.remove(random.nextInt(envelopes.size()));
+            if (apart.contains(envelope.from()) == apart.contains(envelope.to())) {
+                deliver(envelope);
             }
         }
     }
 
     void loseOne(SplittableRandom random) {
-        if (!letters.isEmpty()) {
-            letters.remove(random.nextInt(letters.size()));
+        if (!envelopes.isEmpty()) {
+            envelopes.remove(random.nextInt(envelopes.size()));
         }
     }
 
     void repeatOne(SplittableRandom random) {
-        if (!letters.isEmpty()) {
-            letters.add(letters.get(random.nextInt(letters.size())));
+        if (!envelopes.isEmpty()) {
+            envelopes.add(envelopes.get(random.nextInt(envelopes.size())));
         }
     }
 
@@ -162,9 +163,9 @@ final class TraceCluster {
         return members.values().stream().filter(TraceMember::isRunning).count();
     }
 
-    private List<Letter> take(Predicate<Letter> which) {
-        var taken = letters.stream().filter(which).toList();
-        letters.removeAll(taken);
+    private List<Envelope> take(Predicate<Envelope> which) {
+        var taken = envelopes.stream().filter(which).toList();
+        envelopes.removeAll(taken);
         return taken;
     }
 
@@ -200,15 +201,15 @@ final class TraceCluster {
     }
 
     void send(MemberId from, Effect.Send send) {
-        letters.add(new Letter(from, send.to(), send.message()));
+        envelopes.add(new Envelope(from, send.to(), send.message()));
         tell(from + "->" + send.to() + " " + send.message());
     }
 
     void show() {
         members.values().forEach(member -> tell(member.toString()));
         var waiting =
-                letters.stream()
-                        .map(letter -> letter.from() + "->" + letter.to())
+                envelopes.stream()
+                        .map(envelope -> envelope.from() + "->" + envelope.to())
                         .collect(Collectors.joining(" "));
         if (!waiting.isEmpty()) {
             tell("under way: " + waiting);
@@ -234,13 +235,13 @@ final class TraceCluster {
         return new RaftConfig(id, TIMING, limits, options);
     }
 
-    static RandomGenerator dice(MemberId id) {
-        return dice(id, 0);
+    static RandomGenerator random(MemberId id) {
+        return random(id, 0);
     }
 
     /// Member 1 waits 1,100 ms for a leader, member 2 1,200 ms, and so on. The numbers that a
     /// member chooses start differently in each run.
-    static RandomGenerator dice(MemberId id, int run) {
+    static RandomGenerator random(MemberId id, int run) {
         return new RandomGenerator() {
             @Override
             public long nextLong() {

@@ -39,7 +39,7 @@ final class TraceMember {
                         cluster.config(id),
                         new PersistedState(ballot, onDisk, snapshot),
                         _ -> 10,
-                        TraceCluster.dice(id, runs++));
+                        TraceCluster.random(id, runs++));
         raft.start(cluster.now());
         seenCommit = 0;
     }
@@ -126,13 +126,13 @@ final class TraceMember {
         for (var event : events) {
             raft().step(cluster.now(), event);
         }
-        raft().effects().forEach(this::carryOut);
+        raft().effects().forEach(this::execute);
         if (!isDiskSlow) {
             finishWrites();
         }
     }
 
-    private void carryOut(Effect effect) {
+    private void execute(Effect effect) {
         switch (effect) {
             case Effect.Persist persist -> diskQueue.add(persist);
             case Effect.Send send -> cluster.send(id, send);

@@ -65,7 +65,7 @@ final class TraceScript {
                     "revert",
                     "allow",
                     "forbid" ->
-                    bringBack(words.getFirst(), ids);
+                    runRecoveryCommand(words.getFirst(), ids);
             case "lease-read" ->
                     cluster.member(ids.getFirst()).step(new Event.ReadRequested(++requests, true));
             default -> throw new IllegalArgumentException("unknown trace command " + words);
@@ -73,7 +73,7 @@ final class TraceScript {
     }
 
     /// Runs commands about snapshots and lost entries.
-    private void bringBack(String verb, List<Long> ids) {
+    private void runRecoveryCommand(String verb, List<Long> ids) {
         var member = cluster.member(ids.getFirst());
         switch (verb) {
             case "snapshot" -> member.saveSnapshot();
