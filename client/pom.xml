@@ -16,7 +16,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
     <test.classes>concurrent</test.classes>
-    <!-- They wait for elections and time limits most of the time. -->
+    <!-- The tests mostly wait for elections and timeouts. -->
     <test.classes.per.core>2</test.classes.per.core>
   </properties>
 

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-junit</artifactId>
-  <description>Real members inside a JUnit test, with faults on demand.</description>
+  <description>A JUnit extension that runs a real cluster, with fault injection.</description>
 
   <dependencies>
     <dependency>

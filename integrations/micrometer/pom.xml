@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-micrometer</artifactId>
-  <description>What a client does, as meters of Micrometer.</description>
+  <description>Micrometer metrics for the Java client.</description>
 
   <properties>
     <!-- Its users may have an older Java than the server. Only its tests start servers. -->

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-shedlock</artifactId>
-  <description>Scheduled tasks that run once at a time, with ShedLock.</description>
+  <description>A ShedLock lock provider.</description>
 
   <properties>
     <!-- Its users may have an older Java than the server. Only its tests start servers. -->

@@ -14,7 +14,7 @@
 
   <properties>
     <test.classes>concurrent</test.classes>
-    <!-- They wait for elections and time limits most of the time. -->
+    <!-- The tests mostly wait for elections and timeouts. -->
     <test.classes.per.core>2</test.classes.per.core>
   </properties>
 

@@ -1,6 +1,6 @@
-<!-- For people. -->
+<!-- Human-readable. -->
 <included>
-  <!-- Nothing that came from outside can forge a line. -->
+  <!-- Untrusted input cannot forge a log line. -->
   <conversionRule conversionWord="msg" class="io.balsa.server.telemetry.logging.PrintableMessageConverter"/>
   <conversionRule conversionWord="ex" class="io.balsa.server.telemetry.logging.PrintableExceptionConverter"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">

@@ -1,6 +1,6 @@
-<!-- Logs go to stderr: what a command has to say goes to stdout. -->
+<!-- Logs go to stderr; command output goes to stdout. -->
 <configuration>
-  <!-- Otherwise logback tells of itself on stdout: that a short command has no use for the queue. -->
+  <!-- Otherwise Logback reports on stdout that short commands do not use the queue appender. -->
   <statusListener class="ch.qos.logback.core.status.NopStatusListener" />
   <include resource="io/balsa/cli/logback-${balsa.log.format:-text}.xml" />
   <!-- Created only where the root refers to it. -->
