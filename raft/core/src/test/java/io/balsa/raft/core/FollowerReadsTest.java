@@ -52,9 +52,9 @@ class FollowerReadsTest {
     @Test
     void completeEvenWhereALeaseWouldSuffice() {
         ask(5, true);
-        var question = ask(6, false);
+        var requestId = ask(6, false);
 
-        follower.hear(TWO, new ReadIndex(2, question, 9));
+        follower.hear(TWO, new ReadIndex(2, requestId, 9));
 
         assertThat(follower.done(ReadAt.class))
                 .containsExactlyInAnyOrder(new ReadAt(5, 9), new ReadAt(6, 9));
@@ -65,9 +65,9 @@ class FollowerReadsTest {
     @Test
     void areNotServedByALeaseWhenAQuorumIsRequired() {
         ask(5, false);
-        var question = ask(6, true);
+        var requestId = ask(6, true);
 
-        follower.hear(TWO, new ReadIndex(2, question, 9));
+        follower.hear(TWO, new ReadIndex(2, requestId, 9));
 
         assertThat(follower.done(ReadAt.class)).containsExactly(new ReadAt(6, 9));
     }
@@ -86,11 +86,11 @@ class FollowerReadsTest {
 
     @Test
     void areRejectedOnceWhenTheMemberHearsThatItWasRemoved() {
-        var question = ask(5, false);
+        var requestId = ask(5, false);
         collect(6);
 
         follower.hear(TWO, new Removed(2, 4));
-        follower.hear(TWO, new ReadIndex(2, question, 9));
+        follower.hear(TWO, new ReadIndex(2, requestId, 9));
         follower.pass(TIMING.heartbeatNanos());
         follower.hear(THREE, new Heartbeat(3, 0, 1));
 

@@ -20,7 +20,7 @@ class LeaseTest {
     private static final long LEASE = TIMING.electionMinNanos();
     private static final int STEPS = 20;
 
-    private static boolean answers(LoneMember leader) {
+    private static boolean servesFromLease(LoneMember leader) {
         leader.forget();
         leader.step(new Event.ReadRequested(1, true));
         return !leader.done(Effect.ReadAt.class).isEmpty();
@@ -43,9 +43,9 @@ class LeaseTest {
         leader.hear(TWO, new HeartbeatResponse(2, 2, round));
 
         leader.pass(LEASE - 10 - STEPS);
-        assertThat(answers(leader)).isTrue();
+        assertThat(servesFromLease(leader)).isTrue();
         leader.pass(STEPS);
-        assertThat(answers(leader)).isFalse();
+        assertThat(servesFromLease(leader)).isFalse();
     }
 
     @Test
@@ -59,9 +59,9 @@ class LeaseTest {
         leader.hear(TWO, new HeartbeatResponse(2, 2, round));
 
         leader.pass(LEASE - 2 * STEPS);
-        assertThat(answers(leader)).isTrue();
+        assertThat(servesFromLease(leader)).isTrue();
         leader.pass(2 * STEPS);
-        assertThat(answers(leader)).isFalse();
+        assertThat(servesFromLease(leader)).isFalse();
     }
 
     @Test
@@ -70,14 +70,14 @@ class LeaseTest {
         runAhead(leader, STEPS);
         leader.pass(100 * LEASE);
 
-        assertThat(answers(leader)).isTrue();
+        assertThat(servesFromLease(leader)).isTrue();
     }
 
     /// It is not known which leader an isolated member has promised to follow.
     @Test
     void doesNotHoldWithoutAResponseThatCounts() {
         var leader = ExampleGroups.leaderByLease(SELF, TWO, THREE);
-        assertThat(answers(leader)).isTrue();
+        assertThat(servesFromLease(leader)).isTrue();
         runAhead(leader, 2 * LEASE);
 
         leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now()));
@@ -85,7 +85,7 @@ class LeaseTest {
         leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probe));
 
         assertThat(leader.sentTo(TWO)).contains(new Message.Isolate(2));
-        assertThat(answers(leader)).isFalse();
+        assertThat(servesFromLease(leader)).isFalse();
     }
 
     /// Before that, it may not know all committed entries.
@@ -96,10 +96,10 @@ class LeaseTest {
         var round = leader.sent(TWO, Heartbeat.class).stamp();
 
         leader.hear(TWO, new HeartbeatResponse(2, 1, round));
-        assertThat(answers(leader)).isFalse();
+        assertThat(servesFromLease(leader)).isFalse();
 
         leader.hear(TWO, new Appended(2, 2, round));
-        assertThat(answers(leader)).isTrue();
+        assertThat(servesFromLease(leader)).isTrue();
     }
 
     @Test
@@ -108,6 +108,6 @@ class LeaseTest {
 
         leader.hear(TWO, new Appended(2, 2, leader.now()));
 
-        assertThat(answers(leader)).isFalse();
+        assertThat(servesFromLease(leader)).isFalse();
     }
 }

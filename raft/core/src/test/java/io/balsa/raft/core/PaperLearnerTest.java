@@ -131,17 +131,17 @@ class PaperLearnerTest {
     /// It may have received the log only up to where it was added, and be gone again by now.
     @Test
     void aNonMemberSendsPreVotesButNeverCampaigns() {
-        var stranger = memberWith(voters(TWO, THREE));
+        var nonMember = memberWith(voters(TWO, THREE));
 
-        stranger.step(new Event.ElectionRequested(true));
-        assertThat(stranger.sentTo(TWO)).isEmpty();
-        stranger.campaign();
-        assertThat(stranger.sentTo(TWO)).hasSize(1);
-        stranger.hear(TWO, new PreVote(3, true, false, EntryId.NONE));
-        stranger.hear(THREE, new PreVote(3, true, false, EntryId.NONE));
+        nonMember.step(new Event.ElectionRequested(true));
+        assertThat(nonMember.sentTo(TWO)).isEmpty();
+        nonMember.campaign();
+        assertThat(nonMember.sentTo(TWO)).hasSize(1);
+        nonMember.hear(TWO, new PreVote(3, true, false, EntryId.NONE));
+        nonMember.hear(THREE, new PreVote(3, true, false, EntryId.NONE));
 
-        assertThat(stranger.sentTo(TWO)).isEmpty();
-        assertThat(stranger.raft().membershipStatus()).isEqualTo(MembershipStatus.NOT_A_MEMBER);
+        assertThat(nonMember.sentTo(TWO)).isEmpty();
+        assertThat(nonMember.raft().membershipStatus()).isEqualTo(MembershipStatus.NOT_A_MEMBER);
     }
 
     @Test

@@ -169,7 +169,7 @@ class PaperMembershipTest {
 
     @Nested
     class OneChangeAtATime {
-        private static ChangeRejection refusal(LoneMember member) {
+        private static ChangeRejection rejection(LoneMember member) {
             return member.done(Effect.RejectChange.class).getLast().reason();
         }
 
@@ -179,7 +179,7 @@ class PaperMembershipTest {
 
             change(leader, new AddVoters(at(FOUR)));
 
-            assertThat(refusal(leader)).isEqualTo(new ChangeRejection.NotReady());
+            assertThat(rejection(leader)).isEqualTo(new ChangeRejection.NotReady());
         }
 
         @Test
@@ -189,7 +189,7 @@ class PaperMembershipTest {
 
             change(leader, new AddVoters(at(FIVE)));
 
-            assertThat(refusal(leader))
+            assertThat(rejection(leader))
                     .isEqualTo(new ChangeRejection.InProgress(new EntryId(2, 3)));
         }
 
@@ -202,7 +202,7 @@ class PaperMembershipTest {
 
             change(leader, new AddVoters(at(FIVE)));
 
-            assertThat(refusal(leader))
+            assertThat(rejection(leader))
                     .isEqualTo(new ChangeRejection.InProgress(new EntryId(2, 5)));
         }
 
@@ -212,7 +212,7 @@ class PaperMembershipTest {
             var change = new AddLearners(at(FOUR), false);
 
             leader.step(new Event.MembershipChangeRequested(8, change, new EntryId(1, 2)));
-            assertThat(refusal(leader))
+            assertThat(rejection(leader))
                     .isEqualTo(new ChangeRejection.MembershipMismatch(new EntryId(1, 1)));
 
             leader.step(new Event.MembershipChangeRequested(9, change, new EntryId(1, 1)));
@@ -226,7 +226,7 @@ class PaperMembershipTest {
 
             change(follower, new AddVoters(at(FOUR)));
 
-            assertThat(refusal(follower)).isEqualTo(new ChangeRejection.NotLeader(TWO));
+            assertThat(rejection(follower)).isEqualTo(new ChangeRejection.NotLeader(TWO));
         }
 
         @Test

@@ -210,11 +210,11 @@ class PaperRemovalTest {
         @Test
         void section6_aNonMemberConfirmsNoRead() {
             var leader = leaderWithoutThree();
-            var stranger = MemberId.of(9);
+            var nonMember = MemberId.of(9);
 
-            leader.hear(stranger, new Message.RequestReadIndex(2, 77, false, true));
+            leader.hear(nonMember, new Message.RequestReadIndex(2, 77, false, true));
 
-            assertThat(leader.sentTo(stranger)).isEmpty();
+            assertThat(leader.sentTo(nonMember)).isEmpty();
         }
 
         @Test
