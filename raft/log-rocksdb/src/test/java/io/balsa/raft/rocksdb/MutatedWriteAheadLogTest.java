@@ -64,8 +64,8 @@ class MutatedWriteAheadLogTest {
     }
 
     /// Overwrites bytes either of the last write or before it; often those of a header.
-    private byte[] mutated(byte[] sound) {
-        var bytes = sound.clone();
+    private byte[] mutated(byte[] intact) {
+        var bytes = intact.clone();
         var place =
                 random.nextBoolean()
                         ? starts.get(random.nextInt(starts.size())) + random.nextInt(7)
@@ -82,17 +82,17 @@ class MutatedWriteAheadLogTest {
 
     @Test
     void isRejectedOrLosesOnlyItsLastWrite() throws IOException {
-        var sound = written();
-        var withoutLast = Arrays.copyOf(sound, starts.getLast());
+        var intact = written();
+        var withoutLast = Arrays.copyOf(intact, starts.getLast());
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
         var rejected = 0;
         for (var round = 0L; round < ROUNDS || System.nanoTime() < end; round++) {
-            var bytes = mutated(sound);
+            var bytes = mutated(intact);
             var file = Files.write(directory.resolve("000001.log"), bytes);
             byte[] expected;
             try {
                 UnfinishedWrite.remove(directory);
-                expected = Arrays.equals(bytes, sound) ? sound : withoutLast;
+                expected = Arrays.equals(bytes, intact) ? intact : withoutLast;
             } catch (CorruptLogException _) {
                 expected = bytes;
                 rejected++;

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 
 class RocksLibraryTest {
     @Test
-    void leavesNoCopyAfterIfTheProcessIsKilled(@TempDir Path temporary) throws Exception {
+    void leavesNoCopyBehindIfTheProcessIsKilled(@TempDir Path temporary) throws Exception {
         var process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -98,7 +98,7 @@ class MembershipFormatTest {
     }
 
     @Test
-    void rejectsToEncodeAnAddressThatIsTooLong() {
+    void rejectsAnAddressThatIsTooLong() {
         var membership = Membership.ofVoters(addresses("x".repeat(70_000)));
         assertThatThrownBy(() -> MembershipFormat.encode(membership))
                 .isInstanceOf(IllegalArgumentException.class)

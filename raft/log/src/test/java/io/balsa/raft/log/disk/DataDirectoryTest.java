@@ -81,7 +81,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void rejectsToBeUsedTwiceAndNamesTheProcess() throws IOException {
+    void rejectsASecondUserAndNamesTheProcess() throws IOException {
         try (var first = DataDirectory.open(path, CLUSTER, MEMBER)) {
             assertThat(first.path()).isEqualTo(path);
             assertRejected()

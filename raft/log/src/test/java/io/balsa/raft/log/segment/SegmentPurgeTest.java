@@ -256,7 +256,7 @@ class SegmentPurgeTest {
     }
 
     @Test
-    void rejectsToDropOrResetWhatWasPurged() throws IOException {
+    void rejectsTruncatingOrResettingPurgedEntries() throws IOException {
         append(1, 1, 20);
         log.purge(new EntryId(1, 16));
         for (var write :

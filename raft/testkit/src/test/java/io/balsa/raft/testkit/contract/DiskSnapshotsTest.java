@@ -55,7 +55,7 @@ class DiskSnapshotsTest {
     }
 
     @Test
-    void leavesNothingAfterOnAFullDisk() throws IOException {
+    void leavesNothingBehindOnAFullDisk() throws IOException {
         var full = 0;
         try (var store = DiskSnapshots.open(disk)) {
             life.write(store, 1);

@@ -210,15 +210,15 @@ class LinearizabilityCheckerTest {
         var register = new Register();
         var content = register.initial();
         for (var number = 0; number < 200; number++) {
-            var moment = number * 1_000L;
+            var instant = number * 1_000L;
             var action = RegisterActionGenerator.draw(random, "v" + number, content.value());
             var step = register.step(content, action);
             content = step.state();
-            var invoked = moment - random.nextLong(5_000);
+            var invoked = instant - random.nextLong(5_000);
             if (random.nextInt(oneOpenIn) == 0) {
                 open(number, action, invoked);
             } else {
-                ended(number, action, step.output(), invoked, moment + random.nextLong(5_000));
+                ended(number, action, step.output(), invoked, instant + random.nextLong(5_000));
             }
         }
     }

@@ -92,7 +92,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void reportsTheSenderThatAMemberIsGone() {
+    void notifiesTheSenderThatAMemberIsGone() {
         processOfTwo.crash();
         linkOfOne.send(TWO, message(1));
         time.runUntil(10_000);
