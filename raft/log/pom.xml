@@ -14,7 +14,7 @@
 
   <properties>
     <test.classes>concurrent</test.classes>
-    <!-- Thousands of damaged files are read: optimized code takes half the time. -->
+    <!-- Thousands of corrupt files are read: optimized code takes half the time. -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
   </properties>
 

@@ -212,7 +212,7 @@ final class TraceCluster {
                         .map(envelope -> envelope.from() + "->" + envelope.to())
                         .collect(Collectors.joining(" "));
         if (!waiting.isEmpty()) {
-            tell("under way: " + waiting);
+            tell("in flight: " + waiting);
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
 class CorruptionSimulationTest {
     private static final SystemUnderTest<?> BALSA =
             SystemUnderTest.of(KvRegisters::new).withFileCorruption();
-    private static final Path TRACES = Path.of("target", "damage-simulation");
+    private static final Path TRACES = Path.of("target", "corruption-simulation");
     private static final int SEEDS = 40;
 
     @Test

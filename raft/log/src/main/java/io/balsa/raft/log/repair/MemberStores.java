@@ -22,7 +22,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     private static final int REPAIRS_MAX = 2;
 
     private static final String QUARANTINED =
-            " Quarantined as .damaged; the other members will resend the" + " data.";
+            " Quarantined as .damaged; the other members will resend the data.";
 
     /// Tells an operator why there is no leader although all members are running.
     private static final String NO_VOTES =

@@ -87,7 +87,7 @@ final class RecordingDisk implements Disk {
     @Override
     public DiskFile create(String name, long bytes) throws IOException {
         if (files.size() >= filesMax) {
-            throw new DiskFullException("no room for " + name);
+            throw new DiskFullException("no space for " + name);
         }
         make(new Change.Create(name, bytes));
         return open(name);

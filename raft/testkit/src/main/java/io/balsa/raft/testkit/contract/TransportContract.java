@@ -153,7 +153,7 @@ public abstract class TransportContract extends TransportLinksContract {
         network().open(ONE).join(FIRST, one);
         var link = network().openInOtherCluster(TWO).join(FIRST, outsider);
 
-        sendUntil("refused", link, ONE, () -> outsider.unreachable().contains(ONE));
+        sendUntil("rejected", link, ONE, () -> outsider.unreachable().contains(ONE));
 
         assertThat(one.mail()).isEmpty();
     }

@@ -299,7 +299,8 @@ final class SimulatedMember<R> {
         } catch (DiskFullException _) {
             wipeDisk();
         } catch (IOException failure) {
-            throw new Violation("DamageIsRepaired", id + " cannot repair its files: " + failure);
+            throw new Violation(
+                    "CorruptionIsRepaired", id + " cannot repair its files: " + failure);
         }
         start();
     }
