@@ -5,7 +5,7 @@ import io.balsa.raft.testkit.contract.StateMachineContract;
 import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
 
-/// Shows how a program checks that its state machine can be replicated.
+/// Shows how an application checks that its state machine can be replicated.
 class CounterContractTest extends StateMachineContract<Long, Counter> {
     @Override
     protected Counter create() {

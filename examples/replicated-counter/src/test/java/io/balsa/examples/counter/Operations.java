@@ -79,8 +79,8 @@ final class Operations {
 
     /// Snapshots that leave most of the bandwidth to other traffic.
     static SnapshotOptions gentleSnapshots() {
-        var gently = SnapshotTransferLimits.DEFAULT.withBytesPerSecondMax(10 << 20);
-        var options = SnapshotOptions.DEFAULT.withTransfer(gently);
+        var throttled = SnapshotTransferLimits.DEFAULT.withBytesPerSecondMax(10 << 20);
+        var options = SnapshotOptions.DEFAULT.withTransfer(throttled);
         return options;
     }
 
