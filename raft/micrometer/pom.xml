@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft-micrometer</artifactId>
-  <description>Shows what a member does as Micrometer's meters.</description>
+  <description>A member's metrics for Micrometer.</description>
 
   <dependencies>
     <dependency>

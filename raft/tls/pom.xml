@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-tls</artifactId>
-  <description>Certificates and keys from files, read again when they change.</description>
+  <description>Certificates and keys from files, reloaded when they change.</description>
 
   <properties>
     <!-- Its users may have an older Java than the server. Only its tests start servers. -->
@@ -61,7 +61,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!-- The tests read what is logged, which the module has no business with. -->
+              <!-- The tests read what is logged, which the module itself does not need. -->
               <useModulePath>false</useModulePath>
             </configuration>
           </execution>

@@ -31,7 +31,7 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
-    <!-- All that gRPC brings of Netty, by name: a program that embeds Balsa does not see the versions
+    <!-- All of gRPC's Netty modules, listed explicitly: an application that embeds Balsa does not see the versions
          that the parent manages, and must not get two of them. -->
     <dependency>
       <groupId>io.netty</groupId>

@@ -22,7 +22,7 @@
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-transport</artifactId>
     </dependency>
-    <!-- All that is needed of Netty, by name: a program that embeds Balsa does not see the versions
+    <!-- All required Netty modules, listed explicitly: an application that embeds Balsa does not see the versions
          that the parent manages, and must not get two of them. -->
     <dependency>
       <groupId>io.netty</groupId>
@@ -91,7 +91,7 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Members that speak differently tell each other so. -->
+    <!-- For the tests of mismatched protocols. -->
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-grpc</artifactId>
@@ -108,7 +108,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!-- The tests call Java's HTTP client, which the module has no business with. -->
+              <!-- The tests call Java's HTTP client, which the module itself does not need. -->
               <useModulePath>false</useModulePath>
             </configuration>
           </execution>

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft-transport</artifactId>
-  <description>Carries messages between members over sockets, in whichever protocol.</description>
+  <description>Carries messages between members over sockets; includes the TCP protocol.</description>
 
   <properties>
     <!-- Protobuf is an automatic module, and its generated code warns. -->
@@ -31,7 +31,7 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
-    <!-- All that is needed of Netty, by name: a program that embeds Balsa does not see the versions
+    <!-- All required Netty modules, listed explicitly: an application that embeds Balsa does not see the versions
          that the parent manages, and must not get two of them. -->
     <dependency>
       <groupId>io.netty</groupId>
@@ -104,7 +104,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <!-- Whoever carries frames has a marshaller of its own. -->
+          <!-- Each protocol has its own marshaller. -->
           <binaryMavenPlugins combine.self="override" />
         </configuration>
       </plugin>

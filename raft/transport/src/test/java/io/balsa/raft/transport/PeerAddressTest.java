@@ -49,6 +49,6 @@ class PeerAddressTest {
     void saysHowToWriteWhatItCannotRead(String text) {
         assertThatThrownBy(() -> PeerAddress.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("\"" + text + "\" is no peer address: write host:port");
+                .hasMessageContaining("invalid peer address \"" + text + "\": expected host:port");
     }
 }

@@ -26,7 +26,7 @@ class EndAfterFailureTest {
     void exitsWithOneEvenAfterSigterm() throws Exception {
         try (var member = start()) {
             var client = member.await("clients at ([^ ,]+)").group(1);
-            member.await("leads");
+            member.await("became leader");
             try (var _ = post(client, "half");
                     var _ = loseTheDisk(member, client)) {
                 member.await("the member can no longer serve and is shutting down");
@@ -42,7 +42,7 @@ class EndAfterFailureTest {
     void exitsEvenIfTheShutdownHangs() throws Exception {
         try (var member = start()) {
             var client = member.await("clients at ([^ ,]+)").group(1);
-            member.await("leads");
+            member.await("became leader");
             member.block(Files.writeString(directory.resolve("lines"), "\n".repeat(1 << 20)));
 
             try (var _ = loseTheDisk(member, client)) {

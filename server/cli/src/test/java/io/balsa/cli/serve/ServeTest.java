@@ -91,7 +91,7 @@ class ServeTest {
         var listen = "127.0.0.1:" + FreePorts.one();
         try (var first = serve("a", listen, "--set", "storage.flush_interval_ms=5")) {
             first.await("have no effect with .*: storage.flush_interval_ms$");
-            first.await("leads");
+            first.await("became leader");
             first.terminate();
         }
         try (var again =
