@@ -71,7 +71,7 @@ final class ProcessShutdown {
         } catch (ExecutionException _) {
             exitSoon();
         } catch (TimeoutException _) {
-            haltWith("the member failed and did not shut down cleanly: " + reason);
+            haltWith("the member did not shut down cleanly after a fatal error: " + reason);
         } catch (InterruptedException | Error _) {
             haltWith(OUT_OF_MEMORY);
         }
