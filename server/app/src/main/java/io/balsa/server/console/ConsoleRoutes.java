@@ -45,6 +45,7 @@ public final class ConsoleRoutes {
     /// The files in this package, except for [#SETTINGS].
     static final List<String> OWN_FILES =
             List.of(
+                    INDEX,
                     "access.js",
                     "actions.js",
                     "activity.js",
