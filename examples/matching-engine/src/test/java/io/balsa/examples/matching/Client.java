@@ -20,7 +20,7 @@ final class Client implements AutoCloseable {
 
     private final HttpClient http = HttpClient.newHttpClient();
 
-    /// The status and the body of an answer.
+    /// The status and the body of a response.
     record Answer(int status, JsonNode body) {
         JsonNode ok() {
             if (status != 200 || !body.has("Ok")) {

@@ -40,7 +40,7 @@ final class Cluster implements AutoCloseable {
         return addresses.getOrDefault(MemberId.of(id), new PeerAddress("nobody", 0));
     }
 
-    /// Starts a member as one of the first members.
+    /// Starts one of the initial members.
     void start(int id) throws IOException {
         start(id, new MemberAddresses(addresses));
     }
@@ -88,8 +88,7 @@ final class Cluster implements AutoCloseable {
         return client.send(member(id).httpAddress(), path, accept).body();
     }
 
-    /// Repeats the request until the group has a leader that answers. Only for requests that may be
-    /// repeated.
+    /// Retries the request until the group has a leader. Only for idempotent requests.
     JsonNode postUntilOk(int id, String path, String body) {
         var answers = new ArrayList<JsonNode>();
         Polling.until(
@@ -127,7 +126,7 @@ final class Cluster implements AutoCloseable {
         return (int) requireNonNull(leader).value();
     }
 
-    /// Waits until the group can continue without any one of its members. A new group cannot.
+    /// Waits until the group tolerates the loss of any one member. A new group does not.
     void awaitThatAllCount() {
         Polling.until(
                 "a leader that counts on all",
@@ -136,7 +135,7 @@ final class Cluster implements AutoCloseable {
                                 .anyMatch(member -> member.node().state().allVotersProven()));
     }
 
-    /// The state of a member, including everything that was answered before.
+    /// The state of a member, including all earlier acknowledged writes.
     ExchangeState state(int id) throws Exception {
         var member = member(id);
         member.node().await().leader(TIMEOUT).get();

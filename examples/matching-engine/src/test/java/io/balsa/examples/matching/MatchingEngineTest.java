@@ -25,7 +25,7 @@ class MatchingEngineTest {
     @BeforeEach
     void start() throws IOException {
         cluster = new Cluster(3, folder);
-        for (var id = 3; id >= 1; id--) { // The first founds the group.
+        for (var id = 3; id >= 1; id--) { // The first member bootstraps the group.
             cluster.start(id);
         }
         cluster.awaitLeader();
@@ -149,7 +149,7 @@ class MatchingEngineTest {
         }
     }
 
-    /// The others would not start an election by themselves.
+    /// The others would not start an election on their own.
     @Test
     void letsAnotherLeadBeforeItsLeaderEnds() {
         var leader = cluster.awaitLeader();

@@ -38,7 +38,7 @@ final class CounterProcess implements AutoCloseable {
                 new ProcessBuilder(command).redirectError(Redirect.DISCARD).start());
     }
 
-    /// Types a line, and waits for its answer.
+    /// Types a line, and waits for the response.
     String type(String line) throws IOException {
         input.write(line + "\n");
         input.flush();
@@ -49,14 +49,14 @@ final class CounterProcess implements AutoCloseable {
         return answer;
     }
 
-    /// Kills the process (SIGKILL), and waits until it has ended.
+    /// Kills the process (SIGKILL), and waits for it to exit.
     void kill() {
         process.destroyForcibly().onExit().join();
     }
 
-    /// Asks the process to end (SIGTERM), and returns its exit code.
+    /// Terminates the process (SIGTERM), and returns its exit code.
     int terminate() throws InterruptedException {
-        process.toHandle().destroy(); // Process.destroy would end its input, too.
+        process.toHandle().destroy(); // Process.destroy would also close its input.
         return process.waitFor();
     }
 

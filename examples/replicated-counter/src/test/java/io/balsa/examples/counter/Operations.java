@@ -42,19 +42,18 @@ final class Operations {
         membership.change(new Promote(new TreeSet<>(Set.of(id)))).join();
     }
 
-    /// Removes a member for good. Then its process can be stopped.
+    /// Removes a member permanently. Its process can then be stopped.
     static void remove(RaftNode<?> node, MemberId id) {
         node.membership().remove(id).join();
     }
 
-    /// Lets the leader answer [io.balsa.raft.node.Consistency#LEASE] reads by itself.
+    /// Lets the leader serve [io.balsa.raft.node.Consistency#LEASE] reads locally.
     static RaftOptions leaseReads() {
         var options = RaftOptions.DEFAULT.withLeaseReads(0.01);
         return options;
     }
 
-    /// Replaces a lost voter by another one, unless somebody else changes the membership at the
-    /// same time.
+    /// Replaces a lost voter with another, unless the membership changes concurrently.
     static void replace(RaftNode<?> leader, MemberId lost, MemberId replacement, String address) {
         var seen = leader.state().effective();
         var voters = new TreeMap<>(seen.membership().addresses());

@@ -29,8 +29,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
-/// Checks reads with a lease over sockets, on three voters and a learner. The tests of `raft-node`,
-/// with a clock that the test controls, show that the lease answers them and not a quorum.
+/// Checks lease reads over sockets, on three voters and a learner. The tests of `raft-node`, with a
+/// manual clock, show that the lease serves them rather than a quorum.
 class LeaseReadsOverSocketsTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final long LEARNER = 4;
@@ -52,7 +52,7 @@ class LeaseReadsOverSocketsTest {
                         .filter(entry -> entry.getKey().value() != LEARNER)
                         .map(entry -> entry.getKey() + "=" + entry.getValue())
                         .collect(Collectors.joining(","));
-        for (var id = LEARNER - 1; id >= 1; id--) { // The first founds the group.
+        for (var id = LEARNER - 1; id >= 1; id--) { // The first member bootstraps the group.
             members.put(id, member(id).initialMembers(initialMembers).start());
         }
         members.put(LEARNER, member(LEARNER).listen(learner).start());
@@ -114,7 +114,7 @@ class LeaseReadsOverSocketsTest {
         return requireNonNull(members.get(members.firstKey()));
     }
 
-    /// Repeats the proposal until it is answered. A command that is applied twice counts once.
+    /// Retries the proposal until it succeeds. A command that is applied twice counts once.
     private void write(long member, String word) {
         insist(() -> requireNonNull(members.get(member)).node().propose(UTF_8.encode(word)).join());
         written.add(word);
@@ -130,7 +130,7 @@ class LeaseReadsOverSocketsTest {
                 }));
     }
 
-    /// Repeats the request while there is no leader. Other failures are errors.
+    /// Retries the request while there is no leader. Other failures are errors.
     private static void insist(Runnable request) {
         Polling.until(
                 "an answer",

@@ -65,7 +65,9 @@ class MovedMemberTest {
     @Test
     void areReachedWhereTheLogSaysFromThenOn() throws IOException {
         for (var id :
-                initialMembers.addresses().keySet()) { // One of them leads when its turn comes.
+                initialMembers
+                        .addresses()
+                        .keySet()) { // One of them is the leader when it is moved.
             var address = move(id);
             write("without member " + id);
 
@@ -118,7 +120,7 @@ class MovedMemberTest {
         return found.getLast();
     }
 
-    /// Writes through the current leader, and repeats that until it is answered.
+    /// Writes through the current leader, retrying until it succeeds.
     private void write(String word) {
         Polling.until(
                 "a leader that takes " + word,

@@ -56,7 +56,7 @@ class RaftMemberTest {
     @Test
     void replicatesOverSocketsAndComesBackFromItsDisk() throws Exception {
         var initialMembers = FreePorts.members(3);
-        for (var id = 3; id >= 1; id--) { // The first founds the group.
+        for (var id = 3; id >= 1; id--) { // The first member bootstraps the group.
             start(id, initialMembers);
         }
         write(1, "a");
@@ -262,7 +262,7 @@ class RaftMemberTest {
         members.remove(id);
     }
 
-    /// Repeats the proposal until it is answered. A command that is applied twice counts once.
+    /// Retries the proposal until it succeeds. A command that is applied twice counts once.
     private void write(int id, String word) {
         Polling.until(
                 "a leader that takes " + word,

@@ -33,7 +33,7 @@ class ShutdownTest {
     @BeforeEach
     void startThree() throws IOException {
         var initialMembers = FreePorts.members(3);
-        for (var id = 3; id >= 1; id--) { // The first founds the group.
+        for (var id = 3; id >= 1; id--) { // The first member bootstraps the group.
             members.add(
                     RaftMember.of(new CommandSet())
                             .id(id)
@@ -115,7 +115,7 @@ class ShutdownTest {
         return members.stream().filter(member -> member != one).toList();
     }
 
-    /// Lets another member lead, and then closes everything that belongs to the member.
+    /// Transfers leadership, and then closes the member's resources.
     private static CompletableFuture<Void> ending(RaftMember<Integer> member) {
         var end = member.node().shutdown(LONG);
         return end.thenRunAsync(member::close, Thread::startVirtualThread);

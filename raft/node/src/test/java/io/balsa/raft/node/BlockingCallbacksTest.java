@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
-/// Programs that wait where they should not: they may hold themselves up, and are told so.
+/// Checks applications that block in callbacks: they may stall themselves, and get a warning.
 class BlockingCallbacksTest {
     private static final long SECOND = 1_000_000_000;
 
@@ -55,7 +55,7 @@ class BlockingCallbacksTest {
         }
     }
 
-    /// It waits for its own thread, and only the time that is up sets it free.
+    /// It waits for its own thread, and only the timeout releases it.
     @Test
     void whoeverWaitsForTheMemberOnItsOwnThreadHoldsItUpNoLongerThanAnAnswerMayTake() {
         var limits = NodeLimits.DEFAULT.withRequestTimeout(Duration.ofSeconds(1));

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/// Checks that a program may change its buffers after a call without affecting other parts.
+/// Checks that an application may modify its buffers after a call without affecting the member.
 class BufferOwnershipTest {
     private static final int MANY = 2_000;
 

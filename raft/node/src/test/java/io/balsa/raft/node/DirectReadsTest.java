@@ -35,7 +35,7 @@ class DirectReadsTest {
     @EnumSource(names = {"LOCAL", "LINEARIZABLE"})
     void runOnTheReaderWhileNothingIsApplied(Consistency consistency) throws Exception {
         Thread reader;
-        do { // The lane has a little to do of its own.
+        do { // The lane has some work of its own.
             var read = handedOver(consistency, Thread::currentThread);
             tasks.remove().run();
             reader = read.get(60, SECONDS);

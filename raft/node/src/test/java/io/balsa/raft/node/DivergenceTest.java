@@ -48,7 +48,7 @@ class DivergenceTest {
     private final SortedMap<MemberId, RaftNode<Integer>> nodes = new TreeMap<>();
     private LogStore logOfTheLast = new MemoryLog();
 
-    /// Keeps a hash of all commands. One that is out of order skips some of them.
+    /// Keeps a hash of all commands. A faulty one skips some of them.
     private static final class Hash implements StateMachine<Integer> {
         private final boolean isOutOfOrder;
         private final boolean isSummedUp;

@@ -50,7 +50,7 @@ final class DurableGroup implements AutoCloseable {
     private final SortedMap<MemberId, Words> machines = new TreeMap<>();
     private SnapshotOptions snapshots = SnapshotOptions.of(SnapshotPolicy.MANUAL);
 
-    /// A group of `size` voters with their disks in `folder`. No member runs yet.
+    /// A group of `size` voters with their disks in `directory`. No member runs yet.
     DurableGroup(Path folder, int size) {
         this.folder = folder;
         this.size = size;

@@ -50,7 +50,7 @@ class DurableStateMachineTest {
         disk = new MemberDisk(folder);
     }
 
-    // ---- Where it goes on ----
+    // ---- Where it resumes ----
 
     private void assertGoesOn(DurableStateMachine machine, String... words) throws IOException {
         try (var node = disk.start(runtime, machine)) {
@@ -98,7 +98,7 @@ class DurableStateMachineTest {
         assertThat(machine.restores()).isEqualTo(1);
     }
 
-    // ---- What its snapshots say ----
+    // ---- The contents of its snapshots ----
 
     private SnapshotMetadata takeSnapshotAlone(DurableStateMachine machine) throws IOException {
         try (var node = disk.start(runtime, machine)) {
@@ -137,7 +137,7 @@ class DurableStateMachineTest {
         assertThat(taken).isEqualTo(new SnapshotMetadata(SIXTH, second));
     }
 
-    // ---- When it takes them ----
+    // ---- When it takes snapshots ----
 
     /// The first membership, and this many commands.
     private static Entry[] behindAlone(int commands) {
@@ -203,7 +203,7 @@ class DurableStateMachineTest {
         }
     }
 
-    // ---- What it cannot have ----
+    // ---- Inconsistent state ----
 
     private void assertRefused(DurableStateMachine machine, String what) throws IOException {
         assertThatThrownBy(() -> disk.start(runtime, machine))

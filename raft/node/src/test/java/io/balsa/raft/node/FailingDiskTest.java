@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/// Checks members whose disk is full or does not answer, while the disks of the others work.
+/// Checks members whose disk is full or stalled, while the disks of the others work.
 class FailingDiskTest {
     private final Map<MemberId, FailingLogStore> logs = new ConcurrentHashMap<>();
     private final LocalGroup group =

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/// A log whose disk is full or does not answer when the test says so.
+/// A log whose disk is full or stalled on demand.
 final class FailingLogStore implements LogStore {
     private final MemoryLog log = new MemoryLog();
     private volatile boolean isFull;

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /// Checks that a change which a follower forwards to the leader is made once, and that its caller
-/// learns the truth, whatever is lost.
+/// gets the correct outcome, whichever messages are lost.
 class ForwardedChangesTest {
     private static final MemberId THREE = MemberId.of(3);
     private static final MemberId NEW = MemberId.of(5);

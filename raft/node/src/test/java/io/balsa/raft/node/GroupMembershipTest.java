@@ -75,7 +75,7 @@ class GroupMembershipTest {
         leader.membership().awaitCaughtUp(NEW, 0, LocalGroup.LONG, steps::add).join();
         assertThat(steps.getLast().lagEntries()).isZero();
         assertThat(steps.getLast().matchedIndex()).isGreaterThan(100);
-        learner.await() // It says what it holds before it shows that.
+        learner.await() // It acknowledges entries before it publishes its state.
                 .until(
                         "a learner",
                         at -> at.membershipStatus() == MembershipStatus.LEARNER,

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Checks reads with a lease on complete members: five voters and a learner, with a clock that the
-/// test controls. A separated member gets no answers from a quorum, so any read that it answers was
-/// answered with the lease.
+/// Checks lease reads on complete members: five voters and a learner, with a manual clock. A
+/// partitioned member gets no responses from a quorum, so any read that it serves was served by the
+/// lease.
 class LeaseReadsTest {
     private static final int LEARNER = 6;
     private static final long MILLISECOND = 1_000_000;
@@ -107,7 +107,7 @@ class LeaseReadsTest {
         }
     }
 
-    /// From the moment at which the others may have a new leader, the old one must not answer
+    /// From the instant at which the others may have a new leader, the old one must not serve
     /// reads. And a member that returns must see everything that was written meanwhile.
     @Test
     void neverMissWhatALaterLeaderHasAcknowledged() {

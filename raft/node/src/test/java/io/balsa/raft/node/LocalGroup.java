@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/// A group in this process, with logs in memory and method calls as the network. Each state machine
-/// keeps all applied commands, and answers with their number.
+/// A group in this process, with in-memory logs and method calls as the network. Each state machine
+/// keeps all applied commands, and returns their count.
 public final class LocalGroup implements AutoCloseable {
     public static final Duration LONG = Duration.ofSeconds(60);
 

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/// A group with leases and without threads. All members share a clock that stands still until the
-/// test moves it. The first one leads. Each state machine remembers the words that it has applied.
+/// A group with leases and without threads. All members share a manual clock. The first one is the
+/// leader. Each state machine remembers the words that it has applied.
 public final class ManualClockGroup implements AutoCloseable {
     public static final Timing TIMING = new Timing(50_000_000, 1_000_000_000, 2_000_000_000);
 
@@ -83,7 +83,7 @@ public final class ManualClockGroup implements AutoCloseable {
         runtime.pass(nanos);
     }
 
-    /// Stops all members for this time, as on a busy machine.
+    /// Pauses all members for this time, as on an overloaded machine.
     public void holdUp(long nanos) {
         runtime.hold("loop");
         pass(nanos);
@@ -116,7 +116,7 @@ public final class ManualClockGroup implements AutoCloseable {
         answer.join();
     }
 
-    /// A quorum answers the leader now, so that no lease can last longer than one that begins now.
+    /// A quorum acknowledges the leader now, so that no lease can outlast one that begins now.
     void beginLease() {
         node(1).trigger().heartbeat();
         run();
@@ -126,7 +126,7 @@ public final class ManualClockGroup implements AutoCloseable {
         return read(id, Consistency.LEASE);
     }
 
-    /// The words that `id` has applied, if it can answer without time passing.
+    /// The words that `id` has applied, if it can serve a read without time passing.
     CompletableFuture<List<String>> read(int id, Consistency consistency) {
         var applied = requireNonNull(words.get(id), "the member runs");
         var answer = node(id).read(consistency, () -> List.copyOf(applied));

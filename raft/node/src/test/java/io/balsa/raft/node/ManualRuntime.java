@@ -10,8 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// A [NodeRuntime] whose clock stands still until a test moves it, and whose lanes all run on the
-/// test's thread.
+/// A [NodeRuntime] with a manual clock, whose lanes all run on the test's thread.
 public final class ManualRuntime implements NodeRuntime {
     private final List<ManualLane> lanes = new ArrayList<>();
     private long now = 1_000_000_000;
@@ -34,7 +33,7 @@ public final class ManualRuntime implements NodeRuntime {
         completion.run();
     }
 
-    /// A world on this runtime, with nobody else in it.
+    /// An environment on this runtime, without other members.
     public RaftSetup.Environment environment(LogStore store) {
         var transport = new InProcessTransport().of(MemberId.of(1));
         return new RaftSetup.Environment(
@@ -45,7 +44,7 @@ public final class ManualRuntime implements NodeRuntime {
         return lanes.size();
     }
 
-    /// Lets the lanes of this name stand still, as behind a slow disk or a slow machine.
+    /// Stalls the lanes of this name, as a slow disk or machine would.
     public void hold(String lane) {
         held = lane;
     }
@@ -54,7 +53,7 @@ public final class ManualRuntime implements NodeRuntime {
         held = "";
     }
 
-    /// Runs what is due until nothing is.
+    /// Runs tasks until none is due.
     public void run() {
         while (List.copyOf(lanes).stream()
                 .anyMatch(lane -> !lane.name.equals(held) && lane.runIfDue(now))) {
@@ -68,7 +67,7 @@ public final class ManualRuntime implements NodeRuntime {
         }
     }
 
-    /// Lets `nanos` pass, and everything happen that is due in between.
+    /// Advances the clock by `nanos`, running everything that becomes due.
     public void pass(long nanos) {
         var end = now + nanos;
         run();

@@ -81,7 +81,7 @@ public final class MemberDisk {
         return start(runtime, machine, SnapshotPolicy.MANUAL);
     }
 
-    /// The same, for a member that takes snapshots by itself.
+    /// The same, for a member that takes snapshots automatically.
     RaftNode<Integer> start(
             NodeRuntime runtime, StateMachine<Integer> machine, SnapshotPolicy policy)
             throws IOException {

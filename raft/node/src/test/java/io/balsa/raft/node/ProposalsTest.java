@@ -258,7 +258,7 @@ class ProposalsTest {
             runtime.run();
 
             var refused = node.propose(command("x"));
-            runtime.pass(1_000_000); // It waits a little for the batch that is under way.
+            runtime.pass(1_000_000); // It waits briefly for the batch in flight.
             assertThat(refusal(refused)).contains("unappliedBytesMax = 300");
             runtime.release();
             runtime.run();

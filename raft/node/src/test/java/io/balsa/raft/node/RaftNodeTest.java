@@ -158,7 +158,7 @@ class RaftNodeTest {
         throw new TimeoutException("the full disks were not noticed");
     }
 
-    /// Otherwise it would continue to lead and never answer.
+    /// Otherwise it would remain leader and never respond.
     @Test
     void stopsWhenALaneDiesOfAnError() throws Exception {
         var leader = awaitLeader();
@@ -206,7 +206,7 @@ class RaftNodeTest {
         return requireNonNull(applied.get(member), "the member runs");
     }
 
-    /// Reads, and repeats that while no leader is known.
+    /// Reads, retrying while no leader is known.
     private static <T> T read(RaftNode<?> node, Supplier<T> question) throws Exception {
         var deadline = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() < deadline) {
@@ -218,7 +218,7 @@ class RaftNodeTest {
         throw new TimeoutException("no leader confirmed the read");
     }
 
-    /// Members that do not know the leader yet refuse the proposal. All other failures are errors.
+    /// Members that do not know the leader yet reject the proposal. All other failures are errors.
     private CompletableFuture<Applied<String>> proposeUntilTaken(MemberId member, String text)
             throws Exception {
         var deadline = System.nanoTime() + PATIENCE.toNanos();
@@ -270,7 +270,7 @@ class RaftNodeTest {
             if (isOutOfMemory) {
                 throw new OutOfMemoryError("no memory for the buffers of this test");
             }
-            if (isFull && !write.entries().isEmpty()) { // A ballot takes no room.
+            if (isFull && !write.entries().isEmpty()) { // A ballot takes no space.
                 throw new DiskFullException("no room on the disk of this test");
             }
             log.write(write);

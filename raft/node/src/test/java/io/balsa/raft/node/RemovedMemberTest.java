@@ -55,7 +55,7 @@ class RemovedMemberTest {
         assertThat(group.read(3, Consistency.LOCAL)).isCompleted();
     }
 
-    /// The member that it asks only answers that it was removed.
+    /// The member that it contacts only responds that it was removed.
     @Test
     void waitsForNoReadThatItAskedForBeforeItKnew() {
         group.cut(LEARNER);

@@ -39,7 +39,7 @@ class SnapshotTransferTest {
                             new SnapshotTransferLimits(
                                     4 << 10, 16 << 10, 200_000, 300_000_000, 3, 2));
 
-    /// Repeats requests soon, and as often as by default.
+    /// Retries quickly, with the default number of attempts.
     private static final SnapshotOptions PATIENTLY =
             SnapshotOptions.of(SnapshotPolicy.MANUAL)
                     .withTransfer(
@@ -286,7 +286,7 @@ class SnapshotTransferTest {
         return said;
     }
 
-    /// Waits until the receiver was asked this many times for its position, without an answer.
+    /// Waits until the receiver was probed this many times without a response.
     private static void awaitQuestions(DurableGroup group, int count) throws Exception {
         var said = hearOfSnapshots(group);
         for (var asked = 0; asked < count; asked++) {

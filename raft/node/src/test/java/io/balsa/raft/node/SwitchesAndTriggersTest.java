@@ -7,7 +7,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 
-/// Checks what an operator can forbid a member to do by itself, and what it can make the member do.
+/// Checks that an operator can disable a member's automatic actions, and trigger them manually.
 class SwitchesAndTriggersTest {
     private static final long ELECTION_NANOS = ManualClockGroup.TIMING.electionMaxNanos();
 

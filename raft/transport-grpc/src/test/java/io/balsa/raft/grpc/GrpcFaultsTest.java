@@ -17,7 +17,8 @@ import io.balsa.raft.transport.socket.SocketTransport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Checks messages when the network hangs or damages them, or when the receiver does not read them.
+/// Checks messages when the network hangs or corrupts them, or when the receiver does not read
+/// them.
 @Timeout(120)
 class GrpcFaultsTest extends NetworkFaultsContract {
     private static final MemberId ONE = MemberId.of(1);

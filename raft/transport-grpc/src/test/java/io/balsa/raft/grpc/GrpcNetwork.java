@@ -37,8 +37,7 @@ final class GrpcNetwork implements AutoCloseable {
         this(timing, null);
     }
 
-    /// Members that prove to each other who they are, or use connections without TLS if
-    /// `credentials` is null.
+    /// Members that use mutual TLS, or plaintext if `credentials` is null.
     GrpcNetwork(TransportTiming timing, @Nullable TestCredentials credentials) {
         this.timing = timing;
         this.credentials = credentials;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
 import java.util.Map;
 
-/// Checks which connections are refused, and what both sides report.
+/// Checks which handshakes are rejected, and what both sides report.
 @Timeout(120)
 class HandshakeRejectionTest {
     private static final long CLUSTER = 0xC0FFEE;
@@ -100,7 +100,7 @@ class HandshakeRejectionTest {
                 "upgrade one release at a time");
     }
 
-    /// Otherwise a group could not be upgraded while it serves.
+    /// Version 2 is made up. Without this, rolling upgrades would be impossible.
     @Test
     void acceptsANewerMemberThatStillSpeaksItsProtocol() {
         try (var caller = new RawGrpcCall(transport.port())) {

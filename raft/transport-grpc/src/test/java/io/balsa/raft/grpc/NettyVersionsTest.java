@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Checks the dependencies that programs get with this module.
+/// Checks the dependencies that applications get with this module.
 class NettyVersionsTest {
     private static final Pattern NETTY = Pattern.compile("(netty-[a-z0-9-]+?)-\\d.*\\.jar");
 
-    /// Programs get the tested version only for parts that this module names. The versions in the
-    /// parent POM apply only to our own build.
+    /// Applications get the tested version only of the artifacts that this module lists. The
+    /// versions in the parent POM apply only to our own build.
     @Test
     void namesEveryPartOfNettySoThatItHasOneVersionForEmbeddersToo() throws IOException {
         var pom = Files.readString(Path.of("pom.xml"));

@@ -113,7 +113,7 @@ class NonMemberConnectionsTest {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(words);
             while (socket.getInputStream().read() >= 0) {
-                // gRPC sends its own greeting first.
+                // gRPC sends its own preface first.
             }
         } catch (SocketException _) {
             // The connection was closed before everything was read, which is fine as well.

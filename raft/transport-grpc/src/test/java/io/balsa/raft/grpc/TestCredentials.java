@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Certificates of one authority, in a folder that is deleted at the end.
+/// Certificates of one CA, in a directory that is deleted at the end.
 final class TestCredentials implements AutoCloseable {
     private final TestAuthority authority = TestAuthority.named("members");
     private final List<Credentials> open = new ArrayList<>();

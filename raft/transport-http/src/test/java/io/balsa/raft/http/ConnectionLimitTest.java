@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Checks that members can connect while a stranger opens as many connections as a port allows, and
-/// replaces each that is closed.
+/// Checks that members can connect while a non-member opens as many connections as the port allows,
+/// and reopens each that is closed.
 @Timeout(120)
 class ConnectionLimitTest {
     private static final MemberId ONE = MemberId.of(1);

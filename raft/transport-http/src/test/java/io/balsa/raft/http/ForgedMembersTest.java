@@ -19,8 +19,8 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
 
-/// Checks that a member remembers and logs little about senders that somebody invents, although it
-/// answers each of them.
+/// Checks that forged senders cost a member little memory and few log lines, although it responds
+/// to each of them.
 class ForgedMembersTest {
     private static final int INVENTED = 1_000;
 

@@ -33,8 +33,7 @@ final class HttpNetwork implements AutoCloseable {
         this(timing, null);
     }
 
-    /// Members that prove to each other who they are, or use connections without TLS if
-    /// `credentials` is null.
+    /// Members that use mutual TLS, or plaintext if `credentials` is null.
     HttpNetwork(TransportTiming timing, @Nullable Credentials credentials) {
         this.timing = timing;
         this.credentials = credentials;

@@ -32,7 +32,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 
-/// Checks the answers of a member to single requests.
+/// Checks a member's responses to single requests.
 @Timeout(120)
 class HttpRequestsTest {
     private static final MemberId ONE = MemberId.of(1);

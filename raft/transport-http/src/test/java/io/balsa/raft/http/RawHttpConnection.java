@@ -12,7 +12,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
 
-/// Sends requests to a transport without waiting for answers, and reads everything that it sends.
+/// Sends requests to a transport without waiting for responses, and reads everything that it sends.
 final class RawHttpConnection implements AutoCloseable {
     private final Socket socket;
     private final ByteArrayOutputStream heard = new ByteArrayOutputStream();

@@ -16,7 +16,7 @@ class PeerAddressTest {
         assertThat(PeerAddress.parse("[::1]:2380")).isEqualTo(new PeerAddress("::1", 2380));
     }
 
-    /// Addresses are written to the log, which cannot hold just anything.
+    /// Addresses are written to the log, which limits their length.
     @Test
     void refusesANameThatNoHostCanHave() {
         assertThat(new PeerAddress("x".repeat(253), 1).host()).hasSize(253);

@@ -2,7 +2,7 @@ package io.balsa.examples.matching.book;
 
 import java.math.BigDecimal;
 
-/// Short ways to write orders.
+/// Factory methods for orders.
 final class ExampleOrders {
     private ExampleOrders() {}
 

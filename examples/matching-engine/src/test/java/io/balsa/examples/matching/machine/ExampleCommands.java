@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.util.SplittableRandom;
 
-/// Short ways to write commands, and random ones.
+/// Factory methods for commands, including random ones.
 final class ExampleCommands {
     private ExampleCommands() {}
 

@@ -90,7 +90,7 @@ class ExchangeTest {
             var broken = ByteBuffer.allocate(random.nextInt(bytes.length));
             broken.put(bytes, 0, broken.capacity()).flip();
             if (broken.hasRemaining() && broken.get(0) == 1) {
-                continue; // A text that ends earlier is a text.
+                continue; // A truncated string is still valid.
             }
             assertThat(exchange.apply(nextId(), broken)).isInstanceOf(Rejected.class);
         }
@@ -133,7 +133,7 @@ class ExchangeTest {
         var view = exchange.view();
         var before = exchange.state();
         for (var i = 0; i < 100; i++) {
-            apply(ExampleCommands.random(random)); // The view is frozen.
+            apply(ExampleCommands.random(random)); // The view is unaffected.
         }
 
         var copy = restored(written(view));

@@ -35,7 +35,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
-/// What callers are told of commands whose leader did not stay.
+/// Checks the results of commands whose leader was replaced.
 class ApplierTest {
     private static final Timing TIMING = new Timing(50_000_000, 1_000_000_000, 2_000_000_000);
 
@@ -55,7 +55,7 @@ class ApplierTest {
         assertThat(caller).isCompletedWithValue(new Applied<>(new EntryId(1, 1), 7));
     }
 
-    /// A new leader's first entry may be the last one for long.
+    /// A new leader's first entry may stay the last one for a long time.
     @Test
     void tellsAllWhoseCommandsCanNoLongerBeCommittedAtOnce() {
         var first = expect(new EntryId(1, 1));
@@ -120,8 +120,8 @@ class ApplierTest {
         assertThat(caller.exceptionNow()).isInstanceOf(RaftException.Stopped.class);
     }
 
-    /// What was purged is never applied one by one, so nothing else would answer them (OpenRaft's
-    /// #1761).
+    /// Purged entries are never applied one by one, so nothing else would complete these futures
+    /// (OpenRaft issue 1761).
     @Test
     void tellsCallersWhoseCommandsAreInASnapshotThatWasInstalled() throws IOException {
         var snapshots = new MemorySnapshots();

@@ -7,7 +7,7 @@ import io.balsa.raft.node.LocalGroup;
 
 import org.junit.jupiter.api.Test;
 
-/// Checks what callers are told when a change is refused.
+/// Checks the error messages of rejected changes.
 class RejectionExceptionsTest {
     @Test
     void namesTheLimitAndWhatToDo() {

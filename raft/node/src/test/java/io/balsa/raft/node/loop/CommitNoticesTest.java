@@ -124,7 +124,7 @@ class CommitNoticesTest {
         assertThat(sent).containsExactly(new Sent(TWO, committed(5)));
     }
 
-    /// That member answers its own callers.
+    /// That member completes its own callers' futures.
     @Test
     void goesAtOnceToAMemberWhoseCallersWaitForIt() {
         var accepted = new PeerMessage.ProposalAccepted(1, new EntryId(1, 5));

@@ -9,7 +9,7 @@ import io.balsa.raft.node.ManualClockGroup;
 
 import org.junit.jupiter.api.Test;
 
-/// Checks that a member that was paused itself does not take the others for silent.
+/// Checks that a member that was itself paused does not consider its peers unresponsive.
 class CoreTimerTest {
     private static final Event TIME_PASSED = new Event.TimePassed();
     private static final Event SHOW = new Event.HeartbeatRequested();
@@ -36,7 +36,7 @@ class CoreTimerTest {
     @Test
     void listensAgainWhenItIsHeldUpAgain() {
         assertThat(timer.poll(500, 2_000)).isEqualTo(SHOW);
-        assertThat(timer.deadline(2_100, 2_000)).isEqualTo(2_100); // It has heard somebody.
+        assertThat(timer.deadline(2_100, 2_000)).isEqualTo(2_100); // It has heard from a peer.
 
         assertThat(timer.poll(2_100, 4_000)).isEqualTo(SHOW);
     }

@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// What the disk lane makes of the jobs that have queued up, and what it says when.
+/// Checks how the disk lane batches queued jobs, and when it sends their messages.
 class DiskWriterTest {
     private static final MemberId SELF = MemberId.of(1);
     private static final MemberId TWO = MemberId.of(2);
@@ -44,7 +44,7 @@ class DiskWriterTest {
                     failures::add);
     private long sequence;
 
-    /// A message that left, and the last entry on the disk when it did.
+    /// A sent message, and the last entry on disk at that time.
     private record Said(Message message, EntryId onDisk) {}
 
     private final class RecordingLink implements Transport.Link {
@@ -61,7 +61,7 @@ class DiskWriterTest {
         public void close() {}
     }
 
-    /// The last job of each write that the event loop hears of.
+    /// The last job of each write that is reported to the event loop.
     private List<Long> done() {
         var done = new ArrayList<Long>();
         inbox.drain(
@@ -70,7 +70,7 @@ class DiskWriterTest {
         return done;
     }
 
-    /// Entries of `term` behind `previous` up to `last`, and the answer that waits for them.
+    /// Entries of `term` after `previous` up to `last`, and the response that waits for them.
     private void append(long term, long previous, long last) {
         var entries =
                 LongStream.rangeClosed(previous + 1, last)
@@ -123,7 +123,7 @@ class DiskWriterTest {
         assertThat(done()).containsExactly(2L, 4L);
     }
 
-    /// The entries were written long before, and the answer only waits its turn.
+    /// The entries were written long before, and the response is only queued.
     @Test
     void answersBeforeADropAlsoWhereThereIsNothingToWrite() {
         append(5, 0, 3);

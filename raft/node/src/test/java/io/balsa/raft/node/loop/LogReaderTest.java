@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// What followers that lag behind are sent of the disk.
+/// Checks which entries are read from disk for lagging followers.
 class LogReaderTest {
     private static final long TERM = 1;
     private static final MemberId TWO = MemberId.of(2);
@@ -62,7 +62,7 @@ class LogReaderTest {
                         new PeerMessage.Protocol(request.send().message(), entries(5, 20)));
     }
 
-    /// OpenRaft went on with the next entries, and so over the hole (#1795).
+    /// OpenRaft continued with the next entries, skipping the gap (#1795).
     @Test
     void sendsNothingMoreOnceTheDiskCannotBeRead() {
         store.append(entries(1, 20));

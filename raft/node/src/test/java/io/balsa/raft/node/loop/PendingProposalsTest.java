@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 class PendingProposalsTest {
     private static final Limits LIMITS = new Limits(3, 100, 1, 1, 1, 1);
 
-    /// More would not fit into the message that passes them on.
+    /// More would not fit into the message that forwards them.
     @Test
     void makesAsManyProposalsOfManyCommandsAsTheLimitsOfAMessageAsk() {
         assertThat(proposals(40, 60, 1, 200, 1, 1, 1, 1)).containsExactly(2, 1, 1, 3, 1);

@@ -32,8 +32,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 
-/// Checks that a member repairs everything that a crash can leave, and refuses to start with
-/// anything else.
+/// Checks that a member recovers from any state that a crash can leave, and does not start from any
+/// other.
 class RestoredStateTest {
     private static final MembershipEntry FIRST = membership(new EntryId(1, 1), 3);
     private static final EntryId BASE = new EntryId(3, 5);

@@ -24,7 +24,7 @@ import java.util.List;
 class NodeMetricsTest {
     private static final long MILLISECOND = 1_000_000;
 
-    /// What was applied is counted with the next turn of the event loop.
+    /// Applied entries are counted in the next iteration of the event loop.
     private static final long A_TURN = 1_000 * MILLISECOND;
 
     private final ManualRuntime runtime = new ManualRuntime();

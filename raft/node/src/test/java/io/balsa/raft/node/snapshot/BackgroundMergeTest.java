@@ -138,7 +138,7 @@ class BackgroundMergeTest {
         assertThat(triggers()).containsExactly(Trigger.CHECKPOINT_INTERVAL);
     }
 
-    /// A start must not repeat at once what may have ended the member.
+    /// A restart must not immediately repeat what may have crashed the member.
     @Test
     void waitsAfterAStartForTheNextSnapshot() throws IOException {
         for (var i = 0; i < 5; i++) {
@@ -215,7 +215,7 @@ class BackgroundMergeTest {
                 .containsExactly(MERGE_BASELINE_MISSING);
     }
 
-    /// Knows of snapshots, and finds none when it shall open one.
+    /// Lists snapshots, but finds none when one is opened.
     private record StoreWithoutContent(SnapshotStore store) implements SnapshotStore {
         @Override
         public @Nullable SnapshotFile open() {

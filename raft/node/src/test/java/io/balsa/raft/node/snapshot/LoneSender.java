@@ -24,8 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// A [SnapshotSender] with its own snapshots and no other members. The test answers its messages
-/// and controls its clock.
+/// A [SnapshotSender] with its own snapshots and no other members. The test responds to its
+/// messages and controls its clock.
 final class LoneSender {
     static final long SECOND = 1_000_000_000;
     static final long TERM = 3;

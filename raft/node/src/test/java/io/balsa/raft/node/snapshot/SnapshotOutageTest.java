@@ -17,7 +17,7 @@ import io.balsa.raft.node.SnapshotTransferLimits;
 
 import org.junit.jupiter.api.Test;
 
-/// Checks each message of a snapshot transfer to a member that does not answer for some time.
+/// Checks each message of a snapshot transfer to a member that is unresponsive for some time.
 class SnapshotOutageTest {
     private static final EntryId LATER = new EntryId(2, 19);
     private static final MemberId TWO = MemberId.of(2);
@@ -107,7 +107,7 @@ class SnapshotOutageTest {
         assertThat(sender.positions(THREE)).containsExactly(7_000L, 8_000L, 9_000L);
     }
 
-    /// It answers, so the transfer is not given up, however long the other one takes.
+    /// It responds, so the transfer is not aborted, however long the other one takes.
     @Test
     void letsAMemberThatAnswersAgainWaitForItsTurn() {
         var sender = begunInTurn();

@@ -25,7 +25,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/// Checks frames that no correct sender sends. `-Dmutations.seconds=3600` goes on for an hour.
+/// Checks frames that no correct sender sends. `-Dmutations.seconds=3600` fuzzes for an hour.
 class MalformedFrameTest {
     private static final long SECONDS = Long.getLong("mutations.seconds", 1);
 
@@ -105,8 +105,8 @@ class MalformedFrameTest {
         assertThatThrownBy(() -> Frames.parse(new byte[0])).isInstanceOf(MalformedFrame.class);
     }
 
-    /// Whatever the bytes are, even with a right checksum, they are either refused as malformed or
-    /// read as messages.
+    /// Any bytes, even with a correct checksum, are either rejected as malformed or decoded as
+    /// messages.
     @Test
     void isOnlyEverSurprisedInOneWay() throws IOException {
         var random = new SplittableRandom(1);

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 class ReachabilityTest {
     private static final MemberId TWO = MemberId.of(2);
 
-    /// A member that has answered for a tenth of a second counts as reachable again.
+    /// A member that has stayed connected for 100 ms counts as reachable again.
     private static final TransportTiming TIMING =
             new TransportTiming(
                     TimeUnit.SECONDS.toNanos(5),

@@ -84,7 +84,7 @@ class TransportRuntimeTest {
         assertThat(cameAt.get()).isGreaterThanOrEqualTo(requireNonNull(askedFor.get()));
     }
 
-    /// Otherwise a busy member would not read the answers of the others, and take them for dead.
+    /// Otherwise a busy member would not read its peers' responses, and would consider them dead.
     @Test
     void readsTheSocketsBetweenTwoRunsOfALaneThatIsAlwaysDue() throws Exception {
         var runs = new AtomicInteger();

@@ -34,7 +34,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/// Checks the answers of a member on one connection, byte by byte.
+/// Checks a member's responses on one connection, byte by byte.
 @Timeout(120)
 class TcpConnectionsTest {
     private static final MemberId ONE = MemberId.of(1);
@@ -118,7 +118,8 @@ class TcpConnectionsTest {
         }
     }
 
-    /// A process without the secret must not keep the member busy, or fill its memory with answers.
+    /// A process without the secret must not keep the member busy, or fill its memory with
+    /// responses.
     @Test
     void doesNotAskForTheSecretForEver() throws IOException {
         var options = TransportOptions.DEFAULT.with(SharedSecret.of("0123456789abcdef"));
