@@ -17,22 +17,23 @@ import java.time.Clock;
 import java.time.Duration;
 
 class CredentialsTest {
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private final TestAuthority authority = TestAuthority.named("authority");
     private TlsFiles files = new TlsFiles(null, null);
 
     @BeforeEach
     void writeFiles() throws IOException {
-        var pair = authority.issue("member").write(folder, "member");
-        var trusted = authority.write(folder.resolve("ca.pem"));
+        var issued = authority.issue("member").write(directory, "member");
+        var trusted = authority.write(directory.resolve("ca.pem"));
         files =
                 new TlsFiles(
-                        new TlsFiles.CertificateAndKey(pair.certificate(), pair.key()), trusted);
+                        new TlsFiles.CertificateAndKey(issued.certificate(), issued.key()),
+                        trusted);
     }
 
     @Test
-    void acceptsWhatBelongsTogether() throws Exception {
+    void acceptsMatchingFiles() throws Exception {
         try (var credentials = unwatched()) {
             assertThat(credentials.context().getProtocol()).isEqualTo("TLS");
             assertThat(credentials.expiry())
@@ -43,31 +44,31 @@ class CredentialsTest {
 
     @Test
     void namesTheFileThatIsMissing() throws Exception {
-        Files.delete(folder.resolve("member-key.pem"));
+        Files.delete(directory.resolve("member-key.pem"));
 
         expect(Part.KEY, "member-key.pem does not exist: create it, or correct the path");
     }
 
     @Test
-    void namesTheFileThatIsNoFile() throws Exception {
-        Files.delete(folder.resolve("ca.pem"));
-        Files.createDirectory(folder.resolve("ca.pem"));
+    void namesAnUnreadableFile() throws Exception {
+        Files.delete(directory.resolve("ca.pem"));
+        Files.createDirectory(directory.resolve("ca.pem"));
 
         expect(Part.AUTHORITIES, "ca.pem cannot be read");
     }
 
     @Test
-    void saysHowACertificateBegins() throws Exception {
-        Files.writeString(folder.resolve("member.pem"), "hello");
+    void reportsHowACertificateBegins() throws Exception {
+        Files.writeString(directory.resolve("member.pem"), "hello");
 
         expect(Part.CERTIFICATE, "member.pem contains no PEM certificate");
-        Files.writeString(folder.resolve("member.pem"), "");
+        Files.writeString(directory.resolve("member.pem"), "");
         expect(Part.CERTIFICATE, "-----BEGIN CERTIFICATE-----");
     }
 
     @Test
-    void saysHowAKeyBegins() throws Exception {
-        var key = folder.resolve("member-key.pem");
+    void reportsHowAKeyBegins() throws Exception {
+        var key = directory.resolve("member-key.pem");
         Files.writeString(key, "hello");
         expect(Part.KEY, "member-key.pem contains no PEM private key");
 
@@ -83,15 +84,15 @@ class CredentialsTest {
     }
 
     @Test
-    void refusesAKeyOfAnotherCertificate() throws Exception {
-        Files.writeString(folder.resolve("member-key.pem"), authority.issue("other").key());
+    void rejectsAKeyOfAnotherCertificate() throws Exception {
+        Files.writeString(directory.resolve("member-key.pem"), authority.issue("other").key());
 
         expect(Part.KEY, "member-key.pem does not match the certificate in");
     }
 
     @Test
-    void refusesACertificateThatHasExpired() throws Exception {
-        authority.issue("member", Duration.ofDays(-1)).write(folder, "member");
+    void rejectsACertificateThatHasExpired() throws Exception {
+        authority.issue("member", Duration.ofDays(-1)).write(directory, "member");
 
         expect(Part.CERTIFICATE, "the certificate of CN=member expired at");
     }
@@ -103,7 +104,7 @@ class CredentialsTest {
             credentials.poll();
             assertThat(credentials.context()).isSameAs(first);
 
-            authority.issue("member", Duration.ofHours(5)).write(folder, "member");
+            authority.issue("member", Duration.ofHours(5)).write(directory, "member");
             credentials.poll();
             assertThat(credentials.context()).isSameAs(first);
 
@@ -125,15 +126,15 @@ class CredentialsTest {
         try (var credentials = unwatched()) {
             var first = credentials.context();
 
-            Files.writeString(folder.resolve("member.pem"), "hello");
+            Files.writeString(directory.resolve("member.pem"), "hello");
             poll(credentials);
             assertThat(credentials.context()).isSameAs(first);
 
-            Files.delete(folder.resolve("member.pem"));
+            Files.delete(directory.resolve("member.pem"));
             poll(credentials);
             assertThat(credentials.context()).isSameAs(first);
 
-            authority.issue("member").write(folder, "member");
+            authority.issue("member").write(directory, "member");
             poll(credentials);
             assertThat(credentials.context()).isNotSameAs(first);
         }

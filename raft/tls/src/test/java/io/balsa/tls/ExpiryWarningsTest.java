@@ -19,14 +19,14 @@ import java.util.List;
 class ExpiryWarningsTest {
     @RegisterExtension private final CapturedLog lines = new CapturedLog(ExpiryWarnings.class);
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private final TestAuthority authority = TestAuthority.named("authority");
     private final Instant start = Instant.now();
     private Instant now = start;
 
     @Test
-    void warnsThirtySevenAndOneDaysAheadAndOnceItIsOver() throws Exception {
+    void warnsThirtySevenAndOneDaysAheadAndOnExpiry() throws Exception {
         try (var credentials = with(Duration.ofDays(120))) {
             poll(credentials, 89);
             assertThat(ofMember()).isEmpty();
@@ -37,7 +37,7 @@ class ExpiryWarningsTest {
             poll(credentials, 121);
             poll(credentials, 122);
 
-            var member = folder.resolve("member.pem").toString();
+            var member = directory.resolve("member.pem").toString();
             assertThat(ofMember())
                     .satisfiesExactly(
                             first ->
@@ -53,7 +53,7 @@ class ExpiryWarningsTest {
     }
 
     @Test
-    void warnsAtTheStartOfWhatIsNearAlreadyAndNotTwice() throws Exception {
+    void warnsOnceAtStartupIfExpiryIsNear() throws Exception {
         try (var credentials = with(Duration.ofHours(1))) {
             credentials.poll();
             credentials.poll();
@@ -66,7 +66,7 @@ class ExpiryWarningsTest {
     }
 
     @Test
-    void doesNotWarnOfACertificateForADayFromItsFirstMoment() throws Exception {
+    void doesNotWarnEarlyAboutAShortLivedCertificate() throws Exception {
         try (var credentials = with(Duration.ofHours(30))) {
             credentials.poll();
 
@@ -75,14 +75,14 @@ class ExpiryWarningsTest {
     }
 
     @Test
-    void warnsOfAnAuthorityThatOthersWillNotBelieveMuchLonger() throws Exception {
+    void warnsOfAnExpiringAuthority() throws Exception {
         try (var credentials = with(Duration.ofDays(300))) {
             now = credentials.authorityExpiry().orElseThrow().minus(Duration.ofHours(3));
             credentials.poll();
             now = now.plus(Duration.ofHours(4));
             credentials.poll();
 
-            var trusted = folder.resolve("ca.pem").toString();
+            var trusted = directory.resolve("ca.pem").toString();
             assertThat(lines.all())
                     .satisfiesExactly(
                             before ->
@@ -116,14 +116,14 @@ class ExpiryWarningsTest {
     }
 
     private Credentials with(Duration validity) throws Exception {
-        var trusted = authority.write(folder.resolve("ca.pem"));
+        var trusted = authority.write(directory.resolve("ca.pem"));
         var files = new TlsFiles(issue(validity), trusted);
         InstantSource source = () -> now;
         return Credentials.unwatched("a test", files, source.withZone(ZoneOffset.UTC));
     }
 
     private TlsFiles.CertificateAndKey issue(Duration validity) throws Exception {
-        var pair = authority.issue("member", validity).write(folder, "member");
-        return new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
+        var issued = authority.issue("member", validity).write(directory, "member");
+        return new TlsFiles.CertificateAndKey(issued.certificate(), issued.key());
     }
 }

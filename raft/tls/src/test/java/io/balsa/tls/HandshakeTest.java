@@ -26,19 +26,19 @@ class HandshakeTest {
     private final TestAuthority ours = TestAuthority.named("ours");
     private final TestAuthority theirs = TestAuthority.named("theirs");
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     /// The reports of the listening and the connecting side.
     private record Verdict(String listening, String dialling) {}
 
     @Test
-    void bothSidesBelieveTheirOwnAuthority() throws Exception {
+    void bothSidesTrustTheirOwnAuthority() throws Exception {
         assertThat(meet(of("one", ours, ours), of("two", ours, ours)))
                 .isEqualTo(new Verdict(FINE, FINE));
     }
 
     @Test
-    void tellsWhoShowsNothing() throws Exception {
+    void explainsAMissingCertificate() throws Exception {
         assertThat(meet(of("one", ours, ours), of("two", null, ours)))
                 .isEqualTo(
                         new Verdict(
@@ -47,7 +47,7 @@ class HandshakeTest {
     }
 
     @Test
-    void tellsWhoShowsTheCertificateOfAStranger() throws Exception {
+    void explainsAnUntrustedCertificate() throws Exception {
         assertThat(meet(of("one", ours, ours), of("two", theirs, ours)))
                 .isEqualTo(
                         new Verdict(
@@ -59,13 +59,13 @@ class HandshakeTest {
 
     private TlsFiles of(String name, @Nullable TestAuthority signer, TestAuthority believed)
             throws IOException {
-        var trusted = believed.write(folder.resolve(name + "-ca.pem"));
+        var trusted = believed.write(directory.resolve(name + "-ca.pem"));
         if (signer == null) {
             return new TlsFiles(null, trusted);
         }
-        var pair = signer.issue(name).write(folder, name);
+        var issued = signer.issue(name).write(directory, name);
         return new TlsFiles(
-                new TlsFiles.CertificateAndKey(pair.certificate(), pair.key()), trusted);
+                new TlsFiles.CertificateAndKey(issued.certificate(), issued.key()), trusted);
     }
 
     /// The connection below TLS stays open until both sides have reported. Closing it earlier could

@@ -23,7 +23,7 @@ import java.util.List;
 class PeerCertificateTest {
     @RegisterExtension final CapturedLog log = new CapturedLog(Credentials.class);
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private final TestAuthority authority = TestAuthority.named("authority");
     private final TestAuthority next = TestAuthority.named("next");
@@ -31,26 +31,26 @@ class PeerCertificateTest {
 
     @BeforeEach
     void writeFiles() throws IOException {
-        var own = authority.issue("member").write(folder, "member");
-        var trusted = authority.write(folder.resolve("ca.pem"));
+        var own = authority.issue("member").write(directory, "member");
+        var trusted = authority.write(directory.resolve("ca.pem"));
         files =
                 new TlsFiles(new TlsFiles.CertificateAndKey(own.certificate(), own.key()), trusted)
                         .asPeer();
     }
 
     @Test
-    void refusesWhatOtherMembersWouldRefuse() throws Exception {
-        expectRefusal(next.issue("member"), "first add its CA");
-        expectRefusal(TestAuthority.named("authority").issue("member"), "does not verify");
-        expectRefusal(authority.issueForServer("member"), "serverAuth,clientAuth");
-        expectRefusal(authority.issueForClient("member"), "serverAuth,clientAuth");
-        expectRefusal(authority.issue("member", Duration.ofDays(-1)), "expired");
+    void rejectsWhatOtherMembersWouldRefuse() throws Exception {
+        expectRejection(next.issue("member"), "first add its CA");
+        expectRejection(TestAuthority.named("authority").issue("member"), "does not verify");
+        expectRejection(authority.issueForServer("member"), "serverAuth,clientAuth");
+        expectRejection(authority.issueForClient("member"), "serverAuth,clientAuth");
+        expectRejection(authority.issue("member", Duration.ofDays(-1)), "expired");
     }
 
-    private void expectRefusal(Issued certificate, String message) throws Exception {
-        authority.issue("member").write(folder, "member");
+    private void expectRejection(Issued certificate, String message) throws Exception {
+        authority.issue("member").write(directory, "member");
         try (var credentials = open()) {
-            certificate.write(folder, "member");
+            certificate.write(directory, "member");
 
             assertThat(reloads(credentials)).isFalse();
             assertThat(warnings().getLast()).contains("keeping the old ones", message);
@@ -63,21 +63,21 @@ class PeerCertificateTest {
     void followsARotationOfTheAuthorityWithoutAWarning() throws Exception {
         try (var credentials = open()) {
             Files.writeString(
-                    folder.resolve("ca.pem"), authority.certificate() + next.certificate());
+                    directory.resolve("ca.pem"), authority.certificate() + next.certificate());
             assertThat(reloads(credentials)).isTrue();
-            next.issue("member").write(folder, "member");
+            next.issue("member").write(directory, "member");
             assertThat(reloads(credentials)).isTrue();
-            next.write(folder.resolve("ca.pem"));
+            next.write(directory.resolve("ca.pem"));
             assertThat(reloads(credentials)).isTrue();
         }
         assertThat(warnings()).isEmpty();
     }
 
     @Test
-    void warnsWhenAuthorityAndCertificateChangeAtOnce() throws Exception {
+    void warnsWhenAuthorityAndCertificateChangeImmediately() throws Exception {
         try (var credentials = open()) {
-            next.issue("member").write(folder, "member");
-            next.write(folder.resolve("ca.pem"));
+            next.issue("member").write(directory, "member");
+            next.write(directory.resolve("ca.pem"));
 
             assertThat(reloads(credentials)).isTrue();
         }
@@ -86,9 +86,9 @@ class PeerCertificateTest {
 
     @Test
     void warnsWhenAHostIsNoLongerNamed() throws Exception {
-        authority.issueForHost("member", "one.example").write(folder, "member");
+        authority.issueForHost("member", "one.example").write(directory, "member");
         try (var credentials = open()) {
-            authority.issue("member").write(folder, "member");
+            authority.issue("member").write(directory, "member");
 
             assertThat(reloads(credentials)).isTrue();
         }
@@ -97,7 +97,7 @@ class PeerCertificateTest {
 
     @Test
     void leavesTheCertificateOfAClientPortAlone() throws Exception {
-        next.issueForServer("member").write(folder, "member");
+        next.issueForServer("member").write(directory, "member");
 
         new TlsFiles(files.own(), files.authorities()).check();
     }

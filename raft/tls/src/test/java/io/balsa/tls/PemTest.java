@@ -17,14 +17,14 @@ import java.util.Base64;
 class PemTest {
     @ParameterizedTest
     @ValueSource(strings = {"EC", "RSA"})
-    void readsAKeyWithWordsAroundIt(String algorithm) throws Exception {
+    void readsAKeyWithSurroundingText(String algorithm) throws Exception {
         var key = newKey(algorithm);
 
         assertThat(Pem.key(bytes("Key of a member\n" + text(key) + "\nand more"))).isEqualTo(key);
     }
 
     @Test
-    void refusesAKeyOfAnotherKind() throws Exception {
+    void rejectsAKeyOfAnotherKind() throws Exception {
         var key = newKey("Ed25519");
 
         assertThatThrownBy(() -> Pem.key(bytes(text(key))))
@@ -33,7 +33,7 @@ class PemTest {
     }
 
     @Test
-    void refusesAKeyThatIsCutOff() throws Exception {
+    void rejectsAKeyThatIsCutOff() throws Exception {
         var key = text(newKey("EC"));
 
         for (var length = 0; length < key.length() - 1; length++) {
@@ -43,7 +43,7 @@ class PemTest {
     }
 
     @Test
-    void refusesAKeyWhoseMiddleIsMissing() throws Exception {
+    void rejectsAKeyWhoseMiddleIsMissing() throws Exception {
         var key = text(newKey("RSA"));
 
         var lines = bytes(key.replaceFirst("(?s)\\n.{64}\\r?\\n", "\n"));

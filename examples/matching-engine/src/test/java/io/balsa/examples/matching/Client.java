@@ -21,7 +21,7 @@ final class Client implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
 
     /// The status and the body of a response.
-    record Answer(int status, JsonNode body) {
+    record Response(int status, JsonNode body) {
         JsonNode ok() {
             if (status != 200 || !body.has("Ok")) {
                 throw new AssertionError("not well: " + this);
@@ -30,11 +30,11 @@ final class Client implements AutoCloseable {
         }
     }
 
-    Answer post(InetSocketAddress member, String path, String body)
+    Response post(InetSocketAddress member, String path, String body)
             throws IOException, InterruptedException {
         var request = request(member, path).POST(BodyPublishers.ofString(body.replace('\'', '"')));
         var response = http.send(request.build(), BodyHandlers.ofString());
-        return new Answer(response.statusCode(), JSON.readTree(response.body()));
+        return new Response(response.statusCode(), JSON.readTree(response.body()));
     }
 
     HttpResponse<String> send(InetSocketAddress member, String path, String accept)

@@ -26,13 +26,13 @@ final class Cluster implements AutoCloseable {
     private static final int SNAPSHOT_ENTRIES = 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final Path folder;
+    private final Path directory;
     private final SortedMap<MemberId, PeerAddress> addresses;
     private final SortedMap<Integer, MatchingEngine> members = new TreeMap<>();
     private final Client client = new Client();
 
-    Cluster(int size, Path folder) throws IOException {
-        this.folder = folder;
+    Cluster(int size, Path directory) throws IOException {
+        this.directory = directory;
         addresses = MemberAddresses.parse(FreePorts.members(size)).addresses();
     }
 
@@ -52,7 +52,7 @@ final class Cluster implements AutoCloseable {
 
     private void start(int id, MemberAddresses initialMembers) throws IOException {
         var http = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        var data = folder.resolve("member-" + id);
+        var data = directory.resolve("member-" + id);
         var self = MemberId.of(id);
         members.put(
                 id,
@@ -80,7 +80,8 @@ final class Cluster implements AutoCloseable {
         return member;
     }
 
-    Client.Answer post(int id, String path, String body) throws IOException, InterruptedException {
+    Client.Response post(int id, String path, String body)
+            throws IOException, InterruptedException {
         return client.post(member(id).httpAddress(), path, body);
     }
 
@@ -90,21 +91,21 @@ final class Cluster implements AutoCloseable {
 
     /// Retries the request until the group has a leader. Only for idempotent requests.
     JsonNode postUntilOk(int id, String path, String body) {
-        var answers = new ArrayList<JsonNode>();
+        var responses = new ArrayList<JsonNode>();
         Polling.until(
                 "%s %s at member %d".formatted(path, body, id),
                 () -> {
                     try {
-                        var answer = post(id, path, body);
-                        if (answer.status() == 200) {
-                            answers.add(answer.ok());
+                        var response = post(id, path, body);
+                        if (response.status() == 200) {
+                            responses.add(response.ok());
                         }
-                        return answer.status() == 200;
+                        return response.status() == 200;
                     } catch (IOException | InterruptedException e) {
                         throw new AssertionError(e);
                     }
                 });
-        return answers.getFirst();
+        return responses.getFirst();
     }
 
     /// The leader, as soon as all running members know it.
@@ -127,7 +128,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /// Waits until the group tolerates the loss of any one member. A new group does not.
-    void awaitThatAllCount() {
+    void awaitAllVotersProven() {
         Polling.until(
                 "a leader that counts on all",
                 () ->

@@ -12,13 +12,13 @@ import java.nio.file.Path;
 
 /// Checks a group that begins with one member and grows, as operators do it.
 class GrowingTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private Cluster cluster;
 
     @BeforeEach
-    void startThreeStrangers() throws IOException {
-        cluster = new Cluster(3, folder);
+    void startThreeUninitializedMembers() throws IOException {
+        cluster = new Cluster(3, directory);
         for (var id = 1; id <= 3; id++) {
             cluster.startAlone(id);
         }

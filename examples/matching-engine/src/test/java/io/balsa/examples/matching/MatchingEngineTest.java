@@ -18,18 +18,18 @@ import java.util.TreeMap;
 
 /// Three members with real sockets and real disks.
 class MatchingEngineTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private Cluster cluster;
 
     @BeforeEach
     void start() throws IOException {
-        cluster = new Cluster(3, folder);
+        cluster = new Cluster(3, directory);
         for (var id = 3; id >= 1; id--) { // The first member bootstraps the group.
             cluster.start(id);
         }
         cluster.awaitLeader();
-        cluster.awaitThatAllCount();
+        cluster.awaitAllVotersProven();
     }
 
     @AfterEach
@@ -38,7 +38,7 @@ class MatchingEngineTest {
     }
 
     @Test
-    void takesCommandsOnEveryMember() {
+    void acceptsCommandsOnEveryMember() {
         for (var id = 1; id <= 3; id++) {
             var written = cluster.postUntilOk(id, "/write", set("foo", "bar " + id));
             assertThat(written.at("/data/value").textValue()).isEqualTo("bar " + id);
@@ -49,7 +49,7 @@ class MatchingEngineTest {
     }
 
     @Test
-    void readsStrictlyOnEveryMember() throws Exception {
+    void servesLinearizableReadsOnEveryMember() throws Exception {
         cluster.postUntilOk(1, "/write", set("foo", "bar"));
 
         for (var id = 1; id <= 3; id++) {
@@ -62,7 +62,7 @@ class MatchingEngineTest {
     }
 
     @Test
-    void tellsWhoTradedWhat() throws Exception {
+    void reportsTheFills() throws Exception {
         var first = place(1, "Limit", "Sell", "10.1", "1");
         var second = place(2, "Limit", "Sell", "10.2", "1");
         var taker = place(3, "Market", "Buy", "0", "1.5");
@@ -89,7 +89,7 @@ class MatchingEngineTest {
     }
 
     @Test
-    void cancelsWhatIsThere() throws Exception {
+    void cancelsARestingOrder() throws Exception {
         place(7, "Limit", "Buy", "10", "1");
 
         var wrong = cluster.post(1, "/write", cancel("'sequence':1,'side':'Sell'")).ok();
@@ -104,7 +104,7 @@ class MatchingEngineTest {
     }
 
     @Test
-    void refusesWhatMakesNoSenseBeforeTheLog() throws Exception {
+    void rejectsInvalidRequestsBeforeTheyReachTheLog() throws Exception {
         var last = cluster.state(1);
 
         assertThat(cluster.post(1, "/write", "nothing").status()).isEqualTo(400);
@@ -118,18 +118,18 @@ class MatchingEngineTest {
     }
 
     @Test
-    void letsNobodyIntoTheGroupByWayOfClients() throws Exception {
+    void acceptsNoPeerMessagesOnTheClientPort() throws Exception {
         for (var path : new String[] {"/raft-append", "/raft-vote", "/raft-snapshot"}) {
-            var answer = cluster.post(1, path, "{}");
+            var response = cluster.post(1, path, "{}");
 
-            assertThat(answer.status()).isEqualTo(404);
-            assertThat(answer.body().get("Err").textValue())
+            assertThat(response.status()).isEqualTo(404);
+            assertThat(response.body().get("Err").textValue())
                     .endsWith("over the peer port, " + cluster.raftAddress(1));
         }
     }
 
     @Test
-    void goesOnWithoutItsLeaderAndHasTheSameBookEverywhere() throws Exception {
+    void continuesWithoutItsLeaderAndHasTheSameBookEverywhere() throws Exception {
         for (var i = 1; i <= 30; i++) {
             place(i, "Limit", i % 2 == 0 ? "Buy" : "Sell", "1" + i % 7, "2");
         }
@@ -151,7 +151,7 @@ class MatchingEngineTest {
 
     /// The others would not start an election on their own.
     @Test
-    void letsAnotherLeadBeforeItsLeaderEnds() {
+    void transfersLeadershipBeforeTheLeaderStops() {
         var leader = cluster.awaitLeader();
         for (var id = 1; id <= 3; id++) {
             cluster.member(id).node().switches().elect(false);
@@ -181,7 +181,7 @@ class MatchingEngineTest {
     }
 
     @Test
-    void comesBackFromASnapshotAndWhatIsBehindIt() throws Exception {
+    void recoversFromASnapshotAndTheLogAfterIt() throws Exception {
         for (var i = 1; i <= 50; i++) {
             place(i, "Limit", i % 2 == 0 ? "Buy" : "Sell", "1" + i % 7, "2");
         }
@@ -211,7 +211,7 @@ class MatchingEngineTest {
     }
 
     @Test
-    void tellsFiguresToPeopleAndPrometheus() throws Exception {
+    void servesMetricsAsJsonAndForPrometheus() throws Exception {
         place(1, "Limit", "Buy", "10", "2");
 
         assertThat(cluster.get(cluster.awaitLeader(), "/metrics", "text/plain"))

@@ -21,7 +21,7 @@ final class CounterProcess implements AutoCloseable {
         output = process.inputReader(UTF_8);
     }
 
-    static CounterProcess start(int id, String members, Path folder) throws IOException {
+    static CounterProcess start(int id, String members, Path directory) throws IOException {
         var command =
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -33,7 +33,7 @@ final class CounterProcess implements AutoCloseable {
                         Main.class.getName(),
                         Integer.toString(id),
                         members,
-                        folder.toString());
+                        directory.toString());
         return new CounterProcess(
                 new ProcessBuilder(command).redirectError(Redirect.DISCARD).start());
     }
@@ -42,11 +42,11 @@ final class CounterProcess implements AutoCloseable {
     String type(String line) throws IOException {
         input.write(line + "\n");
         input.flush();
-        var answer = output.readLine();
-        if (answer == null) {
+        var response = output.readLine();
+        if (response == null) {
             throw new IOException("the process has ended");
         }
-        return answer;
+        return response;
     }
 
     /// Kills the process (SIGKILL), and waits for it to exit.

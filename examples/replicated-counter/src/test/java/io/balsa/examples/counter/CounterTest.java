@@ -20,7 +20,7 @@ class CounterTest {
     private static final int LINES_MAX = 99;
     private static final int ENDED_BY_SIGTERM = 128 + 15;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final List<CounterProcess> processes = new ArrayList<>();
 
@@ -30,23 +30,23 @@ class CounterTest {
     }
 
     @Test
-    void goesOnWithTwoOfThreeProcessesAndForgetsNothing() throws Exception {
+    void continuesWithTwoOfThreeProcessesAndForgetsNothing() throws Exception {
         var members = FreePorts.members(3);
         for (var id = 1; id <= 3; id++) {
-            processes.add(CounterProcess.start(id, members, folder.resolve("data-" + id)));
+            processes.add(CounterProcess.start(id, members, directory.resolve("data-" + id)));
         }
-        awaitAnswer(processes.get(0), "0");
+        awaitResponse(processes.get(0), "0");
         assertThat(processes.get(0).type("5")).isEqualTo("5");
-        awaitAnswer(processes.get(1), "5");
-        awaitAnswer(processes.get(2), "5");
+        awaitResponse(processes.get(1), "5");
+        awaitResponse(processes.get(2), "5");
 
         processes.get(0).kill();
-        awaitAnswer(processes.get(1), "5");
+        awaitResponse(processes.get(1), "5");
         assertThat(processes.get(1).type("7")).isEqualTo("12");
-        awaitAnswer(processes.get(2), "12");
+        awaitResponse(processes.get(2), "12");
 
-        processes.set(0, CounterProcess.start(1, members, folder.resolve("data-1")));
-        awaitAnswer(processes.get(0), "12");
+        processes.set(0, CounterProcess.start(1, members, directory.resolve("data-1")));
+        awaitResponse(processes.get(0), "12");
         assertThat(processes.get(0).type("what?")).startsWith("enter a number to add");
         assertThat(processes.get(0).end()).isZero();
         assertThat(processes.get(1).terminate()).isEqualTo(ENDED_BY_SIGTERM);
@@ -65,10 +65,10 @@ class CounterTest {
     }
 
     /// Reads until there is a leader.
-    private static void awaitAnswer(CounterProcess process, String answer) {
+    private static void awaitResponse(CounterProcess process, String response) {
         var last = new String[] {""};
         Polling.until(
-                answer,
+                response,
                 () -> {
                     try {
                         last[0] = process.type("");
@@ -77,6 +77,6 @@ class CounterTest {
                     }
                     return !last[0].startsWith("request failed");
                 });
-        assertThat(last[0]).isEqualTo(answer);
+        assertThat(last[0]).isEqualTo(response);
     }
 }

@@ -33,7 +33,7 @@ class GuideTest {
     }
 
     @Test
-    void showsADependencyThatThereIs() throws Exception {
+    void showsADependencyThatExists() throws Exception {
         var pom = element(blocks(XML).getFirst());
         var parent = element(Files.readString(Path.of("../../raft/member/pom.xml")));
 

@@ -25,7 +25,7 @@ import java.util.TreeSet;
 
 /// Operates a group as docs/embed/guide.md describes.
 class OperationsTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final SortedMap<Integer, RaftMember<Long>> members = new TreeMap<>();
     private final SortedMap<Integer, Counter> counters = new TreeMap<>();
@@ -44,7 +44,7 @@ class OperationsTest {
                             .listen(address(id))
                             .contacts(addresses)
                             .snapshotOptions(Operations.gentleSnapshots())
-                            .dataDirectory(folder.resolve("data-" + id))
+                            .dataDirectory(directory.resolve("data-" + id))
                             .checked()
                             .start());
         }
@@ -56,7 +56,7 @@ class OperationsTest {
     }
 
     @Test
-    void growsReplacesAndHandsOver() {
+    void growsReplacesAndTransfersLeadership() {
         Operations.found(node(1), address(1));
         node(1).propose(Counter.add(5)).join();
         Operations.add(node(1), MemberId.of(2), address(2));

@@ -37,7 +37,7 @@ class LeaseReadsOverSocketsTest {
     private static final RaftOptions LEASED =
             new RaftOptions(100, 0.05, RaftOptions.Retention.DEFAULT, 1_000);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final SortedMap<Long, RaftMember<Integer>> members = new TreeMap<>();
     private final SortedMap<Long, CommandSet> machines = new TreeMap<>();
@@ -66,7 +66,7 @@ class LeaseReadsOverSocketsTest {
         machines.put(id, machine);
         return RaftMember.of(machine)
                 .id(id)
-                .dataDirectory(folder.resolve("m" + id))
+                .dataDirectory(directory.resolve("m" + id))
                 .options(LEASED)
                 .checked();
     }
@@ -116,13 +116,13 @@ class LeaseReadsOverSocketsTest {
 
     /// Retries the proposal until it succeeds. A command that is applied twice counts once.
     private void write(long member, String word) {
-        insist(() -> requireNonNull(members.get(member)).node().propose(UTF_8.encode(word)).join());
+        retry(() -> requireNonNull(members.get(member)).node().propose(UTF_8.encode(word)).join());
         written.add(word);
     }
 
     private void assertSeenEverywhere() {
         members.forEach((id, member) ->
-                insist(() -> {
+                retry(() -> {
                     var machine = requireNonNull(machines.get(id));
                     assertThat(member.node().read(Consistency.LEASE, machine::words).join())
                             .as("read on member " + id)
@@ -131,7 +131,7 @@ class LeaseReadsOverSocketsTest {
     }
 
     /// Retries the request while there is no leader. Other failures are errors.
-    private static void insist(Runnable request) {
+    private static void retry(Runnable request) {
         Polling.until(
                 "an answer",
                 () -> {

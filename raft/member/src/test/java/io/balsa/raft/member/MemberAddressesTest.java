@@ -28,14 +28,14 @@ class MemberAddressesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "1", "1=", "=host:1", "0=host:1", "a=host:1", "1=h:1,", "1=h:1,1=h:2"})
-    void saysWhatIsNoMember(String text) {
+    void rejectsInvalidMembers(String text) {
         assertThatThrownBy(() -> MemberAddresses.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageMatching(".*(member|address).*");
     }
 
     @Test
-    void prefersWhatItKnowsItself() {
+    void prefersItsOwnAddresses() {
         var known = MemberAddresses.parse("1=a:1,2=b:2");
         var others = MemberAddresses.parse("2=x:9,3=c:3");
 

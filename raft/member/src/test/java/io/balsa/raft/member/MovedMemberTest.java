@@ -31,7 +31,7 @@ import java.util.concurrent.CompletionException;
 class MovedMemberTest {
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final SortedMap<MemberId, RaftMember<Integer>> members = new TreeMap<>();
     private final SortedMap<MemberId, CommandSet> machines = new TreeMap<>();
@@ -58,12 +58,12 @@ class MovedMemberTest {
         return RaftMember.of(machine)
                 .id(id.value())
                 .initialMembers(initialMembers)
-                .dataDirectory(folder.resolve("m" + id))
+                .dataDirectory(directory.resolve("m" + id))
                 .checked();
     }
 
     @Test
-    void areReachedWhereTheLogSaysFromThenOn() throws IOException {
+    void areReachedAtTheAddressInTheLog() throws IOException {
         for (var id :
                 initialMembers
                         .addresses()
@@ -86,14 +86,14 @@ class MovedMemberTest {
 
     /// Stops a member, starts it at another address, and returns that.
     private String move(MemberId id) throws IOException {
-        awaitThatAllCount();
+        awaitAllVotersProven();
         requireNonNull(members.remove(id)).close();
         var address = "127.0.0.1:" + FreePorts.one();
         members.put(id, member(id).listen(address).start());
         return address;
     }
 
-    private void awaitThatAllCount() {
+    private void awaitAllVotersProven() {
         Polling.until(
                 "a leader that counts on all",
                 () ->

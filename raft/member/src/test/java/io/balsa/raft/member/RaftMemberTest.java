@@ -43,7 +43,7 @@ import java.util.concurrent.TimeUnit;
 class RaftMemberTest {
     private static final MemberId ONE = MemberId.of(1);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final SortedMap<Integer, RaftMember<Integer>> members = new TreeMap<>();
     private final SortedMap<Integer, CommandSet> machines = new TreeMap<>();
@@ -54,7 +54,7 @@ class RaftMemberTest {
     }
 
     @Test
-    void replicatesOverSocketsAndComesBackFromItsDisk() throws Exception {
+    void replicatesOverSocketsAndRecoversFromDisk() throws Exception {
         var initialMembers = FreePorts.members(3);
         for (var id = 3; id >= 1; id--) { // The first member bootstraps the group.
             start(id, initialMembers);
@@ -74,7 +74,7 @@ class RaftMemberTest {
     }
 
     @Test
-    void membersThatProveWhoTheyAreLeaveOthersOutside() throws Exception {
+    void authenticatedMembersRejectOthers() throws Exception {
         var initialMembers = FreePorts.members(3);
         try (var credentials = credentials()) {
             var proving = TransportOptions.DEFAULT.with(credentials);
@@ -103,29 +103,29 @@ class RaftMemberTest {
         var initialMembers = FreePorts.members(1);
         start(1, initialMembers);
 
-        var sameFolder = builder(1, initialMembers);
+        var sameDirectory = builder(1, initialMembers);
         var samePort = RaftMember.of(new CommandSet()).id(1).initialMembers(initialMembers);
 
-        assertThatThrownBy(sameFolder::start)
+        assertThatThrownBy(sameDirectory::start)
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("in use");
         for (var i = 0; i < 2; i++) {
-            assertThatThrownBy(samePort.dataDirectory(folder.resolve("other"))::start)
+            assertThatThrownBy(samePort.dataDirectory(directory.resolve("other"))::start)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("cannot listen");
         }
     }
 
     @Test
-    void aStartThatFailsClaimsNoFolder() throws Exception {
+    void aStartThatFailsClaimsNoDirectory() throws Exception {
         var initialMembers = FreePorts.members(1);
-        var stranger = builder(9, initialMembers).dataDirectory(folder.resolve("m1"));
+        var outsider = builder(9, initialMembers).dataDirectory(directory.resolve("m1"));
 
-        assertThatThrownBy(stranger::start).hasMessageContaining("an address");
+        assertThatThrownBy(outsider::start).hasMessageContaining("an address");
         start(1, initialMembers);
         write(1, "a");
         stop(1);
-        assertThatThrownBy(stranger::start).hasMessageContaining("belongs to member 1");
+        assertThatThrownBy(outsider::start).hasMessageContaining("belongs to member 1");
 
         start(1, initialMembers);
         write(1, "b");
@@ -133,7 +133,7 @@ class RaftMemberTest {
     }
 
     @Test
-    void refusesTheFolderOfAnotherCluster() throws IOException {
+    void rejectsTheDirectoryOfAnotherCluster() throws IOException {
         var initialMembers = FreePorts.members(1);
         start(1, initialMembers);
         stop(1);
@@ -144,19 +144,19 @@ class RaftMemberTest {
     }
 
     @Test
-    void saysWhatIsMissing() {
+    void reportsWhatIsMissing() {
         var nobody = RaftMember.of(new CommandSet());
-        var homeless = RaftMember.of(new CommandSet()).id(1);
+        var withoutDirectory = RaftMember.of(new CommandSet()).id(1);
         var nowhere = RaftMember.of(new CommandSet()).id(1).log(new MemoryLog());
 
         assertThatThrownBy(nobody::start).hasMessage("a member needs an id");
-        assertThatThrownBy(homeless::start).hasMessageContaining("a data directory");
+        assertThatThrownBy(withoutDirectory::start).hasMessageContaining("a data directory");
         assertThatThrownBy(nowhere::start).hasMessageContaining("an address");
     }
 
     /// The others learn its address from the log, and it learns theirs.
     @Test
-    void takesInAMemberThatWasToldNobodysAddress() throws Exception {
+    void addsAMemberWithoutConfiguredAddresses() throws Exception {
         var addresses = MemberAddresses.parse(FreePorts.members(3)).texts();
         var initialMembers =
                 "1=%s,2=%s".formatted(addresses.get(ONE), addresses.get(MemberId.of(2)));
@@ -185,14 +185,14 @@ class RaftMemberTest {
     /// A command that changes after it was passed to the member would also change in the log and in
     /// messages.
     @Test
-    void stopsWhenAPartOfTheProgramsOwnBreaksItsContractAndThatIsChecked() throws Exception {
+    void stopsWhenACheckedCustomComponentViolatesItsContract() throws Exception {
         var handedOver = UTF_8.encode("a");
         StateMachine<Integer> greedy = (_, _) -> handedOver.put(0, (byte) '?').remaining();
         try (var member =
                 RaftMember.of(greedy)
                         .id(1)
                         .initialMembers(FreePorts.members(1))
-                        .dataDirectory(folder.resolve("1"))
+                        .dataDirectory(directory.resolve("1"))
                         .checked()
                         .start()) {
             member.node().await().leader(Duration.ofSeconds(60)).join();
@@ -208,7 +208,7 @@ class RaftMemberTest {
     }
 
     @Test
-    void takesPartsOfTheProgramsOwn() throws Exception {
+    void acceptsCustomComponents() throws Exception {
         var transport = new Nowhere();
         var own = builder(1, "1=localhost:1").log(new MemoryLog()).transport(transport).start();
         members.put(1, own);
@@ -233,16 +233,16 @@ class RaftMemberTest {
 
     private Credentials credentials() throws IOException, TlsException {
         var authority = TestAuthority.named("members");
-        var pair = authority.issue("member").write(folder, "member");
-        var own = new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
-        var trusted = authority.write(folder.resolve("authority.pem"));
+        var issued = authority.issue("member").write(directory, "member");
+        var own = new TlsFiles.CertificateAndKey(issued.certificate(), issued.key());
+        var trusted = authority.write(directory.resolve("authority.pem"));
         return Credentials.open("member", new TlsFiles(own, trusted));
     }
 
     private RaftMemberBuilder<Integer> newMember(int id) {
         var machine = new CommandSet();
         machines.put(id, machine);
-        return RaftMember.of(machine).id(id).dataDirectory(folder.resolve("m" + id)).checked();
+        return RaftMember.of(machine).id(id).dataDirectory(directory.resolve("m" + id)).checked();
     }
 
     /// A member that knows nothing of the group cannot take part in an election.

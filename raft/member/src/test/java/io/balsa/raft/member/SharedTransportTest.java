@@ -62,7 +62,7 @@ class SharedTransportTest {
     }
 
     @Test
-    void groupsThatShareTransportsHearNothingOfEachOther() throws Exception {
+    void groupsThatShareTransportsAreIsolated() throws Exception {
         var machines = List.of(new CommandSet(), new CommandSet());
         var first = start(GroupId.FIRST, machines.getFirst());
         var second = start(SECOND, machines.getLast());
@@ -75,7 +75,7 @@ class SharedTransportTest {
     }
 
     @Test
-    void refusesASecondMemberOfTheSameGroupOnOneTransport() throws Exception {
+    void rejectsASecondMemberOfTheSameGroupOnOneTransport() throws Exception {
         start(SECOND, new CommandSet());
 
         assertThatThrownBy(builder(1, SECOND, new CommandSet())::start)
@@ -84,21 +84,21 @@ class SharedTransportTest {
 
     /// Otherwise it would take the other group's log for its own.
     @Test
-    void refusesTheFolderOfAnotherGroup(@TempDir Path folder) throws Exception {
-        inFolder(folder, GroupId.FIRST).start().close();
+    void rejectsTheDirectoryOfAnotherGroup(@TempDir Path directory) throws Exception {
+        inDirectory(directory, GroupId.FIRST).start().close();
 
-        assertThatThrownBy(inFolder(folder, SECOND)::start)
+        assertThatThrownBy(inDirectory(directory, SECOND)::start)
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("belongs to group 1, not to group 2");
-        inFolder(folder, GroupId.FIRST).start().close();
+        inDirectory(directory, GroupId.FIRST).start().close();
     }
 
-    private RaftMemberBuilder<Integer> inFolder(Path folder, GroupId group) {
+    private RaftMemberBuilder<Integer> inDirectory(Path directory, GroupId group) {
         return RaftMember.of(new CommandSet())
                 .id(1)
                 .group(group)
                 .initialMembers(initialMembers)
-                .dataDirectory(folder)
+                .dataDirectory(directory)
                 .transport(transports.getFirst());
     }
 

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 class ShutdownTest {
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final List<RaftMember<Integer>> members = new ArrayList<>();
 
@@ -38,7 +38,7 @@ class ShutdownTest {
                     RaftMember.of(new CommandSet())
                             .id(id)
                             .initialMembers(initialMembers)
-                            .dataDirectory(folder.resolve("m" + id))
+                            .dataDirectory(directory.resolve("m" + id))
                             .checked()
                             .start());
         }
@@ -57,7 +57,7 @@ class ShutdownTest {
     }
 
     @Test
-    void closesOnceItsLeadershipIsHandedOver() throws Exception {
+    void closesOnceLeadershipIsTransferred() throws Exception {
         var first = leaderAmong(members);
 
         await(ending(first));
@@ -67,7 +67,7 @@ class ShutdownTest {
 
     /// The second one starts its transfer as soon as it leads, while the first one closes its port.
     @Test
-    void twoCloseAtTheSameTimeOneOfWhichHandsOverToTheOther() throws Exception {
+    void twoCloseConcurrentlyWhileOneTransfersLeadershipToTheOther() throws Exception {
         var first = leaderAmong(members);
         var others = without(first, members);
 

@@ -101,7 +101,7 @@ class RaftMetersTest {
     }
 
     @Test
-    void everyMeterSaysWhatItIsAndQuantitiesHaveAUnit() {
+    void everyMeterHasADescriptionAndQuantitiesHaveAUnit() {
         meters.bindTo(registry);
 
         assertThat(registry.getMeters())

@@ -22,7 +22,7 @@ class AwaitTest {
     private final ManualRuntime runtime = new ManualRuntime();
 
     @Test
-    void seesALeaderItsEntriesAndWhatTheyCameTo() {
+    void seesALeaderItsEntriesAndTheirCommit() {
         try (var group = LocalGroup.of(3)) {
             var leader =
                     requireNonNull(group.node(1).await().leader(LocalGroup.LONG).join().leader());
@@ -46,15 +46,15 @@ class AwaitTest {
     }
 
     @Test
-    void saysWhatWasAwaitedAndWhatWasSeenLast() {
+    void reportsWhatWasAwaitedAndWhatWasSeenLast() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
-            var answer = group.node(1).await().applied(1_000, SECOND);
+            var response = group.node(1).await().applied(1_000, SECOND);
 
             runtime.pass(SECOND.toNanos() - 1);
-            assertThat(answer).isNotDone();
+            assertThat(response).isNotDone();
             runtime.pass(1);
 
-            assertThat(answer.exceptionNow())
+            assertThat(response.exceptionNow())
                     .isInstanceOf(RaftException.TimedOut.class)
                     .hasMessageContaining(
                             "timed out after 1.000 s waiting for entry 1000 to be applied")
@@ -65,12 +65,12 @@ class AwaitTest {
     @Test
     void needsNoFurtherEventToSeeWhatTheApplyLaneHasDone() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
-            var answer = group.node(1).await().applied(2, Duration.ofDays(100_000));
+            var response = group.node(1).await().applied(2, Duration.ofDays(100_000));
 
             runtime.run();
 
-            assertThat(answer).isCompleted();
-            assertThat(answer.join().role()).isInstanceOf(Role.Leader.class);
+            assertThat(response).isCompleted();
+            assertThat(response.join().role()).isInstanceOf(Role.Leader.class);
         }
     }
 
@@ -96,10 +96,10 @@ class AwaitTest {
     }
 
     @Test
-    void passesOnWhatTheConditionThrows() {
+    void propagatesWhatTheConditionThrows() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var thrown = new IllegalArgumentException("of the caller");
-            var answer =
+            var response =
                     group.node(1)
                             .await()
                             .until(
@@ -110,26 +110,26 @@ class AwaitTest {
                                     SECOND);
             runtime.run();
 
-            assertThat(answer.exceptionNow()).isSameAs(thrown);
+            assertThat(response.exceptionNow()).isSameAs(thrown);
             assertThat(group.node(1).await().leader(SECOND)).isNotCompletedExceptionally();
         }
     }
 
     @Test
-    void refusesMoreThanTheLimit() {
+    void rejectsMoreThanTheLimit() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
-            var answers = new ArrayList<CompletableFuture<RaftState>>();
+            var responses = new ArrayList<CompletableFuture<RaftState>>();
             for (var i = 0; i <= Await.WAITING_MAX; i++) {
-                answers.add(group.node(1).await().leader(MemberId.of(9), SECOND));
+                responses.add(group.node(1).await().leader(MemberId.of(9), SECOND));
             }
 
-            assertThat(answers.removeLast().exceptionNow())
+            assertThat(responses.removeLast().exceptionNow())
                     .isInstanceOf(RaftException.Overloaded.class)
                     .hasMessageContaining("waitsMax = " + Await.WAITING_MAX);
             runtime.run();
-            assertThat(answers).noneMatch(CompletableFuture::isDone);
+            assertThat(responses).noneMatch(CompletableFuture::isDone);
 
-            answers.removeLast().cancel(false);
+            responses.removeLast().cancel(false);
             var next = group.node(1).await().leader(MemberId.of(9), SECOND);
             runtime.run();
             assertThat(next).isNotDone();
@@ -137,7 +137,7 @@ class AwaitTest {
     }
 
     @Test
-    void failsWhenTheMemberEnds() {
+    void failsWhenTheMemberStops() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var waiting = group.node(1).await().applied(1_000, SECOND);
             runtime.run();
@@ -146,7 +146,7 @@ class AwaitTest {
             var late = group.node(1).await().applied(1_000, SECOND);
 
             assertThat(List.of(waiting, unseen, late))
-                    .allMatch(answer -> answer.exceptionNow() instanceof RaftException.Stopped);
+                    .allMatch(response -> response.exceptionNow() instanceof RaftException.Stopped);
         }
     }
 }

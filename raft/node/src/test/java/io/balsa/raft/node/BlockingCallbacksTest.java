@@ -28,47 +28,47 @@ class BlockingCallbacksTest {
     private final LogLines lines = new LogLines();
 
     @Test
-    void whatFollowsOnAWaitMayWaitForTheMember() {
+    void aCallbackOnAWaitMayBlockOnTheMember() {
         try (var group = LocalGroup.of(1)) {
             var node = group.node(1);
-            var answer =
+            var response =
                     node.await()
                             .leader(LocalGroup.LONG)
                             .thenApply(_ -> node.propose(UTF_8.encode("x")).join().result());
 
-            assertThat(answer).succeedsWithin(LocalGroup.LONG).isEqualTo(1);
+            assertThat(response).succeedsWithin(LocalGroup.LONG).isEqualTo(1);
         }
     }
 
     @Test
-    void whatFollowsOnARefusalMayWaitForTheMember() {
+    void aCallbackOnARejectionMayBlockOnTheMember() {
         try (var group = LocalGroup.of(1)) {
             var node = group.leader();
             var otherTerm = RequestOptions.DEFAULT.inTerm(node.state().term() + 1);
-            var answer =
+            var response =
                     node.propose(UTF_8.encode("x"), otherTerm)
                             .exceptionallyCompose(_ ->
                                     CompletableFuture.completedFuture(
                                             node.propose(UTF_8.encode("y")).join()));
 
-            assertThat(answer).succeedsWithin(LocalGroup.LONG);
+            assertThat(response).succeedsWithin(LocalGroup.LONG);
         }
     }
 
     /// It waits for its own thread, and only the timeout releases it.
     @Test
-    void whoeverWaitsForTheMemberOnItsOwnThreadHoldsItUpNoLongerThanAnAnswerMayTake() {
+    void blockingTheApplyThreadStallsItNoLongerThanTheRequestTimeout() {
         var limits = NodeLimits.DEFAULT.withRequestTimeout(Duration.ofSeconds(1));
         try (var group = LocalGroup.of(1, limits)) {
             var node = group.leader();
-            var patient = RequestOptions.DEFAULT.withTimeout(LocalGroup.LONG);
+            var lenient = RequestOptions.DEFAULT.withTimeout(LocalGroup.LONG);
             for (var consistency : Consistency.values()) {
-                Supplier<Boolean> question =
+                Supplier<Boolean> query =
                         () ->
                                 fails(node.propose(UTF_8.encode("x")))
                                         && fails(node.read(consistency, () -> 1));
 
-                assertThat(node.read(Consistency.LOCAL, question, patient))
+                assertThat(node.read(Consistency.LOCAL, query, lenient))
                         .succeedsWithin(LocalGroup.LONG)
                         .isEqualTo(true);
             }
@@ -76,7 +76,7 @@ class BlockingCallbacksTest {
     }
 
     @Test
-    void aMemberEndsAlthoughSomebodyWaitsForItOnItsOwnThread() throws Exception {
+    void aMemberStopsAlthoughACallbackBlocksItsApplyThread() throws Exception {
         try (var group = LocalGroup.of(1)) {
             var node = group.leader();
             var isWaiting = new CountDownLatch(1);
@@ -95,12 +95,12 @@ class BlockingCallbacksTest {
         }
     }
 
-    private static boolean fails(CompletableFuture<?> answer) {
-        return answer.handle((_, failure) -> failure != null).join();
+    private static boolean fails(CompletableFuture<?> response) {
+        return response.handle((_, failure) -> failure != null).join();
     }
 
     @Test
-    void theLogNamesWhatKeepsTheMemberFromApplyingAndDoesNotRepeatIt() throws Exception {
+    void logsOnceWhatBlocksTheApplyThread() throws Exception {
         var mayGoOn = new CompletableFuture<Integer>();
         StateMachine<Integer> machine = (_, _) -> mayGoOn.join();
         var environment = new ManualRuntime().environment(new MemoryLog());

@@ -22,34 +22,34 @@ class BufferOwnershipTest {
     private static final int MANY = 2_000;
 
     @Test
-    void appliesWhatABufferHeldWhenItWasProposedAlthoughItIsFilledAgain() {
+    void appliesTheProposedBytesAlthoughTheBufferIsReused() {
         try (var group = LocalGroup.of(3)) {
             var leader = group.leader();
             var follower = group.follower();
             var buffer = ByteBuffer.allocate(8);
-            var answers = new TreeMap<String, CompletableFuture<?>>();
+            var responses = new TreeMap<String, CompletableFuture<?>>();
             for (var number = 0; number < MANY; number++) {
                 var text = fill(buffer, "a%05d".formatted(number));
-                answers.put(text, leader.propose(buffer));
+                responses.put(text, leader.propose(buffer));
                 text = fill(buffer, "b%05d".formatted(number));
-                answers.put(text, follower.proposeAll(List.of(buffer)).getFirst());
+                responses.put(text, follower.proposeAll(List.of(buffer)).getFirst());
                 text = fill(buffer, "c%05d".formatted(number));
-                answers.put(text, new CompletableFuture<>());
+                responses.put(text, new CompletableFuture<>());
                 assertThat(leader.submit(buffer)).isTrue();
                 buffer.getLong();
             }
             // On a busy machine the leader may change, and then some commands are not applied at
             // all.
-            answers.forEach((text, answer) -> {
+            responses.forEach((text, response) -> {
                 if (!text.startsWith("c")) {
-                    answer.handle((_, _) -> true).join();
+                    response.handle((_, _) -> true).join();
                 }
             });
             leader.await().recovered(LocalGroup.LONG).join();
             var first = applied(group, 1);
 
             assertThat(first).hasSizeGreaterThan(MANY).doesNotHaveDuplicates();
-            assertThat(answers.keySet().containsAll(first)).isTrue();
+            assertThat(responses.keySet().containsAll(first)).isTrue();
             assertThat(applied(group, 2)).isEqualTo(first);
             assertThat(applied(group, 3)).isEqualTo(first);
         }
@@ -70,19 +70,19 @@ class BufferOwnershipTest {
     }
 
     @Test
-    void appliesACommandWhoseCallerReadsOnInTheBufferThatItHandedOver() {
+    void appliesAnUncopiedCommandWhoseCallerKeepsReadingTheBuffer() {
         try (var group = LocalGroup.of(3)) {
             var command = UTF_8.encode("handed over");
-            var answer = group.leader().propose(command, RequestOptions.DEFAULT.uncopied());
+            var response = group.leader().propose(command, RequestOptions.DEFAULT.uncopied());
             command.position(command.limit());
 
-            answer.join();
+            response.join();
             assertThat(group.applied(1)).containsExactly("handed over");
         }
     }
 
     @Test
-    void letsNobodyChangeAnEntryByItsPayload() {
+    void anEntryCannotBeModifiedThroughItsPayload() {
         var given = UTF_8.encode("abc");
         var entry = new Entry(new EntryId(1, 1), Entry.Kind.COMMAND, given);
         given.get();
@@ -94,7 +94,7 @@ class BufferOwnershipTest {
     }
 
     @Test
-    void letsNobodyChangeAMessageByItsCommands() {
+    void aMessageCannotBeModifiedThroughItsCommands() {
         var message = new PeerMessage.Proposal(1, 1, List.of(UTF_8.encode("abc")));
         message.commands().getFirst().get();
 
@@ -103,7 +103,7 @@ class BufferOwnershipTest {
     }
 
     @Test
-    void letsNobodyChangeTheStateByWhatItAnswers() {
+    void theStateCannotBeModifiedThroughAResult() {
         var held = ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN).putLong(7).flip();
         var array = new byte[] {1};
         try (var group = LocalGroup.of(1)) {

@@ -38,16 +38,16 @@ class CatchUpWaitTest {
         return caughtUp;
     }
 
-    private static ChangeRejection reason(CompletableFuture<?> refused) {
-        assertThat(refused).isCompletedExceptionally();
-        return ((RaftException.ChangeRejected) refused.exceptionNow()).reason();
+    private static ChangeRejection reason(CompletableFuture<?> rejected) {
+        assertThat(rejected).isCompletedExceptionally();
+        return ((RaftException.ChangeRejected) rejected.exceptionNow()).reason();
     }
 
     @Test
-    void endsWhenTheFollowerHasEverything() {
+    void completesWhenTheFollowerHasCaughtUp() {
         var caughtUp = awaitALearnerThatLags();
 
-        group.mend(4);
+        group.reconnect(4);
         group.pass(10 * ManualClockGroup.TIMING.heartbeatNanos());
 
         assertThat(caughtUp).isCompleted();
@@ -55,7 +55,7 @@ class CatchUpWaitTest {
     }
 
     @Test
-    void isOverAtOnceForTheLeaderItself() {
+    void completesImmediatelyForTheLeaderItself() {
         assertThat(await(1, MemberId.of(1))).isCompleted();
     }
 
@@ -66,7 +66,7 @@ class CatchUpWaitTest {
         var caughtUp = await(2, LEARNER);
         assertThat(caughtUp).isNotDone();
 
-        group.mend(4);
+        group.reconnect(4);
         group.pass(2 * ManualClockGroup.TIMING.electionMaxNanos());
 
         assertThat(caughtUp).isCompleted();
@@ -76,7 +76,7 @@ class CatchUpWaitTest {
     }
 
     @Test
-    void endsInVainThroughAFollower() {
+    void timesOutThroughAFollower() {
         group.cut(4);
         group.write(1, "missed");
         var caughtUp = await(2, LEARNER);
@@ -87,7 +87,7 @@ class CatchUpWaitTest {
     }
 
     @Test
-    void endsThroughAFollowerWhenTheLeaderIsLost() {
+    void failsThroughAFollowerWhenTheLeaderIsLost() {
         group.cut(4);
         group.write(1, "missed");
         var caughtUp = await(2, LEARNER);
@@ -99,15 +99,15 @@ class CatchUpWaitTest {
     }
 
     @Test
-    void isRefusedForAMemberThatTheGroupDoesNotHave() {
-        var stranger = MemberId.of(9);
+    void isRejectedForAMemberThatTheGroupDoesNotHave() {
+        var outsider = MemberId.of(9);
 
-        assertThat(reason(await(1, stranger)))
-                .isEqualTo(new ChangeRejection.UnknownMember(stranger));
+        assertThat(reason(await(1, outsider)))
+                .isEqualTo(new ChangeRejection.UnknownMember(outsider));
     }
 
     @Test
-    void endsWithTheLeadershipOfThisMember() {
+    void failsWhenThisMemberLosesLeadership() {
         var caughtUp = awaitALearnerThatLags();
 
         var transferred = group.node(1).membership().transferLeadership();
@@ -120,7 +120,7 @@ class CatchUpWaitTest {
     }
 
     @Test
-    void endsWithTheRemovalOfTheFollower() {
+    void failsWhenTheFollowerIsRemoved() {
         var caughtUp = awaitALearnerThatLags();
 
         var removed =
@@ -136,7 +136,7 @@ class CatchUpWaitTest {
     }
 
     @Test
-    void endsInVainWhenTheFollowerStaysAway() {
+    void timesOutWhenTheFollowerStaysDown() {
         var caughtUp = awaitALearnerThatLags();
 
         group.pass(LocalGroup.LONG.toNanos());

@@ -25,8 +25,8 @@ class DeadLaneTest {
     }
 
     @Test
-    void endsWithTheLaneThatWritesSnapshots(@TempDir Path folder) throws Exception {
-        try (var group = new DurableGroup(folder, 1)) {
+    void stopsWhenTheSnapshotLaneFails(@TempDir Path directory) throws Exception {
+        try (var group = new DurableGroup(directory, 1)) {
             var node = group.start(1);
             node.await().recovered(LocalGroup.LONG).join();
             group.propose(1, 10);
@@ -40,7 +40,7 @@ class DeadLaneTest {
     }
 
     @Test
-    void endsWithTheLaneThatTellsListeners() {
+    void stopsWhenTheListenerLaneFails() {
         try (var group = LocalGroup.of(1)) {
             var node = group.leader();
 
@@ -54,7 +54,7 @@ class DeadLaneTest {
     }
 
     @Test
-    void endsWithAnyLaneOfItsRuntime() {
+    void stopsWhenAnyLaneFails() {
         var runtime = new ManualRuntime();
         var failures = new ArrayList<Throwable>();
         Runnable failing =

@@ -63,7 +63,7 @@ class DirectReadsTest {
     }
 
     @Test
-    void haveTheStateMachineToThemselves() throws Exception {
+    void haveExclusiveAccessToTheStateMachine() throws Exception {
         var applied = group.applied(1);
         try (var reader = Executors.newSingleThreadExecutor()) {
             for (var i = 0; i < 2_000; i++) {
@@ -107,7 +107,7 @@ class DirectReadsTest {
     }
 
     @Test
-    void areAnsweredByTheLaneIfTheReaderHasEnded() throws Exception {
+    void runOnTheLaneIfTheReaderHasShutDown() throws Exception {
         var ended = Executors.newSingleThreadExecutor();
         ended.close();
 
@@ -121,10 +121,10 @@ class DirectReadsTest {
     }
 
     /// A read that waits for the reader.
-    private <T> CompletableFuture<T> handedOver(Consistency consistency, Supplier<T> question) {
+    private <T> CompletableFuture<T> handedOver(Consistency consistency, Supplier<T> query) {
         CompletableFuture<T> read;
         do {
-            read = node.read(consistency, question, here);
+            read = node.read(consistency, query, here);
             while (!read.isDone() && tasks.isEmpty()) {
                 LockSupport.parkNanos(50_000);
             }

@@ -106,11 +106,11 @@ class DivergenceTest {
     }
 
     private void propose(String... commands) {
-        var answers = new ArrayList<CompletableFuture<Applied<Integer>>>();
+        var responses = new ArrayList<CompletableFuture<Applied<Integer>>>();
         for (var command : commands) {
-            answers.add(node(1).propose(UTF_8.encode(command)));
+            responses.add(node(1).propose(UTF_8.encode(command)));
         }
-        answers.forEach(CompletableFuture::join);
+        responses.forEach(CompletableFuture::join);
     }
 
     private static void expectDiverged(RaftNode<Integer> node, String where) {
@@ -137,14 +137,14 @@ class DivergenceTest {
     }
 
     @Test
-    void aMemberThatStoppedDoesNotComeBackWithItsData(@TempDir Path folder) throws IOException {
-        logOfTheLast = SegmentedLog.open(FileDisk.open(folder));
+    void aMemberThatStoppedDoesNotComeBackWithItsData(@TempDir Path directory) throws IOException {
+        logOfTheLast = SegmentedLog.open(FileDisk.open(directory));
         start(3, new Hash(true, true));
 
         propose("odd");
 
         expectDiverged(node(3), "the state after entry");
-        assertThatThrownBy(() -> SegmentedLog.open(FileDisk.open(folder)))
+        assertThatThrownBy(() -> SegmentedLog.open(FileDisk.open(directory)))
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageContaining("diverged from its group");
     }
@@ -191,7 +191,7 @@ class DivergenceTest {
     }
 
     @Test
-    void twoMembersThatDivergeSaySoAndGoOn() {
+    void twoMembersThatDivergeLogItAndContinue() {
         start(2, new Hash(true, true));
 
         propose("odd");

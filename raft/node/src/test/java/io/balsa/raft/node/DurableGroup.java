@@ -43,7 +43,7 @@ final class DurableGroup implements AutoCloseable {
 
     private static final int SEGMENT_BYTES = 1 << 16;
 
-    private final Path folder;
+    private final Path directory;
     private final int size;
     private final InProcessTransport network = new InProcessTransport();
     private final SortedMap<MemberId, RaftNode<Integer>> nodes = new TreeMap<>();
@@ -51,8 +51,8 @@ final class DurableGroup implements AutoCloseable {
     private SnapshotOptions snapshots = SnapshotOptions.of(SnapshotPolicy.MANUAL);
 
     /// A group of `size` voters with their disks in `directory`. No member runs yet.
-    DurableGroup(Path folder, int size) {
-        this.folder = folder;
+    DurableGroup(Path directory, int size) {
+        this.directory = directory;
         this.size = size;
     }
 
@@ -71,7 +71,7 @@ final class DurableGroup implements AutoCloseable {
 
     RaftNode<Integer> start(long id) throws IOException {
         var member = MemberId.of(id);
-        var disk = FileDisk.open(folder.resolve("member-" + id));
+        var disk = FileDisk.open(directory.resolve("member-" + id));
         var machine = new Words();
         machines.put(member, machine);
         var environment =
@@ -123,11 +123,11 @@ final class DurableGroup implements AutoCloseable {
 
     /// The same, with this many additional letters in each word.
     void proposeLong(long id, int count, int letters) {
-        var answers = new ArrayList<CompletableFuture<Applied<Integer>>>();
+        var responses = new ArrayList<CompletableFuture<Applied<Integer>>>();
         for (var i = 0; i < count; i++) {
-            answers.add(node(id).propose(UTF_8.encode("word-" + i + "-".repeat(letters))));
+            responses.add(node(id).propose(UTF_8.encode("word-" + i + "-".repeat(letters))));
         }
-        answers.forEach(CompletableFuture::join);
+        responses.forEach(CompletableFuture::join);
     }
 
     /// What `id` has applied, as soon as it has applied everything up to `index`.

@@ -42,29 +42,29 @@ class DurableStateMachineTest {
 
     private final ManualRuntime runtime = new ManualRuntime();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private MemberDisk disk;
 
     @BeforeEach
     void open() {
-        disk = new MemberDisk(folder);
+        disk = new MemberDisk(directory);
     }
 
     // ---- Where it resumes ----
 
-    private void assertGoesOn(DurableStateMachine machine, String... words) throws IOException {
+    private void assertContinues(DurableStateMachine machine, String... words) throws IOException {
         try (var node = disk.start(runtime, machine)) {
             runtime.pass(LocalGroup.LONG.toNanos());
-            var answer = node.propose(UTF_8.encode("new"));
+            var response = node.propose(UTF_8.encode("new"));
             runtime.run();
 
-            assertThat(answer).isCompleted();
+            assertThat(response).isCompleted();
             assertThat(machine.words()).containsExactly(words);
         }
     }
 
     @Test
-    void goesOnWhereItStandsInTheLog() throws IOException {
+    void resumesAtItsPositionInTheLog() throws IOException {
         disk.log(
                 BALLOT,
                 entry(ALONE),
@@ -74,27 +74,27 @@ class DurableStateMachineTest {
                 command(new EntryId(2, 5)));
         var machine = DurableStateMachine.upTo(FOURTH, 3);
 
-        assertGoesOn(machine, "word-2", "word-3", "word-4", "word-5", "new");
+        assertContinues(machine, "word-2", "word-3", "word-4", "word-5", "new");
         assertThat(machine.restores()).isZero();
     }
 
     @Test
-    void goesOnBehindASnapshotThatItHasReached() throws IOException {
+    void resumesAfterASnapshotThatItHasReached() throws IOException {
         disk.logBehind(FOURTH, BALLOT, commands(FOURTH, 2, 2));
         disk.snapshot(new SnapshotMetadata(FOURTH, ALONE), DurableStateMachine.upTo(FOURTH, 3));
         var machine = DurableStateMachine.upTo(FOURTH, 3);
 
-        assertGoesOn(machine, "word-2", "word-3", "word-4", "word-5", "word-6", "new");
+        assertContinues(machine, "word-2", "word-3", "word-4", "word-5", "word-6", "new");
         assertThat(machine.restores()).isZero();
     }
 
     @Test
-    void isRestoredFromASnapshotThatItStandsBefore() throws IOException {
+    void isRestoredFromASnapshotThatIsAheadOfIt() throws IOException {
         disk.logBehind(FOURTH, BALLOT, commands(FOURTH, 2, 2));
         disk.snapshot(new SnapshotMetadata(FOURTH, ALONE), DurableStateMachine.upTo(FOURTH, 3));
         var machine = DurableStateMachine.upTo(new EntryId(2, 3), 2);
 
-        assertGoesOn(machine, "word-2", "word-3", "word-4", "word-5", "word-6", "new");
+        assertContinues(machine, "word-2", "word-3", "word-4", "word-5", "word-6", "new");
         assertThat(machine.restores()).isEqualTo(1);
     }
 
@@ -205,7 +205,7 @@ class DurableStateMachineTest {
 
     // ---- Inconsistent state ----
 
-    private void assertRefused(DurableStateMachine machine, String what) throws IOException {
+    private void assertRejected(DurableStateMachine machine, String what) throws IOException {
         assertThatThrownBy(() -> disk.start(runtime, machine))
                 .isInstanceOf(UncheckedIOException.class)
                 .hasCauseInstanceOf(CorruptLogException.class)
@@ -216,40 +216,40 @@ class DurableStateMachineTest {
 
     /// The machine would skip new entries at the indexes that it has already applied.
     @Test
-    void refusesALogThatEndsBeforeWhatItHasApplied() throws IOException {
+    void rejectsALogThatEndsBeforeWhatItHasApplied() throws IOException {
         disk.log(BALLOT, commands(EntryId.NONE, 1, 2, 2));
 
-        assertRefused(
+        assertRejected(
                 DurableStateMachine.upTo(FOURTH, 3),
                 "the state machine has applied entry 2/4, but the log ends with entry 2/3");
     }
 
     @Test
-    void refusesALogThatIsNew() throws IOException {
-        assertRefused(
+    void rejectsALogThatIsNew() throws IOException {
+        assertRejected(
                 DurableStateMachine.upTo(FOURTH, 3),
                 "the state machine has applied entry 2/4, but the log ends with entry 0/0");
     }
 
     @Test
-    void refusesALogThatHoldsAnotherEntryThanItHasApplied() throws IOException {
+    void rejectsALogThatHoldsAnotherEntryThanItHasApplied() throws IOException {
         disk.log(new Ballot(3, null), commands(EntryId.NONE, 1, 2, 2, 3, 3));
 
-        assertRefused(
+        assertRejected(
                 DurableStateMachine.upTo(FOURTH, 3),
                 "the state machine has applied entry 2/4, but the log holds entry 3/4");
     }
 
     @Test
-    void refusesASnapshotThatContradictsWhatItHasApplied() throws IOException {
+    void rejectsASnapshotThatContradictsWhatItHasApplied() throws IOException {
         var base = new EntryId(1, 1);
         disk.logBehind(base, new Ballot(3, null), commands(base, 2, 2));
         disk.snapshot(new SnapshotMetadata(new EntryId(2, 9), THREE), new DurableStateMachine());
 
-        assertRefused(
+        assertRejected(
                 DurableStateMachine.upTo(new EntryId(3, 9), 8),
                 "has applied entry 3/9, but the newest snapshot ends with entry 2/9");
-        assertRefused(
+        assertRejected(
                 DurableStateMachine.upTo(new EntryId(3, 4), 3),
                 "has applied entry 3/4, but the newest snapshot ends with entry 2/9");
         assertNothingChanged(base);
@@ -264,11 +264,11 @@ class DurableStateMachineTest {
     }
 
     @Test
-    void refusesASnapshotThatTheLogContradictsBeforeWhatItHasApplied() throws IOException {
+    void rejectsASnapshotThatTheLogContradictsBeforeWhatItHasApplied() throws IOException {
         disk.log(new Ballot(3, null), commands(EntryId.NONE, 1, 2, 3, 3, 3));
         disk.snapshot(new SnapshotMetadata(new EntryId(2, 3), THREE), new DurableStateMachine());
 
-        assertRefused(
+        assertRejected(
                 DurableStateMachine.upTo(new EntryId(3, 4), 3),
                 "snapshot ends with entry 2/3, which the log does not hold");
     }

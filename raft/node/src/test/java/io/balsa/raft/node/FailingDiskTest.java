@@ -37,27 +37,27 @@ class FailingDiskTest {
     }
 
     @Test
-    void anotherMemberLeadsWhenTheDiskOfTheLeaderDoesNotAnswer() {
-        goesOnWithout(FailingLogStore::hang, DiskState.STALLED);
+    void anotherMemberLeadsWhenTheDiskOfTheLeaderStalls() {
+        continuesWithout(FailingLogStore::hang, DiskState.STALLED);
     }
 
     @Test
     void anotherMemberLeadsWhenTheDiskOfTheLeaderIsFull() {
-        goesOnWithout(FailingLogStore::fill, DiskState.FULL);
+        continuesWithout(FailingLogStore::fill, DiskState.FULL);
     }
 
-    private void goesOnWithout(Consumer<FailingLogStore> illness, DiskState shown) {
-        var ill = group.leader();
-        var other = group.follower(ill.state().member());
-        illness.accept(log(ill));
+    private void continuesWithout(Consumer<FailingLogStore> fault, DiskState shown) {
+        var faulty = group.leader();
+        var other = group.follower(faulty.state().member());
+        fault.accept(log(faulty));
 
-        var first = ill.propose(UTF_8.encode("first"));
+        var first = faulty.propose(UTF_8.encode("first"));
         other.await()
                 .until(
                         "another leader",
                         state ->
                                 state.leader() != null
-                                        && !state.leader().equals(ill.state().member()),
+                                        && !state.leader().equals(faulty.state().member()),
                         LocalGroup.LONG)
                 .join();
         var second =
@@ -66,29 +66,29 @@ class FailingDiskTest {
                         .thenCompose(_ -> other.propose(UTF_8.encode("second")));
 
         assertThat(second).succeedsWithin(LocalGroup.LONG);
-        ill.await()
+        faulty.await()
                 .until(
                         "it knows",
                         state -> state.disk() == shown && !(state.role() instanceof Role.Leader),
                         LocalGroup.LONG)
                 .join();
 
-        log(ill).heal();
-        ill.await().applied(second.join().id().index(), LocalGroup.LONG).join();
+        log(faulty).heal();
+        faulty.await().applied(second.join().id().index(), LocalGroup.LONG).join();
         assertThat(first).succeedsWithin(LocalGroup.LONG);
-        assertThat(ill.state().disk()).isEqualTo(DiskState.WRITABLE);
+        assertThat(faulty.state().disk()).isEqualTo(DiskState.WRITABLE);
     }
 
     @Test
-    void endsInBoundedTimeWhileItsDiskDoesNotAnswer() {
-        var ill = group.leader();
-        log(ill).hang();
-        var answer = ill.propose(UTF_8.encode("hanging"));
+    void stopsInBoundedTimeWhileItsDiskIsStalled() {
+        var faulty = group.leader();
+        log(faulty).hang();
+        var response = faulty.propose(UTF_8.encode("hanging"));
 
-        var closing = new Thread(ill::close);
+        var closing = new Thread(faulty::close);
         closing.start();
 
-        assertThat(ill.termination()).succeedsWithin(LocalGroup.LONG);
-        assertThat(answer).failsWithin(Duration.ZERO);
+        assertThat(faulty.termination()).succeedsWithin(LocalGroup.LONG);
+        assertThat(response).failsWithin(Duration.ZERO);
     }
 }

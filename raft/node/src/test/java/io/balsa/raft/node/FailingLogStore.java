@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 final class FailingLogStore implements LogStore {
     private final MemoryLog log = new MemoryLog();
     private volatile boolean isFull;
-    private volatile CountDownLatch answer = new CountDownLatch(0);
+    private volatile CountDownLatch response = new CountDownLatch(0);
 
     void fill() {
         isFull = true;
@@ -24,13 +24,13 @@ final class FailingLogStore implements LogStore {
 
     /// From now on no write finishes.
     void hang() {
-        answer = new CountDownLatch(1);
+        response = new CountDownLatch(1);
     }
 
     /// The disk works again and has space.
     void heal() {
         isFull = false;
-        answer.countDown();
+        response.countDown();
     }
 
     @Override
@@ -41,7 +41,7 @@ final class FailingLogStore implements LogStore {
     @Override
     public void write(LogWrite write) throws IOException {
         try {
-            answer.await();
+            response.await();
         } catch (InterruptedException e) {
             throw new IOException(e);
         }

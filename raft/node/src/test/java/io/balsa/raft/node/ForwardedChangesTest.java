@@ -26,9 +26,9 @@ class ForwardedChangesTest {
     @AutoClose private final ManualClockGroup group = new ManualClockGroup(3, 4);
 
     private CompletableFuture<MembershipEntry> move(int asked, String address) {
-        var answer = group.node(asked).membership().move(THREE, address);
+        var response = group.node(asked).membership().move(THREE, address);
         group.run();
-        return answer;
+        return response;
     }
 
     private static @Nullable String address(CompletableFuture<MembershipEntry> moved) {
@@ -46,22 +46,22 @@ class ForwardedChangesTest {
     }
 
     @Test
-    void areRefusedWithTheReasonOfTheLeader() {
-        var stranger = new TreeSet<>(List.of(MemberId.of(9)));
-        var promoted = group.node(2).membership().change(new MembershipChange.Promote(stranger));
+    void areRejectedWithTheReasonOfTheLeader() {
+        var outsider = new TreeSet<>(List.of(MemberId.of(9)));
+        var promoted = group.node(2).membership().change(new MembershipChange.Promote(outsider));
         group.run();
 
         assertThat(promoted.exceptionNow())
                 .isInstanceOfSatisfying(
                         RaftException.ChangeRejected.class,
-                        refused ->
-                                assertThat(refused.reason())
+                        rejected ->
+                                assertThat(rejected.reason())
                                         .isEqualTo(
                                                 new ChangeRejection.UnknownMember(MemberId.of(9))));
     }
 
     @Test
-    void areAskedForAgainWhenTheRequestWasLost() {
+    void areRetriedWhenTheRequestWasLost() {
         group.lose(message -> message instanceof PeerMessage.ChangeRequest);
         var moved = move(2, "second");
         assertThat(moved).isNotDone();
@@ -74,7 +74,7 @@ class ForwardedChangesTest {
 
     /// The leader has made the change, and somebody has changed the same thing since.
     @Test
-    void areMadeOnceWhenTheAnswerWasLost() {
+    void areMadeOnceWhenTheResponseWasLost() {
         group.lose(message -> message instanceof PeerMessage.ChangeResponse);
         var moved = move(2, "second");
         assertThat(address(move(1, "first"))).isEqualTo("first");
@@ -99,8 +99,8 @@ class ForwardedChangesTest {
         assertThat(added.exceptionNow())
                 .isInstanceOfSatisfying(
                         RaftException.ChangeRejected.class,
-                        refused ->
-                                assertThat(refused.reason())
+                        rejected ->
+                                assertThat(rejected.reason())
                                         .isEqualTo(new ChangeRejection.NotCaughtUp(NEW)));
     }
 
@@ -121,7 +121,7 @@ class ForwardedChangesTest {
     }
 
     @Test
-    void areAnsweredWhenTheyRemoveTheLeader() {
+    void completeWhenTheyRemoveTheLeader() {
         var leader = new TreeSet<>(List.of(MemberId.of(1)));
         var removed =
                 group.node(2).membership().change(new MembershipChange.RemoveVoters(leader, false));
@@ -133,7 +133,7 @@ class ForwardedChangesTest {
     }
 
     @Test
-    void areAnsweredWhenTheyRemoveTheMemberThatForwardsThem() {
+    void completeWhenTheyRemoveTheMemberThatForwardsThem() {
         var self = new TreeSet<>(List.of(MemberId.of(2)));
         var removed =
                 group.node(2).membership().change(new MembershipChange.RemoveVoters(self, false));
@@ -144,7 +144,7 @@ class ForwardedChangesTest {
     }
 
     @Test
-    void areAnsweredWhenLeadershipWasTransferredAndTheAnswerWasLost() {
+    void completeWhenLeadershipWasTransferredAndTheResponseWasLost() {
         group.lose(message -> message instanceof PeerMessage.ChangeResponse);
         var transferred = group.node(2).membership().transferLeadership(THREE);
         group.run();

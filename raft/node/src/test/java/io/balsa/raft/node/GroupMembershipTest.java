@@ -31,9 +31,9 @@ class GroupMembershipTest {
     @AutoClose private final LocalGroup group = LocalGroup.of(3);
 
     @Test
-    void beginsAGroupOnceAndSaysWhyNotTwice() {
-        try (var strangers = LocalGroup.of(0)) {
-            var node = strangers.start(1, null, new ThreadRuntime("member-1"));
+    void bootstrapsAGroupOnceAndRejectsASecondAttempt() {
+        try (var outsiders = LocalGroup.of(0)) {
+            var node = outsiders.start(1, null, new ThreadRuntime("member-1"));
             var one = LocalGroup.voters(1);
 
             assertThat(node.state().membershipStatus()).isEqualTo(MembershipStatus.NOT_A_MEMBER);
@@ -48,9 +48,9 @@ class GroupMembershipTest {
     }
 
     @Test
-    void beginsNoGroupOfOthers() {
-        try (var strangers = LocalGroup.of(0)) {
-            var node = strangers.start(2, null, new ThreadRuntime("member-2"));
+    void bootstrapsNoGroupWithoutItself() {
+        try (var outsiders = LocalGroup.of(0)) {
+            var node = outsiders.start(2, null, new ThreadRuntime("member-2"));
 
             assertThat(reason(node.membership().bootstrap(LocalGroup.voters(1))))
                     .isEqualTo(new ChangeRejection.NotAnInitialVoter(MemberId.of(2)));
@@ -97,7 +97,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void makesAVoterOfALearnerByItselfWhenAskedTo() {
+    void promotesALearnerAutomaticallyOnRequest() {
         var leader = group.leader();
         group.start(4, null, new ThreadRuntime("member-4"));
         leader.membership().addLearner(NEW, "in process too", true).join();
@@ -107,7 +107,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void tellsAMemberThatItWasRemoved() {
+    void notifiesAMemberThatItWasRemoved() {
         var removed = group.follower();
         var id = removed.state().member();
         group.leader()
@@ -126,19 +126,19 @@ class GroupMembershipTest {
     }
 
     @Test
-    void refusesAChangeThatIsMeantForAnotherMembership() {
+    void rejectsAChangeThatIsMeantForAnotherMembership() {
         var add =
                 new MembershipChange.AddLearners(
                         LocalGroup.voters(5).addresses().tailMap(NEW), false);
-        var refused = group.leader().membership().change(add, new EntryId(1, 99));
+        var rejected = group.leader().membership().change(add, new EntryId(1, 99));
 
-        assertThat(reason(refused))
+        assertThat(reason(rejected))
                 .isEqualTo(new ChangeRejection.MembershipMismatch(new EntryId(1, 1)));
-        assertThat(refused.exceptionNow()).hasMessageContaining("that of entry 1/1 now");
+        assertThat(rejected.exceptionNow()).hasMessageContaining("that of entry 1/1 now");
     }
 
     @Test
-    void takesChangesOnEveryMember() {
+    void acceptsChangesOnEveryMember() {
         var follower = group.follower();
         var id = follower.state().member();
 
@@ -151,12 +151,12 @@ class GroupMembershipTest {
     }
 
     @Test
-    void namesTheLeaderAndItsAddressWhenAFollowerIsToHandOver() {
+    void namesTheLeaderAndItsAddressWhenAFollowerCannotTransfer() {
         var leader = group.leader().state().member();
-        var refused = group.follower().membership().transferLeadershipIfLeader();
+        var rejected = group.follower().membership().transferLeadershipIfLeader();
 
-        assertThat(reason(refused)).isEqualTo(new ChangeRejection.NotLeader(leader));
-        assertThat(refused.exceptionNow())
+        assertThat(reason(rejected)).isEqualTo(new ChangeRejection.NotLeader(leader));
+        assertThat(rejected.exceptionNow())
                 .hasMessageContaining("send the request to member " + leader + " at in process");
     }
 
@@ -173,7 +173,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void namesTheCauseOfEveryOtherRefusal() {
+    void namesTheCauseOfEveryOtherRejection() {
         var membership = group.leader().membership();
         group.leader().membership().addLearner(NEW, "in process too", false).join();
 
@@ -194,7 +194,7 @@ class GroupMembershipTest {
 
     /// An entry could not hold it.
     @Test
-    void refusesAnAddressOfExcessiveLength() {
+    void rejectsAnAddressOfExcessiveLength() {
         var leader = group.leader();
         var address = "x".repeat(70_000);
 
@@ -208,7 +208,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void handsLeadershipOverToWhoIsNamed() {
+    void transfersLeadershipToTheNamedMember() {
         var leader = group.leader();
         var next = group.follower();
         leader.membership().transferLeadership(next.state().member()).join();
@@ -218,7 +218,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void letsAnotherLeadBeforeItEnds() {
+    void transfersLeadershipBeforeItStops() {
         var leader = group.leader();
         var id = leader.state().member();
         var term = leader.state().term();
@@ -237,7 +237,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void waitsForATransferThatIsUnderWayBeforeItEnds() {
+    void waitsForATransferThatIsInProgressBeforeItStops() {
         try (var leased = new ManualClockGroup(3, 4)) {
             leased.cut(2);
             var transfer = leased.node(1).membership().transferLeadership(MemberId.of(2));
@@ -246,7 +246,7 @@ class GroupMembershipTest {
             assertThat(transfer).isNotDone();
             assertThat(end).isNotDone();
 
-            leased.mend(2);
+            leased.reconnect(2);
             leased.pass(10 * ManualClockGroup.TIMING.heartbeatNanos());
 
             assertThat(transfer).isCompleted();
@@ -256,7 +256,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void endsAtOnceWhenNobodyElseCanLead() {
+    void stopsImmediatelyWhenNobodyElseCanLead() {
         var runtime = new ManualRuntime();
         try (var alone = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             runtime.pass(LocalGroup.LONG.toNanos());
@@ -270,7 +270,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void endsAllTheSameWhenNobodyTakesOver() {
+    void stopsAnywayWhenNobodyTakesOver() {
         var leader = group.leader();
         group.network().cut(leader.state().member());
 
@@ -278,7 +278,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void campaignsWhenTold() {
+    void campaignsWhenTriggered() {
         var term = group.leader().state().term();
         var other = group.follower();
         other.trigger().elect(false);
@@ -295,9 +295,9 @@ class GroupMembershipTest {
         return members;
     }
 
-    private static ChangeRejection reason(CompletableFuture<?> refused) {
-        assertThat(refused).failsWithin(LocalGroup.LONG);
-        return Stream.of(refused.exceptionNow())
+    private static ChangeRejection reason(CompletableFuture<?> rejected) {
+        assertThat(rejected).failsWithin(LocalGroup.LONG);
+        return Stream.of(rejected.exceptionNow())
                 .map(RaftException.ChangeRejected.class::cast)
                 .map(RaftException.ChangeRejected::reason)
                 .findFirst()

@@ -40,7 +40,7 @@ public final class InProcessTransport {
         return introduced.getOrDefault(member, new TreeMap<>());
     }
 
-    void mend(MemberId member) {
+    void reconnect(MemberId member) {
         cut.remove(member);
     }
 

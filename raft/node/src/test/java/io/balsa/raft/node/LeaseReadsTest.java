@@ -28,19 +28,19 @@ class LeaseReadsTest {
     }
 
     @Test
-    void areAnsweredByALeaderThatHearsNobodyAsLongAsItsLeaseLasts() {
+    void areServedByAPartitionedLeaderWhileItsLeaseLasts() {
         group.write(1, "x");
         group.beginLease();
         group.cut(1);
 
         group.pass(ManualClockGroup.LEASE_NANOS - MILLISECOND);
 
-        assertThat(answered(group.leaseRead(1))).containsExactly("x");
+        assertThat(completed(group.leaseRead(1))).containsExactly("x");
         assertThat(group.read(1, Consistency.LINEARIZABLE)).isNotDone();
     }
 
     @Test
-    void waitWhenTheLeaseIsOverAndAreRefusedWhenTheLeaderStepsDown() {
+    void waitWhenTheLeaseHasExpiredAndAreRejectedWhenTheLeaderStepsDown() {
         group.write(1, "x");
         group.beginLease();
         group.cut(1);
@@ -60,14 +60,14 @@ class LeaseReadsTest {
     }
 
     @Test
-    void areAnsweredOnAFollowerAndALearnerByTheLeadersLease() {
+    void areServedOnAFollowerAndALearnerByTheLeadersLease() {
         group.write(1, "x");
         group.beginLease();
         group.cut(3, 4, 5);
 
         for (var member : List.of(2, LEARNER)) {
             assertThat(group.read(member, Consistency.LINEARIZABLE)).isNotDone();
-            assertThat(answered(group.leaseRead(member))).containsExactly("x");
+            assertThat(completed(group.leaseRead(member))).containsExactly("x");
         }
         assertThat(group.node(LEARNER).state().membershipStatus())
                 .isEqualTo(MembershipStatus.LEARNER);
@@ -78,7 +78,7 @@ class LeaseReadsTest {
         group.cut(2, LEARNER);
         group.write(1, "missed");
         group.beginLease();
-        group.mend(2, LEARNER);
+        group.reconnect(2, LEARNER);
         group.cut(3, 4, 5);
 
         var reads = List.of(group.leaseRead(2), group.leaseRead(LEARNER));
@@ -86,12 +86,12 @@ class LeaseReadsTest {
         assertThat(reads).noneMatch(CompletableFuture::isDone);
         group.pass(ManualClockGroup.LEASE_NANOS - MILLISECOND);
         for (var read : reads) {
-            assertThat(answered(read)).containsExactly("missed");
+            assertThat(completed(read)).containsExactly("missed");
         }
     }
 
     @Test
-    void areNotAnsweredOnAFollowerAndALearnerWhenTheLeadersLeaseIsOver() {
+    void areNotServedOnAFollowerAndALearnerWhenTheLeaseHasExpired() {
         group.write(1, "x");
         group.beginLease();
         group.cut(3, 4, 5);
@@ -100,10 +100,10 @@ class LeaseReadsTest {
         var reads = List.of(group.leaseRead(2), group.leaseRead(LEARNER));
         assertThat(reads).noneMatch(CompletableFuture::isDone);
 
-        group.mend(3, 4, 5);
+        group.reconnect(3, 4, 5);
         group.pass(2 * ManualClockGroup.TIMING.heartbeatNanos());
         for (var read : reads) {
-            assertThat(answered(read)).containsExactly("x");
+            assertThat(completed(read)).containsExactly("x");
         }
     }
 
@@ -128,19 +128,19 @@ class LeaseReadsTest {
         assertThat(group.leaseRead(1).exceptionNow()).isInstanceOf(RaftException.NoLeader.class);
         var waiting = group.leaseRead(LEARNER);
         assertThat(waiting).isNotDone();
-        assertThat(answered(group.leaseRead(later))).containsExactly("x", "y");
+        assertThat(completed(group.leaseRead(later))).containsExactly("x", "y");
 
-        group.mend(1, LEARNER);
+        group.reconnect(1, LEARNER);
         group.pass(ManualClockGroup.TIMING.electionMaxNanos());
 
         for (var member : List.of(1, 2, 3, 4, 5, LEARNER)) {
-            assertThat(answered(group.leaseRead(member))).containsExactly("x", "y");
+            assertThat(completed(group.leaseRead(member))).containsExactly("x", "y");
         }
         assertThat(waiting).isDone();
     }
 
     @Test
-    void areAnsweredByNoLeaseOnceTheLeaderHandsOver() {
+    void areNotServedByTheLeaseDuringALeadershipTransfer() {
         group.write(1, "x");
         group.beginLease();
         var _ = group.node(1).membership().transferLeadership(MemberId.of(2));
@@ -150,11 +150,11 @@ class LeaseReadsTest {
         group.write(2, "y");
 
         for (var member : List.of(1, 2, LEARNER)) {
-            assertThat(answered(group.leaseRead(member))).containsExactly("x", "y");
+            assertThat(completed(group.leaseRead(member))).containsExactly("x", "y");
         }
     }
 
-    private static List<String> answered(CompletableFuture<List<String>> read) {
+    private static List<String> completed(CompletableFuture<List<String>> read) {
         assertThat(read).isCompleted();
         return read.join();
     }

@@ -25,7 +25,7 @@ class LostDiskTest {
     @AutoClose private final LocalGroup group = LocalGroup.of(3);
 
     @Test
-    void leavesAMemberThatLostItsDiskOutUntilSomebodyAllowsItToComeBack() {
+    void isolatesAMemberThatLostItsDiskUntilItIsReadmitted() {
         var leader = group.leader();
         var last = leader.propose(UTF_8.encode("x")).join().id().index();
         var lost = group.follower(leader.state().member());
@@ -69,13 +69,13 @@ class LostDiskTest {
     }
 
     @Test
-    void refusesAPermissionThatMeansNothing() {
+    void rejectsAnInapplicableReadmission() {
         var leader = group.leader();
         var follower = group.follower(leader.state().member());
 
         for (var member : List.of(leader, follower)) {
             for (var id : List.of(leader.state().member(), MemberId.of(9))) {
-                assertRefused(
+                assertRejected(
                         member.membership().allowNextRevert(id, true),
                         ChangeRejection.UnknownMember.class);
             }
@@ -83,17 +83,17 @@ class LostDiskTest {
     }
 
     @Test
-    void takesAnOperatorsWordForItself() {
+    void trustsItsLogWhenAnOperatorVouchesForIt() {
         group.follower(group.leader().state().member()).membership().vouchForThisMember().join();
     }
 
-    private static void assertRefused(
-            CompletableFuture<Void> answer, Class<? extends ChangeRejection> reason) {
-        assertThatThrownBy(answer::join)
+    private static void assertRejected(
+            CompletableFuture<Void> response, Class<? extends ChangeRejection> reason) {
+        assertThatThrownBy(response::join)
                 .isInstanceOf(CompletionException.class)
                 .cause()
                 .isInstanceOfSatisfying(
                         RaftException.ChangeRejected.class,
-                        refused -> assertThat(refused.reason()).isInstanceOf(reason));
+                        rejected -> assertThat(rejected.reason()).isInstanceOf(reason));
     }
 }

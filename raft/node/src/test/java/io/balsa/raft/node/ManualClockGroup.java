@@ -84,7 +84,7 @@ public final class ManualClockGroup implements AutoCloseable {
     }
 
     /// Pauses all members for this time, as on an overloaded machine.
-    public void holdUp(long nanos) {
+    public void pauseAll(long nanos) {
         runtime.hold("loop");
         pass(nanos);
         runtime.release();
@@ -97,9 +97,9 @@ public final class ManualClockGroup implements AutoCloseable {
         }
     }
 
-    void mend(int... members) {
+    void reconnect(int... members) {
         for (var member : members) {
-            network.mend(MemberId.of(member));
+            network.reconnect(MemberId.of(member));
         }
     }
 
@@ -111,9 +111,9 @@ public final class ManualClockGroup implements AutoCloseable {
     /// `id` writes a word, and messages are delivered, but no time passes. The write must be
     /// acknowledged.
     void write(int id, String word) {
-        var answer = node(id).propose(UTF_8.encode(word));
+        var response = node(id).propose(UTF_8.encode(word));
         run();
-        answer.join();
+        response.join();
     }
 
     /// A quorum acknowledges the leader now, so that no lease can outlast one that begins now.
@@ -129,9 +129,9 @@ public final class ManualClockGroup implements AutoCloseable {
     /// The words that `id` has applied, if it can serve a read without time passing.
     CompletableFuture<List<String>> read(int id, Consistency consistency) {
         var applied = requireNonNull(words.get(id), "the member runs");
-        var answer = node(id).read(consistency, () -> List.copyOf(applied));
+        var response = node(id).read(consistency, () -> List.copyOf(applied));
         run();
-        return answer;
+        return response;
     }
 
     /// A leader other than `id`, 0 when there is none.

@@ -32,18 +32,18 @@ public final class MemberDisk {
     private static final RaftOptions OPTIONS =
             new RaftOptions(100, RaftOptions.NO_LEASE, new RaftOptions.Retention(0, 0), 0);
 
-    private final Path folder;
+    private final Path directory;
 
-    public MemberDisk(Path folder) {
-        this.folder = folder;
+    public MemberDisk(Path directory) {
+        this.directory = directory;
     }
 
     public SegmentedLog openLog() throws IOException {
-        return SegmentedLog.open(FileDisk.open(folder.resolve("log")), SEGMENT_BYTES);
+        return SegmentedLog.open(FileDisk.open(directory.resolve("log")), SEGMENT_BYTES);
     }
 
     public DiskSnapshots openSnapshots() throws IOException {
-        return DiskSnapshots.open(FileDisk.open(folder.resolve("snapshots")));
+        return DiskSnapshots.open(FileDisk.open(directory.resolve("snapshots")));
     }
 
     /// Writes a log with these entries.
@@ -102,10 +102,10 @@ public final class MemberDisk {
                             .withOptions(OPTIONS)
                             .withSnapshots(SnapshotOptions.of(policy))
                             .checked());
-        } catch (RuntimeException refused) {
+        } catch (RuntimeException rejected) {
             log.close();
             snapshots.close();
-            throw refused;
+            throw rejected;
         }
     }
 

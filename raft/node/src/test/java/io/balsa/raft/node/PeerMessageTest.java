@@ -35,7 +35,7 @@ class PeerMessageTest {
     }
 
     @Test
-    void isWholeWithTheEntriesThatItNames() {
+    void matchesTheEntriesThatItRefersTo() {
         var entry = Entry.blank(FIRST);
         var other = Entry.blank(new EntryId(1, 2));
 

@@ -23,18 +23,18 @@ class ProposalsTest {
     private final ManualRuntime runtime = new ManualRuntime();
 
     @Test
-    void answersCommandsOfOneCallInOrderWithoutAGapBetweenThem() {
+    void appliesABatchOfCommandsConsecutivelyAndInOrder() {
         try (var group = LocalGroup.of(3)) {
             for (var node : List.of(group.leader(), group.follower())) {
-                var answers = node.proposeAll(commands("a", "b", "c"));
+                var responses = node.proposeAll(commands("a", "b", "c"));
 
-                var applied = answers.stream().map(CompletableFuture::join).toList();
+                var applied = responses.stream().map(CompletableFuture::join).toList();
                 var first = applied.getFirst();
                 assertThat(applied)
-                        .extracting(answer -> answer.id().index() - first.id().index())
+                        .extracting(response -> response.id().index() - first.id().index())
                         .containsExactly(0L, 1L, 2L);
                 assertThat(applied)
-                        .extracting(answer -> answer.result() - first.result())
+                        .extracting(response -> response.result() - first.result())
                         .containsExactly(0, 1, 2);
             }
         }
@@ -58,30 +58,32 @@ class ProposalsTest {
     }
 
     @Test
-    void makesNothingOfNoCommands() {
+    void acceptsAnEmptyBatch() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             assertThat(group.node(1).proposeAll(List.of())).isEmpty();
         }
     }
 
     @Test
-    void refusesCommandsOfOneCallTogetherWhenTheyDoNotFitIntoAMessage() {
+    void rejectsCommandsOfOneCallTogetherWhenTheyDoNotFitIntoAMessage() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             runtime.run();
             var many = Stream.generate(() -> command("x")).limit(4_097).toList();
             var large = Stream.generate(() -> ByteBuffer.allocate(1 << 19)).limit(3).toList();
 
-            var answers = new ArrayList<>(group.node(1).proposeAll(many));
-            assertThat(answers).allMatch(answer -> refusal(answer).contains("messageEntriesMax"));
-            answers = new ArrayList<>(group.node(1).proposeAll(large));
-            assertThat(answers).allMatch(answer -> refusal(answer).contains("messageBytesMax"));
+            var responses = new ArrayList<>(group.node(1).proposeAll(many));
+            assertThat(responses)
+                    .allMatch(response -> rejection(response).contains("messageEntriesMax"));
+            responses = new ArrayList<>(group.node(1).proposeAll(large));
+            assertThat(responses)
+                    .allMatch(response -> rejection(response).contains("messageBytesMax"));
             runtime.run();
             assertThat(group.applied(1)).isEmpty();
         }
     }
 
     @Test
-    void takesACommandMeantForThisTerm() {
+    void acceptsACommandMeantForThisTerm() {
         try (var group = LocalGroup.of(3)) {
             for (var node : List.of(group.leader(), group.follower())) {
                 var inTerm = RequestOptions.DEFAULT.inTerm(node.state().term());
@@ -91,7 +93,7 @@ class ProposalsTest {
     }
 
     @Test
-    void refusesACommandMeantForAnotherTerm() {
+    void rejectsACommandMeantForAnotherTerm() {
         try (var group = LocalGroup.of(3)) {
             for (var node : List.of(group.leader(), group.follower())) {
                 for (var difference : List.of(-1, 1)) {
@@ -109,7 +111,7 @@ class ProposalsTest {
     }
 
     @Test
-    void appliesWhatNobodyWaitsFor() {
+    void appliesFireAndForgetCommands() {
         try (var group = LocalGroup.of(3)) {
             var follower = group.follower();
             assertThat(follower.submit(command("a"))).isTrue();
@@ -120,7 +122,7 @@ class ProposalsTest {
     }
 
     @Test
-    void saysAtOnceThatItTakesNothingMore() {
+    void submitReportsARejectionImmediately() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var node = group.node(1);
             assertThat(node.submit(ByteBuffer.allocate(3 << 20))).isFalse();
@@ -130,14 +132,14 @@ class ProposalsTest {
     }
 
     @Test
-    void leavesTheOutcomeOpenWhenNoAnswerComesInTime() {
+    void reportsAnUnknownOutcomeOnTimeout() {
         try (var group = LocalGroup.of(3)) {
             var leader = group.leader();
             group.network().cut(leader.state().member());
 
-            var answer = leader.propose(command("x"), RequestOptions.DEFAULT.withTimeout(SECOND));
+            var response = leader.propose(command("x"), RequestOptions.DEFAULT.withTimeout(SECOND));
 
-            assertThat(answer)
+            assertThat(response)
                     .failsWithin(LocalGroup.LONG)
                     .withThrowableThat()
                     .withCauseInstanceOf(RaftException.OutcomeUnknown.class);
@@ -147,7 +149,7 @@ class ProposalsTest {
     /// A leader that has lost contact to its group steps down, and its commands may still be
     /// committed.
     @Test
-    void answersCommandsAndReadsInTheTimeOfTheSetUpAlthoughNoGroupIsLeft() {
+    void completesCommandsAndReadsWithinTheTimeoutWithoutAQuorum() {
         var limits = NodeLimits.DEFAULT.withRequestTimeout(SECOND);
         try (var group = LocalGroup.of(3, limits)) {
             var leader = group.leader();
@@ -168,22 +170,22 @@ class ProposalsTest {
     }
 
     @Test
-    void awaitsAnswersForTenSecondsUnlessTold() {
+    void theDefaultTimeoutIsTenSeconds() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             runtime.run();
             runtime.hold("disk");
-            var answer = group.node(1).propose(command("x"));
+            var response = group.node(1).propose(command("x"));
             runtime.run();
 
             runtime.pass(9_999_999_999L);
-            assertThat(answer).isNotDone();
+            assertThat(response).isNotDone();
             runtime.pass(1);
-            assertThat(answer.exceptionNow()).isInstanceOf(RaftException.OutcomeUnknown.class);
+            assertThat(response.exceptionNow()).isInstanceOf(RaftException.OutcomeUnknown.class);
         }
     }
 
     @Test
-    void givesUpReadsAfterTheTimeThatTheSetUpNames() {
+    void failsReadsAfterTheConfiguredTimeout() {
         var limits = NodeLimits.DEFAULT.withRequestTimeout(SECOND);
         try (var group = LocalGroup.alone(runtime, limits)) {
             runtime.run();
@@ -193,8 +195,8 @@ class ProposalsTest {
             runtime.run();
             var local = node.read(Consistency.LOCAL, () -> 1);
             var linearizable = node.read(Consistency.LINEARIZABLE, () -> 1);
-            var patient = RequestOptions.DEFAULT.withTimeout(SECOND.plus(SECOND));
-            var later = node.read(Consistency.LOCAL, () -> 1, patient);
+            var lenient = RequestOptions.DEFAULT.withTimeout(SECOND.plus(SECOND));
+            var later = node.read(Consistency.LOCAL, () -> 1, lenient);
 
             runtime.pass(SECOND.toNanos() - 1);
             assertThat(List.of(local, linearizable)).noneMatch(CompletableFuture::isDone);
@@ -209,7 +211,7 @@ class ProposalsTest {
     }
 
     @Test
-    void namesTheLimitOfTheInboxThatIsInTheWay() {
+    void namesTheExceededInboxLimit() {
         var limits =
                 new NodeLimits(1_000, 3, 1_000, 10, 1_000, 2, 1_000, 1_000_000, Long.MAX_VALUE);
         try (var group = LocalGroup.alone(runtime, limits)) {
@@ -217,12 +219,12 @@ class ProposalsTest {
             runtime.run();
 
             var tooLarge = node.propose(ByteBuffer.allocate(1_001));
-            assertThat(refusal(tooLarge)).contains("commandBytesMax");
+            assertThat(rejection(tooLarge)).contains("commandBytesMax");
             var large = node.propose(ByteBuffer.allocate(900));
             var second = node.propose(ByteBuffer.allocate(101));
-            assertThat(refusal(second)).contains("inboxRequestBytesMax = 1000");
+            assertThat(rejection(second)).contains("inboxRequestBytesMax = 1000");
             var fitting = node.proposeAll(commands("a", "b"));
-            assertThat(refusal(node.propose(command("c")))).contains("inboxRequestsMax = 3");
+            assertThat(rejection(node.propose(command("c")))).contains("inboxRequestsMax = 3");
             runtime.run();
             assertThat(large).isCompleted();
             assertThat(fitting).allMatch(CompletableFuture::isDone);
@@ -231,7 +233,7 @@ class ProposalsTest {
     }
 
     @Test
-    void boundsReadsUntilTheyAreAnswered() {
+    void boundsPendingReads() {
         var limits =
                 new NodeLimits(1_000, 30, 1_000, 10, 1_000, 2, 1_000, 1_000_000, Long.MAX_VALUE);
         try (var group = LocalGroup.alone(runtime, limits)) {
@@ -240,14 +242,14 @@ class ProposalsTest {
                     IntStream.range(0, 3)
                             .mapToObj(_ -> node.read(Consistency.LOCAL, () -> 1))
                             .toList();
-            assertThat(refusal(reads.getLast())).contains("readsMax = 2");
+            assertThat(rejection(reads.getLast())).contains("readsMax = 2");
             runtime.run();
             assertThat(node.read(Consistency.LOCAL, () -> 1)).isNotDone();
         }
     }
 
     @Test
-    void refusesWhatItCouldNotApplySoon() {
+    void rejectsProposalsWhileTooMuchIsUnapplied() {
         var limits = new NodeLimits(1_000, 30, 10_000, 10, 1_000, 2, 1_000, 300, Long.MAX_VALUE);
         try (var group = LocalGroup.alone(runtime, limits)) {
             var node = group.node(1);
@@ -257,9 +259,9 @@ class ProposalsTest {
             var _ = node.propose(ByteBuffer.allocate(100));
             runtime.run();
 
-            var refused = node.propose(command("x"));
+            var rejected = node.propose(command("x"));
             runtime.pass(1_000_000); // It waits briefly for the batch in flight.
-            assertThat(refusal(refused)).contains("unappliedBytesMax = 300");
+            assertThat(rejection(rejected)).contains("unappliedBytesMax = 300");
             runtime.release();
             runtime.run();
             var taken = node.propose(command("x"));
@@ -269,28 +271,28 @@ class ProposalsTest {
     }
 
     @Test
-    void boundsTheBytesThatNoQuorumHolds() {
+    void boundsUncommittedBytes() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var node = group.node(1);
             runtime.run();
             runtime.hold("disk");
             var command = ByteBuffer.allocate(2 << 20);
-            var answers = new ArrayList<CompletableFuture<Applied<Integer>>>();
+            var responses = new ArrayList<CompletableFuture<Applied<Integer>>>();
             for (var bytes = 0L; bytes <= Limits.DEFAULT.uncommittedBytesMax(); bytes += 2 << 20) {
-                answers.add(node.propose(command));
+                responses.add(node.propose(command));
                 runtime.run();
             }
 
-            assertThat(refusal(answers.removeLast())).contains("uncommittedBytesMax = ");
-            assertThat(answers).noneMatch(CompletableFuture::isDone);
+            assertThat(rejection(responses.removeLast())).contains("uncommittedBytesMax = ");
+            assertThat(responses).noneMatch(CompletableFuture::isDone);
             runtime.release();
             runtime.run();
-            assertThat(answers).allMatch(CompletableFuture::isDone);
+            assertThat(responses).allMatch(CompletableFuture::isDone);
         }
     }
 
     @Test
-    void answersReadsOfEveryKindOnEveryMember() {
+    void servesReadsOfEveryKindOnEveryMember() {
         try (var group = LocalGroup.of(3)) {
             for (var node : List.of(group.leader(), group.follower())) {
                 for (var consistency : Consistency.values()) {
@@ -301,7 +303,7 @@ class ProposalsTest {
     }
 
     @Test
-    void saysHowFarBehindALocalReadMayBe() {
+    void reportsHowFarAfterALocalReadMayBe() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var node = group.node(1);
             runtime.run();
@@ -324,7 +326,7 @@ class ProposalsTest {
         return Stream.of(texts).map(ProposalsTest::command).toList();
     }
 
-    private static String refusal(CompletableFuture<?> answer) {
-        return String.valueOf(answer.exceptionNow().getMessage());
+    private static String rejection(CompletableFuture<?> response) {
+        return String.valueOf(response.exceptionNow().getMessage());
     }
 }

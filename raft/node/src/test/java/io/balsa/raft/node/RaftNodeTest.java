@@ -42,7 +42,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 class RaftNodeTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Timing TIMING = new Timing(50_000_000, 1_000_000_000, 2_000_000_000);
 
     private final InProcessTransport network = new InProcessTransport();
@@ -91,12 +91,13 @@ class RaftNodeTest {
     void appliesEveryCommandOnEveryMemberWhicheverTookIt() throws Exception {
         var leader = awaitLeader();
 
-        var answers = new ArrayList<CompletableFuture<Applied<String>>>();
+        var responses = new ArrayList<CompletableFuture<Applied<String>>>();
         for (var i = 0; i < 300; i++) {
-            answers.add(proposeUntilTaken(MemberId.of(1 + i % 3), "command " + i));
+            responses.add(proposeUntilTaken(MemberId.of(1 + i % 3), "command " + i));
         }
-        for (var answer : answers) {
-            assertThat(answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).result()).startsWith("#");
+        for (var response : responses) {
+            assertThat(response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).result())
+                    .startsWith("#");
         }
 
         var leading = applied(leader.state().member());
@@ -109,49 +110,49 @@ class RaftNodeTest {
     }
 
     @Test
-    void goesOnWithoutItsLeader() throws Exception {
+    void continuesWithoutItsLeader() throws Exception {
         var first = awaitLeader();
         var before =
                 proposeUntilTaken(first.state().member(), "before")
-                        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                        .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         for (var node : nodes.values()) {
             // A member that knows nothing of the group cannot take part in an election.
-            node.await().applied(before.id().index(), PATIENCE).join();
+            node.await().applied(before.id().index(), TIMEOUT).join();
         }
 
-        first.await().until("all count", RaftState::allVotersProven, PATIENCE).join();
+        first.await().until("all count", RaftState::allVotersProven, TIMEOUT).join();
         first.close();
         nodes.remove(first.state().member());
 
         var second = awaitLeader();
         proposeUntilTaken(second.state().member(), "after")
-                .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         var log = applied(second.state().member());
         assertThat(read(second, () -> List.copyOf(log))).containsExactly("before", "after");
     }
 
     @Test
-    void waitsForRoomWhereAllDisksAreFullAndLosesNothing() throws Exception {
+    void waitsForSpaceWhenAllDisksAreFullAndLosesNothing() throws Exception {
         var leader = awaitLeader();
         proposeUntilTaken(leader.state().member(), "before")
-                .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
         stores.values().forEach(store -> store.isFull = true);
         var stranded = leader.propose(UTF_8.encode("stranded"));
-        awaitRefusal(leader);
+        awaitRejection(leader);
         stores.values().forEach(store -> store.isFull = false);
 
-        stranded.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        stranded.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         var log = applied(leader.state().member());
         assertThat(read(leader, () -> List.copyOf(log))).startsWith("before", "stranded");
     }
 
-    private static void awaitRefusal(RaftNode<String> leader) throws Exception {
-        var deadline = System.nanoTime() + PATIENCE.toNanos();
+    private static void awaitRejection(RaftNode<String> leader) throws Exception {
+        var deadline = System.nanoTime() + TIMEOUT.toNanos();
         var soon = RequestOptions.DEFAULT.withTimeout(Duration.ofMillis(10));
         while (System.nanoTime() < deadline) {
-            var refusal = leader.propose(UTF_8.encode("more"), soon).handle((_, e) -> e).join();
-            if (refusal instanceof RaftException.DiskFull) {
+            var rejection = leader.propose(UTF_8.encode("more"), soon).handle((_, e) -> e).join();
+            if (rejection instanceof RaftException.DiskFull) {
                 return;
             }
         }
@@ -164,20 +165,20 @@ class RaftNodeTest {
         var leader = awaitLeader();
         requireNonNull(stores.get(leader.state().member()), "it runs").isOutOfMemory = true;
 
-        var answer = leader.propose(UTF_8.encode("too much"));
+        var response = leader.propose(UTF_8.encode("too much"));
 
         assertThat(leader.termination())
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(OutOfMemoryError.class);
-        assertThat(answer)
-                .failsWithin(PATIENCE)
+        assertThat(response)
+                .failsWithin(TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(RaftException.Stopped.class);
     }
 
     @Test
-    void refusesACommandThatIsTooLarge() {
+    void rejectsACommandThatIsTooLarge() {
         var command = ByteBuffer.allocate(NodeLimits.DEFAULT.commandBytesMax() + 1);
 
         assertThatThrownBy(() -> node(1).propose(command).join())
@@ -207,12 +208,12 @@ class RaftNodeTest {
     }
 
     /// Reads, retrying while no leader is known.
-    private static <T> T read(RaftNode<?> node, Supplier<T> question) throws Exception {
-        var deadline = System.nanoTime() + PATIENCE.toNanos();
+    private static <T> T read(RaftNode<?> node, Supplier<T> query) throws Exception {
+        var deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < deadline) {
-            var answer = node.read(Consistency.LINEARIZABLE, question);
-            if (!isRefused(answer)) {
-                return answer.join();
+            var response = node.read(Consistency.LINEARIZABLE, query);
+            if (!isRejected(response)) {
+                return response.join();
             }
         }
         throw new TimeoutException("no leader confirmed the read");
@@ -221,19 +222,19 @@ class RaftNodeTest {
     /// Members that do not know the leader yet reject the proposal. All other failures are errors.
     private CompletableFuture<Applied<String>> proposeUntilTaken(MemberId member, String text)
             throws Exception {
-        var deadline = System.nanoTime() + PATIENCE.toNanos();
+        var deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < deadline) {
-            var answer = node(member.value()).propose(UTF_8.encode(text));
-            if (!isRefused(answer)) {
-                return answer;
+            var response = node(member.value()).propose(UTF_8.encode(text));
+            if (!isRejected(response)) {
+                return response;
             }
         }
         throw new TimeoutException("member " + member + " knows no leader");
     }
 
-    private static boolean isRefused(CompletableFuture<?> answer) throws Exception {
+    private static boolean isRejected(CompletableFuture<?> response) throws Exception {
         try {
-            answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             return false;
         } catch (ExecutionException e) {
             assertThat(e).hasCauseInstanceOf(RaftException.NoLeader.class);
@@ -242,7 +243,7 @@ class RaftNodeTest {
     }
 
     private RaftNode<String> awaitLeader() throws TimeoutException {
-        var deadline = System.nanoTime() + PATIENCE.toNanos();
+        var deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (System.nanoTime() < deadline) {
             for (var node : nodes.values()) {
                 if (node.state().role() instanceof Role.Leader) {
@@ -251,7 +252,7 @@ class RaftNodeTest {
             }
             Thread.onSpinWait();
         }
-        throw new TimeoutException("no leader within " + PATIENCE);
+        throw new TimeoutException("no leader within " + TIMEOUT);
     }
 
     /// A log whose disk is full when the test says so.

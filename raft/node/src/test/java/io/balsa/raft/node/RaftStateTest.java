@@ -18,7 +18,7 @@ class RaftStateTest {
     private final ManualRuntime runtime = new ManualRuntime();
 
     @Test
-    void tellsWhatALeaderKnowsOfItsFollowers() {
+    void reportsWhatALeaderKnowsOfItsFollowers() {
         try (var group = LocalGroup.of(3)) {
             var leader = group.leader();
             var last = leader.propose(UTF_8.encode("x")).join().id().index();
@@ -50,7 +50,7 @@ class RaftStateTest {
     }
 
     @Test
-    void tellsOfAFollowerThatHasNeverAnswered() {
+    void reportsAFollowerThatHasNeverResponded() {
         try (var group = LocalGroup.of(3)) {
             var leader = group.leader();
             var silent = MemberId.of(4);
@@ -70,7 +70,7 @@ class RaftStateTest {
     }
 
     @Test
-    void growsOlderWhileALeaderIsSilent() {
+    void leaderContactAgeGrowsWithoutHeartbeats() {
         try (var group = LocalGroup.of(3)) {
             var leader = group.leader();
             var follower = group.follower();
@@ -89,7 +89,7 @@ class RaftStateTest {
     }
 
     @Test
-    void saysHowFarTheLogHasCome() {
+    void reportsTheLogPositions() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var node = group.node(1);
             assertThat(node.state().leaderContactAgeNanos()).isEqualTo(Long.MAX_VALUE);

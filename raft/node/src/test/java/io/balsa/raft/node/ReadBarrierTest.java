@@ -17,14 +17,14 @@ class ReadBarrierTest {
     void waitsOnTheLeaderForItsOwnFirstEntry() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             runtime.hold("disk");
-            var answer = group.node(1).await().recovered(Duration.ofDays(1));
+            var response = group.node(1).await().recovered(Duration.ofDays(1));
             runtime.run();
-            assertThat(answer).isNotDone();
+            assertThat(response).isNotDone();
             runtime.release();
             runtime.run();
 
-            assertThat(answer).isCompleted();
-            assertThat(answer.join().appliedIndex()).isEqualTo(2);
+            assertThat(response).isCompleted();
+            assertThat(response.join().appliedIndex()).isEqualTo(2);
         }
     }
 
@@ -56,12 +56,12 @@ class ReadBarrierTest {
     }
 
     @Test
-    void givesUpInTime() {
+    void timesOut() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT, 3)) {
-            var answer = group.node(1).await().recovered(Duration.ofSeconds(60));
+            var response = group.node(1).await().recovered(Duration.ofSeconds(60));
             runtime.pass(Duration.ofSeconds(60).toNanos());
 
-            assertThat(answer.exceptionNow())
+            assertThat(response.exceptionNow())
                     .isInstanceOf(RaftException.TimedOut.class)
                     .hasMessageContaining("to apply what the group has committed");
         }

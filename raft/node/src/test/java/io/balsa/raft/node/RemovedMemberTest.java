@@ -24,7 +24,7 @@ class RemovedMemberTest {
     @AutoClose private final ManualClockGroup group = new ManualClockGroup(3, LEARNER);
 
     @Test
-    void learnsOfItWhenItIsBackWhetherItWasAVoterOrALearner() {
+    void learnsOfItsRemovalWhenItReturnsAsVoterOrLearner() {
         group.cut(3, LEARNER);
         remove(new MembershipChange.RemoveVoters(just(3), false));
         remove(new MembershipChange.RemoveLearners(just(LEARNER)));
@@ -33,7 +33,7 @@ class RemovedMemberTest {
         assertThat(membershipStatus(LEARNER)).isEqualTo(MembershipStatus.LEARNER);
         var term = group.node(1).state().term();
 
-        group.mend(3, LEARNER);
+        group.reconnect(3, LEARNER);
         group.pass(2 * ManualClockGroup.TIMING.electionMaxNanos());
 
         assertThat(membershipStatus(3)).isEqualTo(MembershipStatus.REMOVED);
@@ -42,16 +42,16 @@ class RemovedMemberTest {
     }
 
     @Test
-    void refusesAtOnceWhatNobodyWouldAnswer() {
+    void rejectsRequestsImmediately() {
         remove(new MembershipChange.RemoveVoters(just(3), false));
         group.pass(2 * ManualClockGroup.TIMING.heartbeatNanos());
         assertThat(membershipStatus(3)).isEqualTo(MembershipStatus.REMOVED);
 
         var command = UTF_8.encode("lost");
-        assertRefused(group.node(3).propose(command));
-        group.node(3).proposeAll(List.of(command, command)).forEach(this::assertRefused);
-        assertRefused(group.read(3, Consistency.LINEARIZABLE));
-        assertRefused(group.read(3, Consistency.LEASE));
+        assertRejected(group.node(3).propose(command));
+        group.node(3).proposeAll(List.of(command, command)).forEach(this::assertRejected);
+        assertRejected(group.read(3, Consistency.LINEARIZABLE));
+        assertRejected(group.read(3, Consistency.LEASE));
         assertThat(group.read(3, Consistency.LOCAL)).isCompleted();
     }
 
@@ -64,16 +64,16 @@ class RemovedMemberTest {
         group.pass(4 * ManualClockGroup.TIMING.electionMaxNanos());
         assertThat(read).isNotDone();
 
-        group.mend(LEARNER);
+        group.reconnect(LEARNER);
         group.pass(2 * ManualClockGroup.TIMING.heartbeatNanos());
 
         assertThat(read.exceptionNow()).isInstanceOf(RaftException.NoLeader.class);
         assertThat(membershipStatus(LEARNER)).isEqualTo(MembershipStatus.REMOVED);
     }
 
-    private void assertRefused(CompletableFuture<?> answer) {
+    private void assertRejected(CompletableFuture<?> response) {
         group.run();
-        assertThat(answer.exceptionNow())
+        assertThat(response.exceptionNow())
                 .isInstanceOf(RaftException.NoLeader.class)
                 .hasMessage("this member was removed from its group: try another member")
                 .extracting(failure -> ((RaftException) failure).mayHaveHappened())

@@ -15,11 +15,11 @@ import java.util.concurrent.CountDownLatch;
 /// Checks that members take snapshots, drop the entries that these cover, and restore their state
 /// from them.
 class SnapshotTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
-    void goesOnFromItsSnapshotAndTheLogBehindIt() throws Exception {
-        try (var group = new DurableGroup(folder, 1)) {
+    void continuesFromItsSnapshotAndTheLogAfterIt() throws Exception {
+        try (var group = new DurableGroup(directory, 1)) {
             group.start(1).await().recovered(LocalGroup.LONG).join();
             group.propose(1, 10);
             var last = group.node(1).trigger().snapshot().join();
@@ -37,8 +37,8 @@ class SnapshotTest {
     }
 
     @Test
-    void letsGoOfTheLogThatASnapshotCovers() throws Exception {
-        try (var group = new DurableGroup(folder, 1)) {
+    void purgesTheLogThatASnapshotCovers() throws Exception {
+        try (var group = new DurableGroup(directory, 1)) {
             group.start(1).await().recovered(LocalGroup.LONG).join();
             group.propose(1, 10);
 
@@ -56,9 +56,9 @@ class SnapshotTest {
     }
 
     @Test
-    void takesASnapshotByItselfWhenSoManyEntriesWereApplied() throws Exception {
+    void takesASnapshotAtTheEntryThreshold() throws Exception {
         var policy = SnapshotOptions.of(SnapshotPolicy.everyEntries(20));
-        try (var group = new DurableGroup(folder, 1).with(policy)) {
+        try (var group = new DurableGroup(directory, 1).with(policy)) {
             group.start(1).await().recovered(LocalGroup.LONG).join();
 
             group.propose(1, 100);
@@ -69,9 +69,9 @@ class SnapshotTest {
 
     /// Entries after the snapshot are applied again at each start, and must count.
     @Test
-    void takesASnapshotByItselfHoweverOftenItStartsAgainBefore() throws Exception {
+    void takesASnapshotAtTheThresholdDespiteRestarts() throws Exception {
         var policy = SnapshotOptions.of(SnapshotPolicy.everyEntries(20));
-        try (var group = new DurableGroup(folder, 1).with(policy)) {
+        try (var group = new DurableGroup(directory, 1).with(policy)) {
             for (var round = 0; round < 4; round++) {
                 group.start(1).await().recovered(LocalGroup.LONG).join();
                 group.propose(1, 5);
@@ -83,10 +83,10 @@ class SnapshotTest {
     }
 
     @Test
-    void takesASnapshotByItselfWhenTheLogHasGrownByManyBytes() throws Exception {
+    void takesASnapshotAtTheByteThreshold() throws Exception {
         var bytesMax = 20 * NodeLimits.ENTRY_BYTES;
         var policy = new SnapshotPolicy(Long.MAX_VALUE, bytesMax, Long.MAX_VALUE);
-        try (var group = new DurableGroup(folder, 1).with(SnapshotOptions.of(policy))) {
+        try (var group = new DurableGroup(directory, 1).with(SnapshotOptions.of(policy))) {
             group.start(1).await().recovered(LocalGroup.LONG).join();
             group.propose(1, 5);
             assertThat(group.node(1).state().log().snapshot().index()).isZero();
@@ -98,9 +98,9 @@ class SnapshotTest {
     }
 
     @Test
-    void takesASnapshotByItselfWhenItIsTime() throws Exception {
+    void takesASnapshotPeriodically() throws Exception {
         var policy = new SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, 10_000_000);
-        try (var group = new DurableGroup(folder, 1).with(SnapshotOptions.of(policy))) {
+        try (var group = new DurableGroup(directory, 1).with(SnapshotOptions.of(policy))) {
             group.start(1).await().recovered(LocalGroup.LONG).join();
 
             group.propose(1, 10);
@@ -111,7 +111,7 @@ class SnapshotTest {
 
     @Test
     void appliesAndAppendsWhileASnapshotIsWritten() throws Exception {
-        try (var group = new DurableGroup(folder, 1)) {
+        try (var group = new DurableGroup(directory, 1)) {
             group.start(1).await().recovered(LocalGroup.LONG).join();
             group.propose(1, 10);
             var gate = new CountDownLatch(1);
@@ -133,8 +133,8 @@ class SnapshotTest {
     }
 
     @Test
-    void dropsASnapshotThatIsBeingWrittenWhenTheMemberEnds() throws Exception {
-        try (var group = new DurableGroup(folder, 1)) {
+    void dropsASnapshotThatIsBeingWrittenWhenTheMemberStops() throws Exception {
+        try (var group = new DurableGroup(directory, 1)) {
             group.start(1).await().recovered(LocalGroup.LONG).join();
             group.propose(1, 10);
             group.machine(1).writeSnapshotsForEver();
@@ -151,7 +151,7 @@ class SnapshotTest {
     }
 
     @Test
-    void refusesASnapshotOfAMachineThatTakesNone() {
+    void rejectsASnapshotOfAMachineThatTakesNone() {
         try (var group = LocalGroup.of(1)) {
             var snapshot = group.leader().trigger().snapshot();
 

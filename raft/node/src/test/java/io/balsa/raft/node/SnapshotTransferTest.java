@@ -40,7 +40,7 @@ class SnapshotTransferTest {
                                     4 << 10, 16 << 10, 200_000, 300_000_000, 3, 2));
 
     /// Retries quickly, with the default number of attempts.
-    private static final SnapshotOptions PATIENTLY =
+    private static final SnapshotOptions LONG_TIMEOUTS =
             SnapshotOptions.of(SnapshotPolicy.MANUAL)
                     .withTransfer(
                             SnapshotTransferLimits.DEFAULT
@@ -51,7 +51,7 @@ class SnapshotTransferTest {
     /// The point at which a transfer is stopped: two blocks and a part of the third have arrived.
     private static final int STOP = 150_000;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /// Members 1 and 2 have words that member 3 does not have, and have purged them. Member 1
     /// leads.
@@ -115,7 +115,7 @@ class SnapshotTransferTest {
 
     @Test
     void sendsTheSnapshotToAMemberThatLagsBehind() throws Exception {
-        try (var group = new DurableGroup(folder, 3)) {
+        try (var group = new DurableGroup(directory, 3)) {
             leaveMemberThreeBehind(group);
 
             group.start(3);
@@ -129,7 +129,7 @@ class SnapshotTransferTest {
 
     @Test
     void sendsTheSnapshotToTwoMembersThatLagBehind() throws Exception {
-        try (var group = new DurableGroup(folder, 5).with(SLOWLY)) {
+        try (var group = new DurableGroup(directory, 5).with(SLOWLY)) {
             leaveBehind(group, List.of(1L, 2L, 3L), List.of(4L, 5L));
 
             group.start(4);
@@ -144,8 +144,8 @@ class SnapshotTransferTest {
 
     /// This must also work if the snapshot arrived before the member knew the leader's term.
     @Test
-    void goesOnFromAReceivedSnapshotAfterARestart() throws Exception {
-        try (var group = new DurableGroup(folder, 3)) {
+    void continuesFromAReceivedSnapshotAfterARestart() throws Exception {
+        try (var group = new DurableGroup(directory, 3)) {
             leaveMemberThreeBehind(group);
             group.start(3);
             group.words(3, appliedBy(group, 1));
@@ -158,8 +158,8 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void proposalsGoOnWhileASnapshotIsSent() throws Exception {
-        try (var group = new DurableGroup(folder, 3).with(SLOWLY)) {
+    void proposalsContinueWhileASnapshotIsSent() throws Exception {
+        try (var group = new DurableGroup(directory, 3).with(SLOWLY)) {
             leaveMemberThreeBehind(group);
             group.start(3);
             awaitTransfer(group.node(1), 2_000);
@@ -170,8 +170,8 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void whoeverWaitsForAMemberSeesHowFarItsSnapshotIs() throws Exception {
-        try (var group = new DurableGroup(folder, 3).with(SLOWLY)) {
+    void aCatchUpWaitReportsSnapshotProgress() throws Exception {
+        try (var group = new DurableGroup(directory, 3).with(SLOWLY)) {
             leaveMemberThreeBehind(group);
             group.start(3);
             var steps = new ArrayList<CatchUpProgress>();
@@ -190,8 +190,8 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void goesOnAlthoughTheReceiverIsStartedAgainMeanwhile() throws Exception {
-        try (var group = new DurableGroup(folder, 3).with(PATIENTLY)) {
+    void continuesAlthoughTheReceiverRestartsMeanwhile() throws Exception {
+        try (var group = new DurableGroup(directory, 3).with(LONG_TIMEOUTS)) {
             stopOnTheWayToMemberThree(group);
 
             group.stop(3);
@@ -204,8 +204,8 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void goesOnAlthoughTheSenderIsStartedAgainMeanwhile() throws Exception {
-        try (var group = new DurableGroup(folder, 3).with(PATIENTLY)) {
+    void continuesAlthoughTheSenderRestartsMeanwhile() throws Exception {
+        try (var group = new DurableGroup(directory, 3).with(LONG_TIMEOUTS)) {
             stopOnTheWayToMemberThree(group);
 
             group.stop(1);
@@ -219,14 +219,14 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void goesOnAlthoughTheConnectionIsLostMeanwhile() throws Exception {
-        try (var group = new DurableGroup(folder, 3).with(PATIENTLY)) {
+    void continuesAlthoughTheConnectionIsLostMeanwhile() throws Exception {
+        try (var group = new DurableGroup(directory, 3).with(LONG_TIMEOUTS)) {
             stopOnTheWayToMemberThree(group);
 
             group.network().cut(MemberId.of(3));
             group.propose(1, 10);
             var rest = letGoOn(group);
-            group.network().mend(MemberId.of(3));
+            group.network().reconnect(MemberId.of(3));
 
             assertThat(group.words(3, appliedBy(group, 1))).hasSize(WORDS + 11);
             assertIsTheRest(rest);
@@ -236,17 +236,17 @@ class SnapshotTransferTest {
     /// The transfer continues with the old snapshot, because the entries after it are still in the
     /// log.
     @Test
-    void goesOnAlthoughTheLeaderHasANewerSnapshotMeanwhile() throws Exception {
-        try (var group = new DurableGroup(folder, 3).with(PATIENTLY)) {
+    void continuesAlthoughTheLeaderHasANewerSnapshotMeanwhile() throws Exception {
+        try (var group = new DurableGroup(directory, 3).with(LONG_TIMEOUTS)) {
             stopOnTheWayToMemberThree(group);
 
             group.network().cut(MemberId.of(3));
             group.propose(1, 10);
             var newer = group.node(1).trigger().snapshot().join();
             group.node(1).await().snapshot(newer.index(), LocalGroup.LONG).join();
-            awaitQuestions(group, 8);
+            awaitProbes(group, 8);
             var rest = letGoOn(group);
-            group.network().mend(MemberId.of(3));
+            group.network().reconnect(MemberId.of(3));
 
             assertThat(group.words(3, appliedBy(group, 1))).hasSize(WORDS + 11);
             assertThat(group.machine(3).restoredWords()).isEqualTo(WORDS + 1);
@@ -287,7 +287,7 @@ class SnapshotTransferTest {
     }
 
     /// Waits until the receiver was probed this many times without a response.
-    private static void awaitQuestions(DurableGroup group, int count) throws Exception {
+    private static void awaitProbes(DurableGroup group, int count) throws Exception {
         var said = hearOfSnapshots(group);
         for (var asked = 0; asked < count; asked++) {
             assertThat(said.poll(LocalGroup.LONG.toSeconds(), TimeUnit.SECONDS)).isNotNull();

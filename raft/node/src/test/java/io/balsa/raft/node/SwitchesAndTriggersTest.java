@@ -11,7 +11,7 @@ import java.nio.file.Path;
 class SwitchesAndTriggersTest {
     private static final long ELECTION_NANOS = ManualClockGroup.TIMING.electionMaxNanos();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void staysWithoutALeaderWhileNobodyMayCampaign() {
@@ -31,7 +31,7 @@ class SwitchesAndTriggersTest {
     }
 
     @Test
-    void campaignsAllTheSameWhenItIsMadeTo() {
+    void campaignsWhenTriggeredAlthoughElectionsAreOff() {
         try (var group = new ManualClockGroup(3, 4)) {
             mayCampaign(group, false);
             group.cut(1);
@@ -51,7 +51,7 @@ class SwitchesAndTriggersTest {
     }
 
     @Test
-    void followersLeaveALeaderThatMayNotShowItself() {
+    void followersDeposeALeaderWhoseHeartbeatsAreOff() {
         try (var group = new ManualClockGroup(3, 4)) {
             group.pass(10 * ELECTION_NANOS);
             assertThat(group.leaderBesides(1)).isZero();
@@ -64,7 +64,7 @@ class SwitchesAndTriggersTest {
     }
 
     @Test
-    void followersStayWithALeaderThatIsMadeToShowItself() {
+    void followersKeepALeaderWhoseHeartbeatsAreTriggered() {
         try (var group = new ManualClockGroup(3, 4)) {
             var term = group.node(1).state().term();
             group.node(1).switches().heartbeat(false);
@@ -82,8 +82,8 @@ class SwitchesAndTriggersTest {
     }
 
     @Test
-    void purgesWhatASnapshotHoldsWhateverTailIsKept() throws Exception {
-        try (var group = new DurableGroup(folder, 1).startAll()) {
+    void purgesWhatASnapshotCoversRegardlessOfRetention() throws Exception {
+        try (var group = new DurableGroup(directory, 1).startAll()) {
             var node = group.node(1);
             node.await().leader(LocalGroup.LONG).join();
             group.propose(1, 20);

@@ -36,7 +36,7 @@ class GrpcFaultsTest extends NetworkFaultsContract {
     }
 
     @Test
-    void dropsWhatWaitsTooMuchAndSaysSoOncePerIncident() throws Exception {
+    void dropsOnOverflowAndReportsOncePerIncident() throws Exception {
         try (var network = new GrpcNetwork(GrpcNetwork.timing(250, 1_000))) {
             var one = network.open(ONE);
             var link = connect(network, one);

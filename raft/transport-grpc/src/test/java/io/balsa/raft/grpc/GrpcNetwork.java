@@ -66,9 +66,9 @@ final class GrpcNetwork implements AutoCloseable {
     }
 
     private SocketTransport open(
-            MemberId member, boolean isStranger, Map<MemberId, String> addresses)
+            MemberId member, boolean isUntrusted, Map<MemberId, String> addresses)
             throws IOException {
-        var cluster = isStranger ? ~CLUSTER : CLUSTER;
+        var cluster = isUntrusted ? ~CLUSTER : CLUSTER;
         return listen(new Identity(cluster, member), parsed(addresses), usual(member));
     }
 

@@ -44,7 +44,7 @@ class GrpcTlsTest {
     }
 
     @Test
-    void takesMessagesOfAMemberThatProvesWhoItIs() {
+    void acceptsMessagesFromAnAuthenticatedMember() {
         two.join(GroupId.FIRST, mailboxOfTwo);
         var link = network.open(ONE).join(GroupId.FIRST, mailboxOfOne);
 
@@ -53,22 +53,22 @@ class GrpcTlsTest {
     }
 
     @Test
-    void refusesAMemberWhoseCertificateIsAStrangers() {
-        expectRefused(credentials.of("stranger", TestAuthority.named("strangers")));
+    void rejectsAMemberWithAnUntrustedCertificate() {
+        expectRejected(credentials.of("stranger", TestAuthority.named("strangers")));
     }
 
     @Test
-    void refusesAMemberWithoutACertificate() {
-        expectRefused(credentials.of("nobody", null));
+    void rejectsAMemberWithoutACertificate() {
+        expectRejected(credentials.of("nobody", null));
     }
 
     @Test
-    void refusesAMemberThatSpeaksInTheClear() {
-        expectRefused(null);
+    void rejectsAPlaintextMember() {
+        expectRejected(null);
     }
 
     @Test
-    void refusesAVisitorThatSpeaksInTheClear() throws IOException {
+    void rejectsAPlaintextClient() throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), two.port())) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(US_ASCII));
@@ -82,7 +82,7 @@ class GrpcTlsTest {
         assertThat(two.statistics().connections().connectionsRejected()).isEqualTo(1);
     }
 
-    private void expectRefused(@Nullable Credentials shown) {
+    private void expectRejected(@Nullable Credentials shown) {
         two.join(GroupId.FIRST, mailboxOfTwo);
         var identity = GrpcNetwork.identity(ONE);
         var one = network.open(identity, network.addresses(ONE), shown);

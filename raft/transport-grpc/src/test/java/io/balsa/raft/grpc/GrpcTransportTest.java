@@ -142,7 +142,7 @@ class GrpcTransportTest {
     }
 
     @Test
-    void saysWhatToDoWhenItsAddressIsTaken() {
+    void explainsAnAddressInUse() {
         var taken = new PeerAddress("127.0.0.1", network.open(ONE).port());
 
         assertThatThrownBy(() ->
@@ -159,7 +159,7 @@ class GrpcTransportTest {
     }
 
     @Test
-    void saysWhatToDoWhenItsAddressIsNowhere() {
+    void explainsAnUnresolvableListenAddress() {
         assertThatThrownBy(() ->
                         SocketTransport.open(
                                 new GrpcProtocol(),
@@ -173,7 +173,7 @@ class GrpcTransportTest {
     }
 
     @Test
-    void saysThatAMemberWithAnUnknownNameIsUnreachable() {
+    void reportsThatAMemberWithAnUnknownNameIsUnreachable() {
         var addresses = Map.of(TWO, PeerAddress.parse("name.invalid:1"));
         network.open(new Identity(1, ONE), addresses).join(GroupId.FIRST, mailboxOfOne);
 
@@ -181,11 +181,11 @@ class GrpcTransportTest {
     }
 
     @Test
-    void saysGoodbye() {
+    void announcesItsShutdown() {
         var one = network.open(ONE);
         try (var caller = new RawGrpcCall(one.port())) {
             caller.send(RawGrpcCall.hello(GrpcNetwork.identity(TWO), ONE).build());
-            until("welcome", () -> !caller.answers.isEmpty());
+            until("welcome", () -> !caller.responses.isEmpty());
 
             one.close();
 
@@ -195,7 +195,7 @@ class GrpcTransportTest {
     }
 
     @Test
-    void refusesASecondMemberOfAGroup() {
+    void rejectsASecondMemberOfAGroup() {
         var one = network.open(ONE);
         one.join(GroupId.FIRST, mailboxOfOne);
 

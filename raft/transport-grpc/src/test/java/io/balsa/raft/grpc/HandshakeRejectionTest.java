@@ -59,19 +59,19 @@ class HandshakeRejectionTest {
     }
 
     @Test
-    void listensToAMemberThatIntroducesItself() {
+    void acceptsAMemberAfterTheHandshake() {
         try (var caller = new RawGrpcCall(transport.port())) {
             caller.send(helloOfTwo().build());
             caller.send(HEARTBEAT);
 
             until("heartbeat", () -> mailbox.hasMessage(ExampleMessages.heartbeat(5)));
-            until("welcome", () -> caller.answers.size() == 1);
+            until("welcome", () -> caller.responses.size() == 1);
         }
     }
 
     @Test
-    void refusesAnotherCluster() {
-        expectRefusal(
+    void rejectsAnotherCluster() {
+        expectRejection(
                 helloOfTwo().setCluster(CLUSTER + 1),
                 "member 2 of cluster 0000000000c0ffef",
                 "member 1 of cluster 0000000000c0ffee",
@@ -79,21 +79,21 @@ class HandshakeRejectionTest {
     }
 
     @Test
-    void refusesWhoWantsAnotherMember() {
-        expectRefusal(
+    void rejectsAHandshakeForAnotherMember() {
+        expectRejection(
                 helloOfTwo().setTo(3),
                 "member 2 dialled member 3, but member 1 is at this address",
                 "check the peer addresses");
     }
 
     @Test
-    void refusesWhoUsesItsOwnId() {
-        expectRefusal(helloOfTwo().setFrom(1), "member 1", "give each member a unique id");
+    void rejectsAPeerWithTheSameId() {
+        expectRejection(helloOfTwo().setFrom(1), "member 1", "give each member a unique id");
     }
 
     @Test
-    void refusesAProtocolThatItDoesNotKnow() {
-        expectRefusal(
+    void rejectsAProtocolThatItDoesNotKnow() {
+        expectRejection(
                 helloOfTwo().setProtocol(2).setOldestProtocol(2),
                 "version 2",
                 "version 1",
@@ -112,12 +112,12 @@ class HandshakeRejectionTest {
     }
 
     @Test
-    void refusesWhoHasNoId() {
-        expectRefusal(helloOfTwo().setFrom(0), "a member id must be positive");
+    void rejectsAPeerWithoutAnId() {
+        expectRejection(helloOfTwo().setFrom(0), "a member id must be positive");
     }
 
     @Test
-    void refusesMessagesBeforeTheHandshake() {
+    void rejectsMessagesBeforeTheHandshake() {
         try (var caller = new RawGrpcCall(transport.port())) {
             caller.send(HEARTBEAT);
 
@@ -127,7 +127,7 @@ class HandshakeRejectionTest {
     }
 
     @Test
-    void refusesAKindOfTrafficThatItDoesNotKnow() {
+    void rejectsAKindOfTrafficThatItDoesNotKnow() {
         try (var caller = new RawGrpcCall(transport.port())) {
             caller.send(helloOfTwo().setTrafficValue(77).build());
 
@@ -136,7 +136,7 @@ class HandshakeRejectionTest {
     }
 
     @Test
-    void refusesAFrameLargerThanItsLimit() {
+    void rejectsAFrameLargerThanItsLimit() {
         try (var caller = new RawGrpcCall(transport.port())) {
             caller.send(helloOfTwo().build());
             caller.send(new byte[GrpcNetwork.LIMITS.frameBytesMax() + 1]);
@@ -149,7 +149,7 @@ class HandshakeRejectionTest {
     }
 
     @Test
-    void endsTheStreamOfAFrameFarBeyondItsLimit() {
+    void stopsTheStreamOfAFrameFarBeyondItsLimit() {
         try (var caller = new RawGrpcCall(transport.port())) {
             caller.send(helloOfTwo().build());
             caller.send(new byte[3 * GrpcNetwork.LIMITS.frameBytesMax()]);
@@ -159,7 +159,7 @@ class HandshakeRejectionTest {
     }
 
     @Test
-    void refusesAFrameThatMakesNoSense() {
+    void rejectsAMalformedFrame() {
         try (var caller = new RawGrpcCall(transport.port())) {
             caller.send(helloOfTwo().build());
             caller.send(Frame.newBuilder().addEnvelopes(Envelope.newBuilder()).build());
@@ -174,11 +174,11 @@ class HandshakeRejectionTest {
     }
 
     @Test
-    void endsTheOldStreamWhenAMemberOpensANewOne() {
+    void stopsTheOldStreamWhenAMemberOpensANewOne() {
         try (var old = new RawGrpcCall(transport.port());
                 var young = new RawGrpcCall(transport.port())) {
             old.send(helloOfTwo().build());
-            until("welcome", () -> !old.answers.isEmpty());
+            until("welcome", () -> !old.responses.isEmpty());
             young.send(helloOfTwo().build());
 
             assertThat(old.awaitEnd().getCode()).isEqualTo(Status.Code.ABORTED);
@@ -200,7 +200,7 @@ class HandshakeRejectionTest {
         assertThat(three.statistics().received().messages()).isZero();
     }
 
-    private void expectRefusal(Hello.Builder hello, String... why) {
+    private void expectRejection(Hello.Builder hello, String... why) {
         try (var caller = new RawGrpcCall(transport.port())) {
             caller.send(hello.build());
             caller.send(HEARTBEAT);
@@ -208,7 +208,7 @@ class HandshakeRejectionTest {
             var end = caller.awaitEnd();
             assertThat(end.getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
             assertThat(end.getDescription()).contains(why);
-            assertThat(caller.answers).isEmpty();
+            assertThat(caller.responses).isEmpty();
             assertThat(mailbox.mail()).isEmpty();
             assertThat(transport.statistics().connections().handshakesRejected()).isEqualTo(1);
         }

@@ -29,7 +29,7 @@ class MemberDiscoveryTest {
     private final Mailbox mailboxOfTwo = new Mailbox();
 
     @Test
-    void reachesAMemberThatTheLogNamesAndIsAnsweredByIt() {
+    void reachesAMemberInTheLogAndGetsAResponse() {
         var linkOfOne = one.join(GroupId.FIRST, mailboxOfOne);
         var linkOfTwo = two.join(GroupId.FIRST, mailboxOfTwo);
         linkOfOne.members(new TreeMap<>(Map.of(TWO, "127.0.0.1:" + two.port())));

@@ -60,7 +60,7 @@ class NonMemberConnectionsTest {
                 "\n",
                 "PRI * HTTP/2.0\r\n\r\nXX\r\n\r\n"
             })
-    void closesTheConnectionOfWhoDoesNotGreet(String words) throws IOException {
+    void closesAConnectionWithoutAPreface(String words) throws IOException {
         expectClosed(words.getBytes(US_ASCII));
 
         assertThat(two.statistics().connections().connectionsRejected()).isEqualTo(1);
@@ -68,7 +68,7 @@ class NonMemberConnectionsTest {
     }
 
     @Test
-    void closesTheConnectionsOfWhoSaysAnything() throws IOException {
+    void closesConnectionsThatSendGarbage() throws IOException {
         var random = new SplittableRandom(7);
         for (int i = 0; i < 50; i++) {
             var noise = new byte[random.nextInt(1, 4_000)];
@@ -81,14 +81,14 @@ class NonMemberConnectionsTest {
     }
 
     @Test
-    void closesTheConnectionOfWhoGreetsAndThenTalksNonsense() throws IOException {
+    void closesAConnectionThatSendsGarbageAfterThePreface() throws IOException {
         expectClosed("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\nand now something else".getBytes(US_ASCII));
 
         expectUndisturbed();
     }
 
     @Test
-    void closesTheConnectionOfWhoSaysNothing() throws IOException {
+    void closesAnIdleConnection() throws IOException {
         expectClosed(new byte[0]);
 
         expectUndisturbed();

@@ -33,7 +33,7 @@ final class RawGrpcCall extends ClientCall.Listener<byte[]> implements AutoClose
     private static final MethodDescriptor<byte[], byte[]> METHOD =
             ConnectMethod.SERVER.toBuilder(new Bytes(), new Bytes()).build();
 
-    final ConcurrentLinkedQueue<byte[]> answers = new ConcurrentLinkedQueue<>();
+    final ConcurrentLinkedQueue<byte[]> responses = new ConcurrentLinkedQueue<>();
     private final ManagedChannel channel;
     private final ClientCall<byte[], byte[]> call;
     private volatile @Nullable Status status;
@@ -85,8 +85,8 @@ final class RawGrpcCall extends ClientCall.Listener<byte[]> implements AutoClose
     }
 
     @Override
-    public void onMessage(byte[] answer) {
-        answers.add(answer);
+    public void onMessage(byte[] response) {
+        responses.add(response);
     }
 
     @Override

@@ -19,11 +19,11 @@ import java.util.List;
 final class TestCredentials implements AutoCloseable {
     private final TestAuthority authority = TestAuthority.named("members");
     private final List<Credentials> open = new ArrayList<>();
-    private final Path folder;
+    private final Path directory;
 
     TestCredentials() {
         try {
-            folder = Files.createTempDirectory("balsa-tls-");
+            directory = Files.createTempDirectory("balsa-tls-");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -37,7 +37,7 @@ final class TestCredentials implements AutoCloseable {
     /// Credentials of a process whose certificate `signer` has signed; null for none.
     Credentials of(String name, @Nullable TestAuthority signer) {
         try {
-            var trusted = authority.write(folder.resolve("authority.pem"));
+            var trusted = authority.write(directory.resolve("authority.pem"));
             var credentials = Credentials.open(name, new TlsFiles(own(name, signer), trusted));
             open.add(credentials);
             return credentials;
@@ -51,14 +51,14 @@ final class TestCredentials implements AutoCloseable {
         if (signer == null) {
             return null;
         }
-        var pair = signer.issue(name).write(folder, name);
-        return new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
+        var issued = signer.issue(name).write(directory, name);
+        return new TlsFiles.CertificateAndKey(issued.certificate(), issued.key());
     }
 
     @Override
     public void close() throws IOException {
         open.forEach(Credentials::close);
-        try (var files = Files.walk(folder)) {
+        try (var files = Files.walk(directory)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

@@ -48,7 +48,7 @@ class CertificateReplacementTest {
 
     @RegisterExtension private final CapturedLog lines = new CapturedLog(Credentials.class);
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private final TestAuthority former = TestAuthority.named("former");
     private final TestAuthority latter = TestAuthority.named("latter");
@@ -77,7 +77,7 @@ class CertificateReplacementTest {
         network.cut(ONE, TWO);
         awaitUnreachable(link);
         network.heal(ONE, TWO);
-        sendUntil("turned away", link, 0, () -> turnedAway() > 0);
+        sendUntil("turned away", link, 0, () -> rejectedCount() > 0);
         assertThat(mailboxOfTwo.hasMessage(ExampleMessages.appended(0))).isFalse();
 
         replace(ONE, latter);
@@ -96,11 +96,11 @@ class CertificateReplacementTest {
 
     @ParameterizedTest
     @EnumSource
-    void areNotUsedWhenTheyAreBrokenWhichIsToldOnce(TransportKind chosen) throws Exception {
+    void areNotUsedWhenInvalidAndThatIsLoggedOnce(TransportKind chosen) throws Exception {
         var link = connect(chosen);
 
-        var broken = Files.writeString(folder.resolve("broken.pem"), "hello");
-        Files.move(broken, folder.resolve("2.pem"), ATOMIC_MOVE, REPLACE_EXISTING);
+        var broken = Files.writeString(directory.resolve("broken.pem"), "hello");
+        Files.move(broken, directory.resolve("2.pem"), ATOMIC_MOVE, REPLACE_EXISTING);
         var told = new String[] {"2.pem contains no PEM certificate", "keeping the old ones"};
         lines.await(told);
         network.cut(ONE, TWO);
@@ -123,7 +123,7 @@ class CertificateReplacementTest {
         return link;
     }
 
-    private long turnedAway() {
+    private long rejectedCount() {
         return requireNonNull(two).statistics().connections().connectionsRejected();
     }
 
@@ -156,18 +156,18 @@ class CertificateReplacementTest {
     }
 
     private TlsFiles write(MemberId member, TestAuthority authority) throws IOException {
-        var trusted = authority.write(folder.resolve(member + "-ca.pem"));
-        var pair = authority.issue("member").write(folder, member.toString());
+        var trusted = authority.write(directory.resolve(member + "-ca.pem"));
+        var issued = authority.issue("member").write(directory, member.toString());
         return new TlsFiles(
-                new TlsFiles.CertificateAndKey(pair.certificate(), pair.key()), trusted);
+                new TlsFiles.CertificateAndKey(issued.certificate(), issued.key()), trusted);
     }
 
     private SocketTransport open(
-            MemberId member, boolean isStranger, Map<MemberId, String> addresses)
+            MemberId member, boolean isUntrusted, Map<MemberId, String> addresses)
             throws IOException {
         var others = new HashMap<MemberId, PeerAddress>();
         addresses.forEach((other, address) -> others.put(other, PeerAddress.parse(address)));
-        var identity = new Identity(isStranger ? 2 : 1, member);
+        var identity = new Identity(isUntrusted ? 2 : 1, member);
         var options =
                 new TransportOptions(
                         HttpNetwork.LIMITS, HttpNetwork.timing(250, 1_000), opened(member));

@@ -48,7 +48,7 @@ class ConnectionLimitTest {
 
     @ParameterizedTest
     @EnumSource
-    void membersFindRoomAndKeepIt(TransportKind carrier) throws IOException {
+    void membersGetAndKeepTheirConnections(TransportKind carrier) throws IOException {
         var mailbox = new Mailbox();
         var idle = new ArrayList<Socket>();
         try (var two =

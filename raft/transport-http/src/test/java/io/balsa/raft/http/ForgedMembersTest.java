@@ -22,7 +22,7 @@ import java.util.Map;
 /// Checks that forged senders cost a member little memory and few log lines, although it responds
 /// to each of them.
 class ForgedMembersTest {
-    private static final int INVENTED = 1_000;
+    private static final int FORGED = 1_000;
 
     @RegisterExtension final CapturedLog log = new CapturedLog(SocketTransport.class);
 
@@ -33,7 +33,7 @@ class ForgedMembersTest {
                 TransportKind.HTTP.open(
                         new Identity(1, MemberId.of(1)), Map.of(), TransportOptions.DEFAULT)) {
             var link = one.join(GroupId.FIRST, mailbox);
-            for (var id = 2; id <= INVENTED; id++) {
+            for (var id = 2; id <= FORGED; id++) {
                 link.send(MemberId.of(id), ExampleMessages.heartbeat(5));
             }
 

@@ -54,11 +54,11 @@ final class HttpNetwork implements AutoCloseable {
     }
 
     private SocketTransport open(
-            MemberId member, boolean isStranger, Map<MemberId, String> addresses)
+            MemberId member, boolean isUntrusted, Map<MemberId, String> addresses)
             throws IOException {
         var others = new TreeMap<MemberId, PeerAddress>();
         addresses.forEach((other, address) -> others.put(other, PeerAddress.parse(address)));
-        var identity = new Identity(isStranger ? CLUSTER + 1 : CLUSTER, member);
+        var identity = new Identity(isUntrusted ? CLUSTER + 1 : CLUSTER, member);
         var here = PeerAddress.parse("127.0.0.1:0");
         var options = new TransportOptions(LIMITS, timing, credentials);
         return SocketTransport.open(new HttpProtocol(), identity, here, others, options);

@@ -62,7 +62,7 @@ class HttpRequestsTest {
     }
 
     @Test
-    void takesInAFrameThatSaysWhoSendsIt() throws Exception {
+    void acceptsAFrameThatIdentifiesItsSender() throws Exception {
         var first = post("/raft/vote", frame(hello()));
         var second = post("/raft/vote", frame(hello()));
 
@@ -74,7 +74,7 @@ class HttpRequestsTest {
     }
 
     @Test
-    void answersThatItIsAlive() throws Exception {
+    void respondsToPings() throws Exception {
         post("/raft/vote", frame(hello()));
 
         var pong = post("/raft/vote", Frame.newBuilder().setHello(hello()).setPing(7).build());
@@ -84,7 +84,7 @@ class HttpRequestsTest {
     }
 
     @Test
-    void takesInFramesOfSeveralMembersOnOneConnection() throws Exception {
+    void acceptsFramesOfSeveralMembersOnOneConnection() throws Exception {
         post("/raft/vote", frame(hello()));
         post("/raft/append", frame(hello().setFrom(3).setTraffic(Wire.Traffic.REPLICATION)));
 
@@ -94,62 +94,63 @@ class HttpRequestsTest {
     }
 
     @Test
-    void refusesAnotherCluster() throws Exception {
-        expectStranger(
+    void rejectsAnotherCluster() throws Exception {
+        expectForbidden(
                 hello().setCluster(HttpNetwork.CLUSTER + 1),
                 "member 2 of cluster 0000000000c0ffef does not belong to the cluster of member 1");
     }
 
     @Test
-    void refusesWhoWantsAnotherMember() throws Exception {
-        expectStranger(
+    void rejectsAHandshakeForAnotherMember() throws Exception {
+        expectForbidden(
                 hello().setTo(3), "member 2 dialled member 3, but member 1 is at this address");
     }
 
     @Test
-    void refusesAFrameThatDoesNotSayWhoSendsIt() throws Exception {
+    void rejectsAFrameWithoutASender() throws Exception {
         post("/raft/vote", frame(hello()));
 
-        var answer = post("/raft/vote", Frame.newBuilder().addEnvelopes(HEARTBEAT).build());
+        var response = post("/raft/vote", Frame.newBuilder().addEnvelopes(HEARTBEAT).build());
 
-        assertThat(answer.statusCode()).isEqualTo(403);
+        assertThat(response.statusCode()).isEqualTo(403);
         assertThat(transport.statistics().connections().handshakesRejected()).isEqualTo(1);
     }
 
-    private void expectStranger(Hello.Builder hello, String why) throws Exception {
-        var answer = post("/raft/vote", frame(hello));
+    private void expectForbidden(Hello.Builder hello, String why) throws Exception {
+        var response = post("/raft/vote", frame(hello));
 
-        assertThat(answer.statusCode()).isEqualTo(403);
-        assertThat(text(answer)).contains(why);
+        assertThat(response.statusCode()).isEqualTo(403);
+        assertThat(text(response)).contains(why);
         assertThat(mailbox.mail()).isEmpty();
         assertThat(transport.statistics().connections().handshakesRejected()).isEqualTo(1);
     }
 
     @Test
-    void refusesBytesThatAreNoFrame() throws Exception {
-        expectRefusal(send(request("/raft/vote", new byte[] {1, 2, 3})), 400, "a malformed frame");
+    void rejectsBytesThatAreNotAFrame() throws Exception {
+        expectRejection(
+                send(request("/raft/vote", new byte[] {1, 2, 3})), 400, "a malformed frame");
     }
 
     @Test
-    void refusesTheFirstFrameOfAMemberIfItMakesNoSense() throws Exception {
+    void rejectsAMalformedFirstFrame() throws Exception {
         var frame = Frame.newBuilder().setHello(hello()).addEnvelopes(Envelope.newBuilder());
 
-        expectRefusal(post("/raft/vote", frame.build()), 400, "no known message");
+        expectRejection(post("/raft/vote", frame.build()), 400, "no known message");
     }
 
     @Test
-    void refusesAFrameOnTheWayOfOthers() throws Exception {
-        expectRefusal(
+    void rejectsAFrameOnTheWrongPath() throws Exception {
+        expectRejection(
                 post("/raft/append", frame(hello())),
                 400,
                 "a frame is sent to the path of its traffic kind");
     }
 
     @Test
-    void refusesAFrameThatIsTooLargeBeforeItIsRead() throws Exception {
+    void rejectsAFrameThatIsTooLargeBeforeItIsRead() throws Exception {
         var bytes = new byte[HttpNetwork.LIMITS.frameBytesMax() + 1];
 
-        expectRefusal(
+        expectRejection(
                 send(request("/raft/append", bytes)),
                 413,
                 "a frame of 524289 bytes, but the limit is 524288");
@@ -157,31 +158,31 @@ class HttpRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/raft", "/raft/vote/", "/kv/a", "/raft/vote?a=b"})
-    void saysWhereMembersTalk(String path) throws Exception {
-        expectRefusal(post(path, frame(hello())), 404, "this is the peer port");
+    void listsThePeerPaths(String path) throws Exception {
+        expectRejection(post(path, frame(hello())), 404, "this is the peer port");
     }
 
     @Test
-    void refusesOtherMethods() throws Exception {
-        var answer = send(HttpRequest.newBuilder(uri("/raft/vote")).GET().build());
+    void rejectsOtherMethods() throws Exception {
+        var response = send(HttpRequest.newBuilder(uri("/raft/vote")).GET().build());
 
-        expectRefusal(answer, 405, "use POST");
-        assertThat(answer.headers().firstValue("allow")).contains("POST");
+        expectRejection(response, 405, "use POST");
+        assertThat(response.headers().firstValue("allow")).contains("POST");
     }
 
     @Test
-    void refusesOtherContent() throws Exception {
+    void rejectsOtherContent() throws Exception {
         var json =
                 HttpRequest.newBuilder(uri("/raft/vote"))
                         .header("content-type", "application/json")
                         .POST(BodyPublishers.ofString("{}"))
                         .build();
 
-        expectRefusal(send(json), 415, FRAME);
+        expectRejection(send(json), 415, FRAME);
     }
 
     @Test
-    void refusesABodyWithoutItsLength() throws Exception {
+    void rejectsABodyWithoutItsLength() throws Exception {
         var bytes = RawHttpConnection.bytes(frame(hello()));
         var chunked =
                 HttpRequest.newBuilder(uri("/raft/vote"))
@@ -189,11 +190,11 @@ class HttpRequestsTest {
                         .POST(BodyPublishers.fromPublisher(BodyPublishers.ofByteArray(bytes)))
                         .build();
 
-        expectRefusal(send(chunked), 411, "without Content-Length");
+        expectRejection(send(chunked), 411, "without Content-Length");
     }
 
     @Test
-    void tellsTheOlderConnectionOfAMemberThatANewerOneTookOver() throws Exception {
+    void notifiesAConnectionThatWasReplaced() throws Exception {
         try (var older = new RawHttpConnection(transport.port())) {
             older.send(Frame.newBuilder().setHello(hello()).build());
             until("welcome", () -> older.heard().contains("200 OK"));
@@ -207,7 +208,7 @@ class HttpRequestsTest {
     }
 
     @Test
-    void saysGoodbye() throws Exception {
+    void announcesItsShutdown() throws Exception {
         try (var caller = new RawHttpConnection(transport.port())) {
             caller.send(Frame.newBuilder().setHello(hello()).build());
             until("welcome", () -> caller.heard().contains("200 OK"));
@@ -220,7 +221,7 @@ class HttpRequestsTest {
     }
 
     @Test
-    void answersRequestsThatComeAllAtOnceInTheirOrder() throws Exception {
+    void respondsToPipelinedRequestsInOrder() throws Exception {
         try (var caller = new RawHttpConnection(transport.port())) {
             for (int ping = 1; ping <= 20; ping++) {
                 caller.send(Frame.newBuilder().setHello(hello()).setPing(ping).build());
@@ -230,9 +231,9 @@ class HttpRequestsTest {
         }
     }
 
-    private void expectRefusal(HttpResponse<byte[]> answer, int status, String why) {
-        assertThat(answer.statusCode()).isEqualTo(status);
-        assertThat(text(answer)).contains(why);
+    private void expectRejection(HttpResponse<byte[]> response, int status, String why) {
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(text(response)).contains(why);
         assertThat(mailbox.mail()).isEmpty();
         assertThat(transport.statistics().received().framesRejected()).isEqualTo(1);
     }
@@ -256,8 +257,8 @@ class HttpRequestsTest {
         return URI.create("http://127.0.0.1:" + transport.port() + path);
     }
 
-    private static String text(HttpResponse<byte[]> answer) {
-        return new String(answer.body(), UTF_8);
+    private static String text(HttpResponse<byte[]> response) {
+        return new String(response.body(), UTF_8);
     }
 
     private static Frame frame(Hello.Builder hello) {

@@ -18,11 +18,11 @@ class HttpTransportOverTlsContractTest extends TransportContract {
     private final HttpNetwork network;
 
     /// All members use the same certificate.
-    HttpTransportOverTlsContractTest(@TempDir Path folder) throws IOException, TlsException {
+    HttpTransportOverTlsContractTest(@TempDir Path directory) throws IOException, TlsException {
         var authority = TestAuthority.named("members");
-        var pair = authority.issue("member").write(folder, "member");
-        var own = new TlsFiles.CertificateAndKey(pair.certificate(), pair.key());
-        var trusted = authority.write(folder.resolve("authority.pem"));
+        var issued = authority.issue("member").write(directory, "member");
+        var own = new TlsFiles.CertificateAndKey(issued.certificate(), issued.key());
+        var trusted = authority.write(directory.resolve("authority.pem"));
         credentials = Credentials.open("member", new TlsFiles(own, trusted));
         network = new HttpNetwork(HttpNetwork.timing(250, 8), credentials);
     }

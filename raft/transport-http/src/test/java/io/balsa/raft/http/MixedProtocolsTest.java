@@ -33,7 +33,7 @@ class MixedProtocolsTest {
         "TCP, GRPC, frames over TCP",
         "TCP, HTTP, frames over TCP"
     })
-    void bothSayWhatIsWrong(TransportKind dialling, TransportKind listening, String heard)
+    void bothLogTheMismatch(TransportKind dialling, TransportKind listening, String heard)
             throws IOException {
         try (var two = open(listening, TWO, Map.of());
                 var _ = open(dialling, ONE, Map.of(TWO, at(two)))) {

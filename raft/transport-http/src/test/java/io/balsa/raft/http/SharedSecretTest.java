@@ -37,29 +37,29 @@ class SharedSecretTest {
 
     @ParameterizedTest
     @EnumSource
-    void whoKnowsItIsHeard(TransportKind carrier) throws IOException {
-        expectHeard(carrier, SharedSecret.of(OLD), SharedSecret.of(OLD));
+    void acceptsAMemberWithTheSecret(TransportKind carrier) throws IOException {
+        expectDelivered(carrier, SharedSecret.of(OLD), SharedSecret.of(OLD));
     }
 
     @ParameterizedTest
     @EnumSource
-    void bothCountWhileItIsReplaced(TransportKind carrier) throws IOException {
-        expectHeard(carrier, SharedSecret.of(OLD), SharedSecret.of(NEW, OLD));
-        expectHeard(carrier, SharedSecret.of(OLD, NEW), SharedSecret.of(NEW));
+    void acceptsBothSecretsDuringRotation(TransportKind carrier) throws IOException {
+        expectDelivered(carrier, SharedSecret.of(OLD), SharedSecret.of(NEW, OLD));
+        expectDelivered(carrier, SharedSecret.of(OLD, NEW), SharedSecret.of(NEW));
     }
 
     @ParameterizedTest
     @EnumSource
-    void whoKnowsAnotherOneIsRefused(TransportKind carrier) throws IOException {
-        expectRefused(carrier, SharedSecret.of(OLD), SharedSecret.of(NEW));
+    void rejectsAMemberWithAnotherSecret(TransportKind carrier) throws IOException {
+        expectRejected(carrier, SharedSecret.of(OLD), SharedSecret.of(NEW));
 
         lines.await("member 2 does not know the shared secret of member 1", "give all members");
     }
 
     @ParameterizedTest
     @EnumSource
-    void whoKnowsNoneIsRefusedAndBothSaySo(TransportKind carrier) throws IOException {
-        expectRefused(carrier, null, SharedSecret.of(NEW));
+    void rejectsAMemberWithoutASecretAndBothLogIt(TransportKind carrier) throws IOException {
+        expectRejected(carrier, null, SharedSecret.of(NEW));
 
         lines.await("member 2 at", "member 1 has no shared secret, and member 2 has one");
         lines.await("was rejected", "member 1 has no shared secret, and member 2 has one");
@@ -67,13 +67,13 @@ class SharedSecretTest {
 
     @ParameterizedTest
     @EnumSource
-    void whoAsksForNoneIsNotTrusted(TransportKind carrier) throws IOException {
-        expectRefused(carrier, SharedSecret.of(OLD), null);
+    void distrustsAMemberThatRequiresNoSecret(TransportKind carrier) throws IOException {
+        expectRejected(carrier, SharedSecret.of(OLD), null);
 
         lines.await("member 2 at", "member 2 has no shared secret, and member 1 has one");
     }
 
-    private void expectHeard(TransportKind carrier, SharedSecret ofOne, SharedSecret ofTwo)
+    private void expectDelivered(TransportKind carrier, SharedSecret ofOne, SharedSecret ofTwo)
             throws IOException {
         try (var two = open(carrier, TWO, Map.of(), ofTwo);
                 var one = open(carrier, ONE, Map.of(TWO, at(two)), ofOne)) {
@@ -91,7 +91,7 @@ class SharedSecretTest {
         }
     }
 
-    private void expectRefused(
+    private void expectRejected(
             TransportKind carrier, @Nullable SharedSecret ofOne, @Nullable SharedSecret ofTwo)
             throws IOException {
         try (var two = open(carrier, TWO, Map.of(), ofTwo)) {

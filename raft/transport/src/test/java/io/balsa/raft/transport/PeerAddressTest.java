@@ -18,7 +18,7 @@ class PeerAddressTest {
 
     /// Addresses are written to the log, which limits their length.
     @Test
-    void refusesANameThatNoHostCanHave() {
+    void rejectsANameThatNoHostCanHave() {
         assertThat(new PeerAddress("x".repeat(253), 1).host()).hasSize(253);
         assertThatThrownBy(() -> new PeerAddress("x".repeat(254), 1))
                 .isInstanceOf(IllegalArgumentException.class);
@@ -46,7 +46,7 @@ class PeerAddressTest {
                 "one_two:2380",
                 "[::1:2380"
             })
-    void saysHowToWriteWhatItCannotRead(String text) {
+    void explainsTheExpectedFormat(String text) {
         assertThatThrownBy(() -> PeerAddress.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("invalid peer address \"" + text + "\": expected host:port");

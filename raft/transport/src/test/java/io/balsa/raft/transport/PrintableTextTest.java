@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PrintableTextTest {
     @Test
-    void leavesWordsAsTheyAre() {
+    void leavesPrintableTextUnchanged() {
         var words = "member 2 at host:2380, größer, 成员, \uD83D\uDE00";
 
         assertThat(PrintableText.of(words)).isSameAs(words);
@@ -21,14 +21,14 @@ class PrintableTextTest {
         "0x0a", "0x0d", "0x1b", "0x7f", "0x85", "0x9b", "0x2028", "0x2029", "0x202e", "0x2066",
         "0xfeff", "0xd800"
     })
-    void writesOutWhatDoesSomething(int character) {
+    void escapesControlCharacters(int character) {
         var text = "a" + (char) character + "b";
 
         assertThat(PrintableText.of(text)).isEqualTo("a\\u%04xb".formatted(character));
     }
 
     @Test
-    void writesOutWhatNeedsTwoHalves() {
+    void escapesSupplementaryCharacters() {
         assertThat(PrintableText.of(Character.toString(0xe0041))).isEqualTo("\\udb40\\udc41");
     }
 }

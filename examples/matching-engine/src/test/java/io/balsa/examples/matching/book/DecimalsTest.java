@@ -29,7 +29,7 @@ class DecimalsTest {
     }
 
     @Test
-    void matchesWhatFractionsOfTwoWouldMiss() {
+    void matchesPricesThatBinaryFloatsWouldMiss() {
         var book = new OrderBook();
         var sum = new BigDecimal("0.1").add(new BigDecimal("0.2"));
         book.place(new NewOrder(1, Side.BUY, volume("0.3"), Price.of(sum)));
@@ -43,7 +43,7 @@ class DecimalsTest {
     }
 
     @Test
-    void leavesNoCrumbs() {
+    void leavesNoRoundingRemainder() {
         var book = new OrderBook();
         book.place(buy(1, "1", "10"));
         for (var i = 0; i < 10; i++) {
@@ -65,7 +65,7 @@ class DecimalsTest {
                 "1e400000000",
                 "100000000000.0001"
             })
-    void refusesWhatIsNoPrice(String text) {
+    void rejectsInvalidPrices(String text) {
         assertThatThrownBy(() -> price(text)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> volume(text)).isInstanceOf(IllegalArgumentException.class);
     }

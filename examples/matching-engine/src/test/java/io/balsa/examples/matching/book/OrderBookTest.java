@@ -72,7 +72,7 @@ class OrderBookTest {
     }
 
     @Test
-    void keepsTheTurnOfAnOrderThatTradedInPart() {
+    void keepsThePriorityOfAPartiallyFilledOrder() {
         book.place(buy(1, "2", "10"));
         book.place(buy(2, "1", "10"));
         book.place(sell(3, "1", "10"));
@@ -150,7 +150,7 @@ class OrderBookTest {
     }
 
     @Test
-    void refusesLimitOrdersOnceItIsFull() {
+    void rejectsLimitOrdersOnceItIsFull() {
         var small = new OrderBook(2);
         small.place(buy(1, "1", "10"));
         small.place(buy(2, "1", "10"));
@@ -163,7 +163,7 @@ class OrderBookTest {
     }
 
     @Test
-    void comesBackFromWhatItTold() {
+    void isRebuiltFromItsOrders() {
         book.place(buy(1, "2", "10"));
         book.place(buy(2, "1", "10"));
         book.place(sell(3, "0.5", "10"));
@@ -178,7 +178,7 @@ class OrderBookTest {
     }
 
     @Test
-    void refusesOrdersThatNoBookHolds() {
+    void rejectsOrdersThatFormNoValidBook() {
         var bid = new Order(1, Side.BUY, price("10"), volume("1"), 1);
         var crossing = new Order(2, Side.SELL, price("10"), volume("1"), 1);
         var better = new Order(2, Side.BUY, price("11"), volume("1"), 1);

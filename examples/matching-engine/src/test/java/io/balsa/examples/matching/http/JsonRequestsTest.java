@@ -80,7 +80,7 @@ class JsonRequestsTest {
                 "{'Cancel':{'order':{'sequence':1.5}}}",
                 "{'Cancel':{'order':{'sequence':1,'price':'10'}}}"
             })
-    void refusesWhatIsNoCommand(String text) {
+    void rejectsInvalidCommands(String text) {
         assertThatThrownBy(() -> command(text)).isInstanceOf(BadRequest.class);
     }
 
@@ -102,7 +102,7 @@ class JsonRequestsTest {
                 "'price':null,'volume':1",
                 "'price':10"
             })
-    void refusesWhatIsNoPriceOrVolume(String fields) {
+    void rejectsInvalidPricesAndVolumes(String fields) {
         var text = place("'live':'Limit','side':'Buy','id':1," + fields);
 
         assertThatThrownBy(() -> command(text)).isInstanceOf(BadRequest.class);
@@ -118,7 +118,7 @@ class JsonRequestsTest {
                 "'live':'Limit','side':'Buy'",
                 "'side':'Buy','id':1"
             })
-    void refusesWhatIsNoOrder(String fields) {
+    void rejectsInvalidOrders(String fields) {
         var text = place("'price':10,'volume':1," + fields);
 
         assertThatThrownBy(() -> command(text)).isInstanceOf(BadRequest.class);

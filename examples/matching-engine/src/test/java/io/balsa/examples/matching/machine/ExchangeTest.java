@@ -33,7 +33,7 @@ class ExchangeTest {
     private long index;
 
     @Test
-    void storesTexts() {
+    void storesStrings() {
         assertThat(apply(new Command.Set("a", "b"))).isEqualTo(new Stored("b"));
 
         assertThat(exchange.value("a")).isEqualTo("b");
@@ -41,7 +41,7 @@ class ExchangeTest {
     }
 
     @Test
-    void tellsTheTradesOfAnOrder() {
+    void reportsTheTradesOfAnOrder() {
         apply(sell(1, "2", "10"));
 
         var placed = (Placed) apply(place(2, Side.BUY, "3", null));
@@ -70,7 +70,7 @@ class ExchangeTest {
     }
 
     @Test
-    void refusesWhatIsTooMuch() {
+    void rejectsCommandsOverTheLimits() {
         var key = "k".repeat(ExchangeLimits.KEY_CHARACTERS_MAX + 1);
         var value = "v".repeat(ExchangeLimits.VALUE_CHARACTERS_MAX + 1);
 
@@ -80,7 +80,7 @@ class ExchangeTest {
     }
 
     @Test
-    void refusesBytesThatAreNoCommandAndStaysAsItIs() {
+    void rejectsMalformedCommandsWithoutChangingState() {
         var random = new SplittableRandom(1);
         apply(buy(1, "1", "10"));
         var before = exchange.state();
@@ -112,7 +112,7 @@ class ExchangeTest {
     }
 
     @Test
-    void givesBackEveryCommandAsItWasEncoded() {
+    void decodesEveryCommandAsItWasEncoded() {
         var random = new SplittableRandom(3);
         for (var i = 0; i < 1_000; i++) {
             var command = ExampleCommands.random(random);
@@ -125,7 +125,7 @@ class ExchangeTest {
 
     @ParameterizedTest(name = "-Dexchange.seed={0}")
     @MethodSource("seeds")
-    void goesOnFromASnapshotAsIfNothingHadHappened(long seed) throws IOException {
+    void continuesFromASnapshotAsIfNothingHadHappened(long seed) throws IOException {
         var random = new SplittableRandom(seed);
         for (var i = 0; i < 300; i++) {
             apply(ExampleCommands.random(random));
@@ -162,7 +162,7 @@ class ExchangeTest {
     }
 
     @Test
-    void refusesASnapshotThatIsNone() throws IOException {
+    void rejectsAnInvalidSnapshot() throws IOException {
         apply(buy(41, "2", "10"));
         apply(new Command.Set("a", "b"));
         var bytes = written(exchange.view());

@@ -30,7 +30,7 @@ import java.util.TreeMap;
 class SnapshotsOnDiskTest {
     private static final int COMMANDS = 500;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final List<ByteBuffer> log = new ArrayList<>();
     private final Exchange exchange = new Exchange();
@@ -44,7 +44,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void appliesWhatCameBehindTheSnapshotToo() throws IOException {
+    void appliesWhatCameAfterTheSnapshotToo() throws IOException {
         replay(exchange, 1, 300);
         take(300);
         replay(exchange, 301, COMMANDS);
@@ -59,7 +59,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void goesOnFromTheNewestOfSeveral() throws IOException {
+    void continuesFromTheNewestOfSeveral() throws IOException {
         for (var last = 100; last <= COMMANDS; last += 100) {
             replay(exchange, last - 99, last);
             take(last);
@@ -78,7 +78,7 @@ class SnapshotsOnDiskTest {
     }
 
     private void take(int last) throws IOException {
-        try (var snapshots = DiskSnapshots.open(FileDisk.open(folder));
+        try (var snapshots = DiskSnapshots.open(FileDisk.open(directory));
                 var draft = snapshots.begin(mark(last));
                 var view = exchange.view()) {
             view.writeTo(draft.stream());
@@ -94,7 +94,7 @@ class SnapshotsOnDiskTest {
 
     /// Returns the index of the last entry that the snapshot covers.
     private int restore(Exchange exchange) throws IOException {
-        try (var snapshots = DiskSnapshots.open(FileDisk.open(folder));
+        try (var snapshots = DiskSnapshots.open(FileDisk.open(directory));
                 var file = requireNonNull(snapshots.open())) {
             exchange.restore(file.stream());
             return (int) file.metadata().last().index();

@@ -47,7 +47,7 @@ class ApplierTest {
                     null);
 
     @Test
-    void answersWithWhatTheStateMachineMadeOfTheCommand() {
+    void completesWithTheResultOfTheStateMachine() {
         var caller = expect(new EntryId(1, 1));
 
         apply(command(1, 1));
@@ -57,7 +57,7 @@ class ApplierTest {
 
     /// A new leader's first entry may stay the last one for a long time.
     @Test
-    void tellsAllWhoseCommandsCanNoLongerBeCommittedAtOnce() {
+    void failsAllSupersededCommandsImmediately() {
         var first = expect(new EntryId(1, 1));
         var second = expect(new EntryId(1, 2));
 
@@ -71,7 +71,7 @@ class ApplierTest {
 
     /// The later leader may be the one that is lost.
     @Test
-    void doesNotRuleOutACommandWhosePlaceAnotherLeaderGaveAway() {
+    void reportsAnUnknownOutcomeWhenAnotherLeaderReusesTheIndex() {
         var earlier = expect(new EntryId(1, 1));
         var later = expect(new EntryId(2, 1));
 
@@ -81,7 +81,7 @@ class ApplierTest {
     }
 
     @Test
-    void tellsWhoWaitsForWhatComesAfterTheMemberHasLeft() {
+    void failsRequestsForEntriesAfterTheMembersRemoval() {
         var known = expect(new EntryId(1, 1));
         var behind = expect(new EntryId(1, 2));
         var read = new CompletableFuture<String>();
@@ -123,7 +123,7 @@ class ApplierTest {
     /// Purged entries are never applied one by one, so nothing else would complete these futures
     /// (OpenRaft issue 1761).
     @Test
-    void tellsCallersWhoseCommandsAreInASnapshotThatWasInstalled() throws IOException {
+    void failsCommandsThatAnInstalledSnapshotCovers() throws IOException {
         var snapshots = new MemorySnapshots();
         var setup = setup(snapshots, new Restorable());
         var installing = applier(setup, null);
@@ -144,7 +144,7 @@ class ApplierTest {
     }
 
     @Test
-    void countsForItsNextSnapshotOnlyWhatCameBehindOneThatWasInstalled() throws IOException {
+    void countsForItsNextSnapshotOnlyWhatCameAfterOneThatWasInstalled() throws IOException {
         var snapshots = new MemorySnapshots();
         var setup = setup(snapshots, new Restorable());
         var builder = new SnapshotBuilder(snapshots, SnapshotPolicy.everyEntries(3), _ -> {});
@@ -204,10 +204,10 @@ class ApplierTest {
 
     private static CompletableFuture<Applied<Integer>> expect(
             Applier<Integer> applier, EntryId id) {
-        var answer = new CompletableFuture<Applied<Integer>>();
-        applier.expect(id, List.of(new PendingRequest.Command<>(ByteBuffer.allocate(0), answer)));
+        var response = new CompletableFuture<Applied<Integer>>();
+        applier.expect(id, List.of(new PendingRequest.Command<>(ByteBuffer.allocate(0), response)));
         applier.run();
-        return answer;
+        return response;
     }
 
     private void apply(Entry entry) {

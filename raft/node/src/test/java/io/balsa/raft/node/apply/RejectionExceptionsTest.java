@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 class RejectionExceptionsTest {
     @Test
     void namesTheLimitAndWhatToDo() {
-        var refusal = new ChangeRejection.TooManyNoOpChanges(1_024);
+        var rejection = new ChangeRejection.TooManyNoOpChanges(1_024);
 
-        var told = RejectionExceptions.asException(refusal, LocalGroup.voters(3));
+        var told = RejectionExceptions.asException(rejection, LocalGroup.voters(3));
 
-        assertThat(told.reason()).isEqualTo(refusal);
+        assertThat(told.reason()).isEqualTo(rejection);
         assertThat(told.mayHaveHappened()).isFalse();
         assertThat(told)
                 .hasMessageContaining("no-op changes")

@@ -22,7 +22,7 @@ class EntriesDigestTest {
     }
 
     @Test
-    void tellsOtherEntriesApart() {
+    void distinguishesDifferentEntries() {
         assertThat(digest(1, "a", "b")).isEqualTo(digest(1, "a", "b"));
         assertThat(
                         new long[] {
@@ -38,7 +38,7 @@ class EntriesDigestTest {
     }
 
     @Test
-    void beginsAnewBehindEachSpan() {
+    void restartsAfterEachSpan() {
         var whole = new EntriesDigest();
         var late = new EntriesDigest();
         late.beginAt(900);

@@ -23,7 +23,7 @@ class CommitNoticesTest {
     private record Sent(MemberId to, PeerMessage message) {}
 
     private final List<Sent> sent = new ArrayList<>();
-    private long answered;
+    private long completed;
     private long now = 1_000_000;
     private final CommitNotices notices =
             new CommitNotices(
@@ -36,7 +36,7 @@ class CommitNoticesTest {
                         @Override
                         public void close() {}
                     },
-                    () -> answered);
+                    () -> completed);
 
     private static PeerMessage committed(long index) {
         return PeerMessage.Protocol.withoutEntries(new Message.CommitNotice(1, index));
@@ -47,20 +47,20 @@ class CommitNoticesTest {
         return PeerMessage.Protocol.withoutEntries(new Message.AppendEntries(1, slice, commit, 5));
     }
 
-    private void endTurn() {
+    private void endIteration() {
         notices.poll(now, false);
     }
 
     @Test
-    void goesOnceTheLeadersOwnCallersAreAnswered() {
+    void isSentOnceTheLeadersOwnCommandsComplete() {
         notices.send(TWO, committed(5));
         notices.send(THREE, committed(5));
-        endTurn();
+        endIteration();
         assertThat(sent).isEmpty();
         assertThat(notices.isHolding()).isTrue();
 
-        answered = 5;
-        endTurn();
+        completed = 5;
+        endIteration();
         assertThat(sent)
                 .containsExactly(new Sent(TWO, committed(5)), new Sent(THREE, committed(5)));
         assertThat(notices.isHolding()).isFalse();
@@ -68,17 +68,17 @@ class CommitNoticesTest {
     }
 
     @Test
-    void goesWithEntriesThatSayTheSame() {
+    void isPiggybackedOnEntriesWithTheSameCommitIndex() {
         notices.send(TWO, committed(5));
         notices.send(TWO, entries(5));
-        endTurn();
+        endIteration();
 
         assertThat(sent).containsExactly(new Sent(TWO, entries(5)));
         assertThat(notices.isHolding()).isFalse();
     }
 
     @Test
-    void goesBeforeEntriesThatSayLess() {
+    void isSentBeforeEntriesWithALowerCommitIndex() {
         notices.send(TWO, committed(5));
         notices.send(TWO, entries(4));
 
@@ -86,12 +86,12 @@ class CommitNoticesTest {
     }
 
     @Test
-    void theLastOneSpeaksForThoseBefore() {
+    void theLastNoticeSupersedesEarlierOnes() {
         notices.send(TWO, committed(5));
-        endTurn();
+        endIteration();
         notices.send(TWO, committed(6));
-        answered = 6;
-        endTurn();
+        completed = 6;
+        endIteration();
 
         assertThat(sent).containsExactly(new Sent(TWO, committed(6)));
     }
@@ -99,34 +99,34 @@ class CommitNoticesTest {
     @Test
     void waitsForASlowStateMachineForAQuarterOfAMillisecondAtMost() {
         notices.send(TWO, committed(5));
-        endTurn();
+        endIteration();
         assertThat(notices.deadline()).isEqualTo(now + HOLD_NANOS);
 
         now += HOLD_NANOS - 1;
         notices.send(TWO, committed(6));
-        endTurn();
+        endIteration();
         assertThat(sent).isEmpty();
         now++;
-        endTurn();
+        endIteration();
         assertThat(sent).containsExactly(new Sent(TWO, committed(6)));
     }
 
     @Test
     void waitsAsLongAsProposalsDoThatWillBeEntriesSoon() {
         notices.send(TWO, committed(5));
-        answered = 5;
+        completed = 5;
         now += HOLD_NANOS;
         notices.poll(now, true);
         assertThat(sent).isEmpty();
         assertThat(notices.deadline()).isEqualTo(Long.MAX_VALUE);
 
-        endTurn();
+        endIteration();
         assertThat(sent).containsExactly(new Sent(TWO, committed(5)));
     }
 
     /// That member completes its own callers' futures.
     @Test
-    void goesAtOnceToAMemberWhoseCallersWaitForIt() {
+    void isSentImmediatelyToAMemberWhoseCallersWaitForIt() {
         var accepted = new PeerMessage.ProposalAccepted(1, new EntryId(1, 5));
         notices.send(TWO, accepted);
         notices.send(TWO, committed(5));
@@ -139,7 +139,7 @@ class CommitNoticesTest {
 
     /// The read there waits until the member has applied that index.
     @Test
-    void goesBeforeTheIndexThatAReadOfThatMemberMustSee() {
+    void isSentBeforeAReadIndex() {
         var index = PeerMessage.Protocol.withoutEntries(new Message.ReadIndex(1, 7, 5));
         notices.send(TWO, committed(5));
         notices.send(TWO, index);

@@ -17,7 +17,7 @@ class CoreTimerTest {
     private final CoreTimer timer = new CoreTimer(new Timing(100, 1_000, 2_000));
 
     @Test
-    void tellsTheCoreInTime() {
+    void notifiesTheCoreOnTime() {
         assertThat(timer.poll(500, 499)).isNull();
         assertThat(timer.poll(500, 500)).isEqualTo(TIME_PASSED);
         assertThat(timer.poll(600, 700)).isEqualTo(TIME_PASSED);
@@ -25,7 +25,7 @@ class CoreTimerTest {
     }
 
     @Test
-    void listensOnceAfterItWasHeldUp() {
+    void grantsOneGracePeriodAfterAPause() {
         assertThat(timer.poll(500, 2_000)).isEqualTo(SHOW);
         assertThat(timer.deadline(500, 2_000)).isEqualTo(2_500);
 
@@ -34,7 +34,7 @@ class CoreTimerTest {
     }
 
     @Test
-    void listensAgainWhenItIsHeldUpAgain() {
+    void grantsAnotherGracePeriodAfterAnotherPause() {
         assertThat(timer.poll(500, 2_000)).isEqualTo(SHOW);
         assertThat(timer.deadline(2_100, 2_000)).isEqualTo(2_100); // It has heard from a peer.
 
@@ -44,12 +44,12 @@ class CoreTimerTest {
     /// Every member has missed messages for longer than any timeout, because all of them were
     /// paused.
     @Test
-    void aGroupThatWasHeldUpKeepsItsLeader() {
+    void aGroupThatWasPausedKeepsItsLeader() {
         try (var group = new ManualClockGroup(3, 4)) {
             var term = group.node(1).state().term();
 
             for (var time = 0; time < 5; time++) {
-                group.holdUp(3 * ManualClockGroup.TIMING.electionMaxNanos());
+                group.pauseAll(3 * ManualClockGroup.TIMING.electionMaxNanos());
             }
             group.pass(3 * ManualClockGroup.TIMING.electionMaxNanos());
 

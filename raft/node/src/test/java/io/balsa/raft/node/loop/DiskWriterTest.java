@@ -106,7 +106,7 @@ class DiskWriterTest {
     }
 
     @Test
-    void answersForEntriesBeforeTheNextLeaderDropsThem() {
+    void acknowledgesEntriesBeforeTheNextLeaderTruncatesThem() {
         append(1, 0, 1);
         append(5, 1, 3);
         append(6, 1, 2);
@@ -125,7 +125,7 @@ class DiskWriterTest {
 
     /// The entries were written long before, and the response is only queued.
     @Test
-    void answersBeforeADropAlsoWhereThereIsNothingToWrite() {
+    void respondsBeforeATruncationEvenWithNothingToWrite() {
         append(5, 0, 3);
         writer.run();
         said.clear();
@@ -141,7 +141,7 @@ class DiskWriterTest {
     }
 
     @Test
-    void answersBeforeASnapshotTakesThePlaceOfTheLog() {
+    void respondsBeforeASnapshotReplacesTheLog() {
         append(5, 0, 3);
         writer.run();
         said.clear();

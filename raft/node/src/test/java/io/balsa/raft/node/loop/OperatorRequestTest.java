@@ -38,7 +38,7 @@ class OperatorRequestTest {
     }
 
     @Test
-    void aTriggerWaitsOnceHoweverOftenItIsPulled() {
+    void repeatedTriggersAreCoalesced() {
         try (var group = LocalGroup.alone(runtime, LIMITS, 3)) {
             var node = group.node(1);
             runtime.run();

@@ -19,7 +19,7 @@ class PendingProposalsTest {
 
     /// More would not fit into the message that forwards them.
     @Test
-    void makesAsManyProposalsOfManyCommandsAsTheLimitsOfAMessageAsk() {
+    void splitsCommandsIntoProposalsAtTheMessageLimits() {
         assertThat(proposals(40, 60, 1, 200, 1, 1, 1, 1)).containsExactly(2, 1, 1, 3, 1);
     }
 
@@ -36,7 +36,7 @@ class PendingProposalsTest {
     }
 
     @Test
-    void takesNoProposalFromTheWireThatHasNoCommandsOrNoTerm() {
+    void acceptsNoProposalFromTheWireThatHasNoCommandsOrNoTerm() {
         assertThatThrownBy(() -> new PeerMessage.Proposal(1, 1, List.of()))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new PeerMessage.Proposal(1, 0, List.of(ByteBuffer.allocate(1))))

@@ -52,7 +52,7 @@ class ProposalBatcherTest {
     }
 
     @Test
-    void nothingWaitsWhileNothingIsUnderWay() {
+    void nothingWaitsWhileNothingIsInProgress() {
         propose(1);
         propose(1);
 

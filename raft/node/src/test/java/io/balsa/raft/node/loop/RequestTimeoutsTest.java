@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 
 class RequestTimeoutsTest {
     @Test
-    void keepsOnlyAFewLargeCommandsThatAreAnswered() {
+    void retainsOnlyAFewLargeCompletedCommands() {
         var timeouts =
                 new RequestTimeouts(
                         new FutureCompleter(new CounterRecorder(), new ThreadRuntime("test")));

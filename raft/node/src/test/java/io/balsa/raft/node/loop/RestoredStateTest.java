@@ -40,12 +40,12 @@ class RestoredStateTest {
 
     private final ManualRuntime runtime = new ManualRuntime();
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private MemberDisk disk;
 
     @BeforeEach
     void open() {
-        disk = new MemberDisk(folder);
+        disk = new MemberDisk(directory);
     }
 
     private static MembershipEntry membership(EntryId id, int voters) {
@@ -88,7 +88,7 @@ class RestoredStateTest {
     }
 
     @Test
-    void beginsAnewBehindASnapshotThatTheLogDoesNotReach() throws IOException {
+    void resetsALogThatEndsBeforeTheSnapshot() throws IOException {
         disk.log(new Ballot(2, MemberId.of(2)), commands(EntryId.NONE, 1, 2, 2));
         snapshot(metadata(3, 9));
 
@@ -100,7 +100,7 @@ class RestoredStateTest {
     }
 
     @Test
-    void beginsAnewBehindASnapshotThatTheLogContradicts() throws IOException {
+    void resetsALogThatConflictsWithTheSnapshot() throws IOException {
         var ballot = new Ballot(4, MemberId.of(2));
         disk.log(ballot, commands(EntryId.NONE, 1, 2, 2, 2, 2));
         snapshot(metadata(3, 4));
@@ -132,7 +132,7 @@ class RestoredStateTest {
     }
 
     @Test
-    void saysThatNoElectionLedToTheTermOfTheBallot() throws IOException {
+    void reportsThatNoElectionLedToTheTermOfTheBallot() throws IOException {
         disk.log(new Ballot(Long.MAX_VALUE, null), commands(EntryId.NONE, 1, 2));
 
         assertThatThrownBy(this::comeBack)
@@ -143,7 +143,7 @@ class RestoredStateTest {
 
     // ---- What no crash leaves ----
 
-    private void assertRefused(String what) throws IOException {
+    private void assertRejected(String what) throws IOException {
         var before = logOnDisk();
         assertThatThrownBy(this::comeBack)
                 .isInstanceOf(CorruptLogException.class)
@@ -153,40 +153,40 @@ class RestoredStateTest {
     }
 
     @Test
-    void refusesALogWhoseBeginningNoSnapshotHolds() throws IOException {
+    void rejectsALogWhoseBeginningNoSnapshotHolds() throws IOException {
         disk.logBehind(BASE, new Ballot(3, null), commands(BASE, 3, 3));
-        assertRefused("the log starts after entry 3/5, but no snapshot covers that entry");
+        assertRejected("the log starts after entry 3/5, but no snapshot covers that entry");
 
         snapshot(metadata(3, 4));
-        assertRefused("the log starts after entry 3/5, but no snapshot covers that entry");
+        assertRejected("the log starts after entry 3/5, but no snapshot covers that entry");
     }
 
     /// Both entries are committed, so they must be the same at the same index.
     @Test
-    void refusesASnapshotThatEndsWithAnotherEntryThanTheLogBeginsBehind() throws IOException {
+    void rejectsASnapshotThatConflictsWithTheBaseOfTheLog() throws IOException {
         disk.logBehind(BASE, new Ballot(4, null), commands(BASE, 3, 3));
 
         snapshot(metadata(2, 5));
-        assertRefused("after entry 3/5, but the newest snapshot ends with entry 2/5");
+        assertRejected("after entry 3/5, but the newest snapshot ends with entry 2/5");
 
         snapshot(metadata(4, 5));
-        assertRefused("after entry 3/5, but the newest snapshot ends with entry 4/5");
+        assertRejected("after entry 3/5, but the newest snapshot ends with entry 4/5");
     }
 
     /// Both are committed, so the term cannot fall from one to the other.
     @Test
-    void refusesASnapshotOfAnEarlierTermThanTheLogBeginsWith() throws IOException {
+    void rejectsASnapshotOfAnEarlierTermThanTheLogBeginsWith() throws IOException {
         disk.logBehind(BASE, new Ballot(3, null), commands(BASE, 3, 3));
         snapshot(metadata(2, 9));
 
-        assertRefused("after entry 3/5, but the newest snapshot ends with entry 2/9");
+        assertRejected("after entry 3/5, but the newest snapshot ends with entry 2/9");
     }
 
     @Test
-    void refusesABallotThatIsOlderThanTheLog() throws IOException {
+    void rejectsABallotThatIsOlderThanTheLog() throws IOException {
         disk.log(new Ballot(2, null), commands(EntryId.NONE, 1, 2, 3));
 
-        assertRefused("the ballot has term 2, but the log ends with entry 3/3");
+        assertRejected("the ballot has term 2, but the log ends with entry 3/3");
     }
 
     // ---- Which membership counts ----
@@ -199,7 +199,7 @@ class RestoredStateTest {
     }
 
     @Test
-    void takesTheMembershipOfTheSnapshotWhenTheLogHasNoneBehindIt() throws IOException {
+    void takesTheMembershipOfTheSnapshotWhenTheLogHasNoneAfterIt() throws IOException {
         disk.logBehind(BASE, new Ballot(3, null), commands(BASE, 3, 3));
         snapshot(new SnapshotMetadata(BASE, FIRST));
 
@@ -254,7 +254,7 @@ class RestoredStateTest {
 
     /// Stores do not keep the commit index. The leader sends it again.
     @Test
-    void appliesWhatWasCommittedBehindTheSnapshotOnceMore() throws IOException {
+    void appliesWhatWasCommittedAfterTheSnapshotOnceMore() throws IOException {
         var alone = membership(new EntryId(1, 1), 1);
         var last = new EntryId(1, 4);
         disk.log(

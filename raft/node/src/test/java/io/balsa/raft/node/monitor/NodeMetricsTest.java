@@ -25,7 +25,7 @@ class NodeMetricsTest {
     private static final long MILLISECOND = 1_000_000;
 
     /// Applied entries are counted in the next iteration of the event loop.
-    private static final long A_TURN = 1_000 * MILLISECOND;
+    private static final long ONE_ITERATION = 1_000 * MILLISECOND;
 
     private final ManualRuntime runtime = new ManualRuntime();
 
@@ -36,17 +36,17 @@ class NodeMetricsTest {
             node.switches().stages(true);
             runtime.run();
             runtime.hold("disk");
-            var answers = node.proposeAll(List.of(command("a"), command("b"), command("c")));
+            var responses = node.proposeAll(List.of(command("a"), command("b"), command("c")));
             runtime.pass(3 * MILLISECOND);
             runtime.hold("apply");
             runtime.pass(2 * MILLISECOND);
             runtime.release();
             runtime.pass(0);
 
-            assertThat(answers).allMatch(answer -> answer.isDone());
+            assertThat(responses).allMatch(response -> response.isDone());
             assertStage(node, EntryStage.APPENDED, 3 * MILLISECOND);
             assertStage(node, EntryStage.COMMITTED, 3 * MILLISECOND);
-            runtime.pass(A_TURN);
+            runtime.pass(ONE_ITERATION);
             assertStage(node, EntryStage.APPLIED, 5 * MILLISECOND);
         }
     }
@@ -66,9 +66,9 @@ class NodeMetricsTest {
             runtime.run();
 
             assertThat(first).isCompleted();
-            assertThat(others).allMatch(answer -> answer.isDone());
+            assertThat(others).allMatch(response -> response.isDone());
             assertStage(node, EntryStage.PROPOSED, 4 * MILLISECOND);
-            runtime.pass(A_TURN);
+            runtime.pass(ONE_ITERATION);
             assertStage(node, EntryStage.APPLIED, 0);
         }
     }
@@ -92,15 +92,15 @@ class NodeMetricsTest {
     }
 
     @Test
-    void refusesTimedProposalsLikeOthersWhenTheMemberEnds() {
+    void rejectsTimedProposalsLikeOthersWhenTheMemberStops() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var node = group.node(1);
             node.switches().stages(true);
             runtime.run();
-            var answer = node.propose(command("a"));
+            var response = node.propose(command("a"));
             node.close();
 
-            assertThat(answer.exceptionNow()).isInstanceOf(RaftException.Stopped.class);
+            assertThat(response.exceptionNow()).isInstanceOf(RaftException.Stopped.class);
         }
     }
 
@@ -112,13 +112,13 @@ class NodeMetricsTest {
     }
 
     @Test
-    void measuresNothingUnlessAsked() {
+    void measuresNothingUnlessEnabled() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             runtime.run();
-            var answer = group.node(1).propose(command("a"));
+            var response = group.node(1).propose(command("a"));
             runtime.run();
 
-            assertThat(answer).isCompleted();
+            assertThat(response).isCompleted();
             assertThat(group.node(1).stages().values())
                     .allMatch(histogram -> histogram.count() == 0);
         }
@@ -130,7 +130,7 @@ class NodeMetricsTest {
         try (var group = LocalGroup.alone(runtime, limits)) {
             var node = group.node(1);
             runtime.run();
-            var answers =
+            var responses =
                     List.of(
                             node.propose(command("a")),
                             node.propose(ByteBuffer.allocate(11)),
@@ -138,7 +138,7 @@ class NodeMetricsTest {
                             node.read(Consistency.LINEARIZABLE, () -> 1));
             runtime.run();
 
-            assertThat(answers).allMatch(answer -> answer.isDone());
+            assertThat(responses).allMatch(response -> response.isDone());
             var counters = node.counters();
             assertThat(counters.of(RaftCounter.ELECTIONS_STARTED)).isEqualTo(1);
             assertThat(counters.of(RaftCounter.ELECTIONS_WON)).isEqualTo(1);
@@ -171,7 +171,7 @@ class NodeMetricsTest {
     }
 
     @Test
-    void countsAnElectionThatCameToNothing() {
+    void countsALostElection() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT, 3)) {
             var node = group.node(1);
             runtime.run();

@@ -58,7 +58,7 @@ class OperatorLogTest {
     }
 
     @Test
-    void saysWhoBelongsToTheGroupOnceThatIsCommitted() {
+    void logsTheMembershipOnceItIsCommitted() {
         show(MembershipStatus.VOTER, LogTrust.PROVEN, 2);
         show(MembershipStatus.VOTER, LogTrust.PROVEN, 2);
 
@@ -70,7 +70,7 @@ class OperatorLogTest {
     }
 
     @Test
-    void saysWhomItHasNotHeardWhenItGivesUpLeading() {
+    void logsTheLastContactsWhenItStepsDown() {
         var followers = new TreeMap<MemberId, FollowerStatus>();
         followers.put(MemberId.of(1), heardAt(8_000_000_000L));
         followers.put(MemberId.of(3), heardAt(Message.NO_STAMP));
@@ -122,7 +122,7 @@ class OperatorLogTest {
     }
 
     @Test
-    void warnsOnceOfItsOwnIsolationAndSaysWhenThatEnds() {
+    void warnsOnceOfItsOwnIsolationAndReportsWhenThatEnds() {
         show(MembershipStatus.VOTER, LogTrust.ISOLATED, 1);
         show(MembershipStatus.VOTER, LogTrust.ISOLATED, 1);
         assertThat(lines.take())

@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 class UnprovenVoterWarningsTest {
-    private static final long PATIENCE = 1_000;
+    private static final long TIMEOUT = 1_000;
     private static final MemberId TWO = MemberId.of(2);
     private static final FollowerProgress GOOD = progress(Phase.REPLICATING, 7, true);
     private static final FollowerProgress UNPROVEN = progress(Phase.REPLICATING, 7, false);
 
     private final LogLines lines = new LogLines();
     private final UnprovenVoterWarnings log =
-            new UnprovenVoterWarnings(MemberId.of(1), PATIENCE, lines);
+            new UnprovenVoterWarnings(MemberId.of(1), TIMEOUT, lines);
     private Membership membership = LocalGroup.voters(3);
 
     private static FollowerProgress progress(Phase phase, long heardAt, boolean counts) {
@@ -35,42 +35,42 @@ class UnprovenVoterWarningsTest {
     }
 
     @Test
-    void saysOncePerChangeWhomALeaderCannotCountOn() {
+    void warnsOncePerChangeAboutUnprovenVoters() {
         poll(UNPROVEN, 0);
-        poll(UNPROVEN, PATIENCE - 1);
+        poll(UNPROVEN, TIMEOUT - 1);
         assertThat(lines.take()).isEmpty();
-        poll(UNPROVEN, PATIENCE);
-        poll(UNPROVEN, 2 * PATIENCE);
+        poll(UNPROVEN, TIMEOUT);
+        poll(UNPROVEN, 2 * TIMEOUT);
         assertThat(lines.take())
                 .containsExactly(
                         "WARN member 1, the leader: member 2 does not count toward the quorum: its log was empty, and it must first receive all committed entries");
 
-        poll(GOOD, 3 * PATIENCE);
-        poll(GOOD, 4 * PATIENCE);
+        poll(GOOD, 3 * TIMEOUT);
+        poll(GOOD, 4 * TIMEOUT);
         assertThat(lines.take())
                 .containsExactly(
                         "INFO member 1, the leader: member 2 counts toward the quorum again");
     }
 
     @Test
-    void saysNothingOfWhatIsSoonOver() {
+    void ignoresTransientStates() {
         poll(UNPROVEN, 0);
-        poll(GOOD, PATIENCE);
-        poll(UNPROVEN, PATIENCE + 1);
-        poll(UNPROVEN, 2 * PATIENCE);
+        poll(GOOD, TIMEOUT);
+        poll(UNPROVEN, TIMEOUT + 1);
+        poll(UNPROVEN, 2 * TIMEOUT);
 
         assertThat(lines.take()).isEmpty();
     }
 
     @Test
-    void tellsSilenceFromIsolation() {
+    void distinguishesUnresponsiveFromIsolated() {
         poll(progress(Phase.PROBING, Message.NO_STAMP, false), 0);
-        poll(progress(Phase.PROBING, Message.NO_STAMP, false), PATIENCE);
+        poll(progress(Phase.PROBING, Message.NO_STAMP, false), TIMEOUT);
         assertThat(lines.take()).singleElement().asString().endsWith("it has not responded yet");
 
         log.onNoLeader();
-        poll(progress(Phase.ISOLATED, 7, false), 2 * PATIENCE);
-        poll(progress(Phase.ISOLATED, 7, false), 3 * PATIENCE);
+        poll(progress(Phase.ISOLATED, 7, false), 2 * TIMEOUT);
+        poll(progress(Phase.ISOLATED, 7, false), 3 * TIMEOUT);
         assertThat(lines.take())
                 .singleElement()
                 .asString()
@@ -78,10 +78,10 @@ class UnprovenVoterWarningsTest {
     }
 
     @Test
-    void saysNothingOfMembersThatHaveNoVote() {
+    void ignoresLearners() {
         membership = LocalGroup.voters(1);
         poll(UNPROVEN, 0);
-        poll(UNPROVEN, PATIENCE);
+        poll(UNPROVEN, TIMEOUT);
 
         assertThat(lines.take()).isEmpty();
     }

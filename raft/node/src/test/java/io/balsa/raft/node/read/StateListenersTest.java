@@ -23,7 +23,7 @@ class StateListenersTest {
     private final List<RaftState> seen = new ArrayList<>();
 
     @Test
-    void showsTheStateOfNowAndThenEveryLatestOne() {
+    void deliversTheCurrentStateAndThenEveryLatestOne() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var node = group.node(1);
             var subscription = node.watch(seen::add);
@@ -45,7 +45,7 @@ class StateListenersTest {
 
     /// A busy member would pay for it with every entry.
     @Test
-    void doesNotTellListenersOfTheGroupAboutEntries() {
+    void doesNotNotifyGroupListenersOfEntries() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var node = group.node(1);
             node.watchGroup(seen::add);
@@ -62,7 +62,7 @@ class StateListenersTest {
     }
 
     @Test
-    void showsASlowListenerFewerStatesAndHoldsUpNobody() {
+    void skipsStatesForASlowListenerWithoutBlocking() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             var node = group.node(1);
             runtime.run();
@@ -71,9 +71,9 @@ class StateListenersTest {
             seen.clear();
             runtime.hold("watch");
             for (var i = 0; i < 100; i++) {
-                var answer = node.propose(UTF_8.encode("x"));
+                var response = node.propose(UTF_8.encode("x"));
                 runtime.run();
-                assertThat(answer).isCompleted();
+                assertThat(response).isCompleted();
             }
             runtime.release();
             runtime.run();
@@ -95,7 +95,7 @@ class StateListenersTest {
     }
 
     @Test
-    void goesOnWhenAListenerFails() {
+    void continuesWhenAListenerFails() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             group.node(1)
                     .watch(_ -> {
@@ -139,7 +139,7 @@ class StateListenersTest {
     }
 
     @Test
-    void endsALeadershipWithTheMember() {
+    void stopsALeadershipWithTheMember() {
         var events = new ArrayList<Long>();
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             group.node(1)
@@ -162,7 +162,7 @@ class StateListenersTest {
     }
 
     @Test
-    void tellsOfTheGroupsLeader() throws Exception {
+    void reportsLeaderChanges() throws Exception {
         try (var group = LocalGroup.of(3)) {
             var leader = group.leader();
             var follower = group.follower();

@@ -52,7 +52,7 @@ class BackgroundMergeTest {
                 }
             };
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private DiskSnapshots store;
     private final List<SnapshotMerge> merges = new ArrayList<>();
     private long now = SECONDS.toNanos(1_000);
@@ -61,7 +61,7 @@ class BackgroundMergeTest {
 
     @BeforeEach
     void open() throws IOException {
-        store = DiskSnapshots.open(FileDisk.open(folder));
+        store = DiskSnapshots.open(FileDisk.open(directory));
     }
 
     private BackgroundMerge merging(SnapshotMerger merger) {
@@ -109,8 +109,8 @@ class BackgroundMergeTest {
         assertThat(triggers()).containsExactly(Trigger.CHAIN_LENGTH);
         assertThat(merges.getFirst().baseBytes()).isEqualTo(200);
         assertThat(store.chain()).isEqualTo(SnapshotChain.base(200));
-        assertThat(folder).isDirectoryContaining(file -> file.toString().endsWith(".snapshot"));
-        assertThat(folder).isDirectoryNotContaining(file -> file.toString().endsWith(".delta"));
+        assertThat(directory).isDirectoryContaining(file -> file.toString().endsWith(".snapshot"));
+        assertThat(directory).isDirectoryNotContaining(file -> file.toString().endsWith(".delta"));
     }
 
     @Test
@@ -182,19 +182,19 @@ class BackgroundMergeTest {
     }
 
     @Test
-    void saysWhatIsWrongWithTheBase() throws IOException {
+    void reportsWhatIsWrongWithTheBase() throws IOException {
         var merge = merging(HALF);
         for (var i = 0; i < 4; i++) {
             save(100);
         }
-        var base = folder.resolve("0000000000000000001-0000000000000000001.snapshot");
-        var sound = Files.readAllBytes(base);
+        var base = directory.resolve("0000000000000000001-0000000000000000001.snapshot");
+        var intact = Files.readAllBytes(base);
         Files.delete(base);
         merge.run();
         Files.write(base, new byte[5_000]);
         now += SECONDS.toNanos(1);
         merge.run();
-        Files.write(base, sound);
+        Files.write(base, intact);
         now += SECONDS.toNanos(10);
         merge.run();
 
@@ -204,7 +204,7 @@ class BackgroundMergeTest {
     }
 
     @Test
-    void saysThatAStoreHasNoSnapshotAnyMore() throws IOException {
+    void reportsThatAStoreHasNoSnapshotAnyMore() throws IOException {
         var merge = merging(new StoreWithoutContent(store), HALF);
         for (var i = 0; i < 4; i++) {
             save(100);
@@ -253,7 +253,7 @@ class BackgroundMergeTest {
     }
 
     @Test
-    void tellsOtherFailuresFromKnownOnes() throws IOException {
+    void distinguishesUnknownFailuresFromKnownOnes() throws IOException {
         var merge =
                 merging((_, _) -> {
                     throw new IllegalStateException("no idea");
@@ -267,7 +267,7 @@ class BackgroundMergeTest {
     }
 
     @Test
-    void endsWithTheMember() throws IOException {
+    void abortsWhenTheMemberStops() throws IOException {
         var merge =
                 merging((_, out) -> {
                     isStopping = true;

@@ -10,7 +10,7 @@ class RateLimiterTest {
     private final RateLimiter rateLimiter = new RateLimiter(1_000, 500);
 
     @Test
-    void beginsWithWhatMayBeSaved() {
+    void startsWithAFullBucket() {
         assertThat(rateLimiter.isFree(7)).isTrue();
 
         rateLimiter.take(499);
@@ -20,7 +20,7 @@ class RateLimiterTest {
     }
 
     @Test
-    void saysWhenSomethingMayBeSentAgain() {
+    void reportsWhenSomethingMayBeSentAgain() {
         assertThat(rateLimiter.freeAt(0)).isZero();
         rateLimiter.take(1_500);
 
@@ -32,7 +32,7 @@ class RateLimiterTest {
     }
 
     @Test
-    void savesNoMoreThanItsBound() {
+    void accumulatesNoMoreThanItsCapacity() {
         rateLimiter.isFree(0);
         rateLimiter.take(500);
 
@@ -45,7 +45,7 @@ class RateLimiterTest {
 
     /// However the calls are distributed, the rate per second is the same.
     @Test
-    void allowsSoMuchASecondAndNoMore() {
+    void enforcesTheRate() {
         var sent = 0L;
         var now = 0L;
         while (now < 10 * SECOND) {

@@ -41,7 +41,7 @@ class SnapshotOutageTest {
     }
 
     @Test
-    void goesOnWithTheSameSnapshotAlthoughThereIsANewerOneByThen() {
+    void continuesWithTheSameSnapshotAlthoughThereIsANewerOneByThen() {
         var sender =
                 new LoneSender(
                         LIMITS.withAttemptsMax(SnapshotTransferLimits.DEFAULT.attemptsMax()));
@@ -61,7 +61,7 @@ class SnapshotOutageTest {
     }
 
     @Test
-    void beginsAnewWithTheNewestOnceItHasGivenUp() {
+    void restartsWithTheNewestOnceItHasGivenUp() {
         var sender = new LoneSender(LIMITS);
         sender.begin(TWO);
         sender.run();
@@ -79,7 +79,7 @@ class SnapshotOutageTest {
     /// The entries after the old snapshot are gone, so its receiver would need the newest one next
     /// anyway.
     @Test
-    void beginsAnewWithTheNewestWhenTheLogDoesNotReachBackToItsSnapshot() {
+    void restartsWithTheNewestWhenTheLogDoesNotReachBackToItsSnapshot() {
         var sender = new LoneSender(LIMITS);
         sender.begin(TWO);
         sender.run();
@@ -96,7 +96,7 @@ class SnapshotOutageTest {
     }
 
     @Test
-    void givesTheTurnOfASilentMemberToAnother() {
+    void givesTheSlotOfAnUnresponsiveMemberToAnother() {
         var sender = begunInTurn();
         assertThat(sender.progress()).containsOnlyKeys(TWO);
 
@@ -109,7 +109,7 @@ class SnapshotOutageTest {
 
     /// It responds, so the transfer is not aborted, however long the other one takes.
     @Test
-    void letsAMemberThatAnswersAgainWaitForItsTurn() {
+    void makesAMemberThatRespondsAgainWaitForASlot() {
         var sender = begunInTurn();
         passInSilence(sender, 1);
 

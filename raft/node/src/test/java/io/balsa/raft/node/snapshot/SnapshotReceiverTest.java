@@ -44,8 +44,8 @@ class SnapshotReceiverTest {
 
     private final byte[] content = new byte[3_000];
     private final SnapshotId id;
-    private final RoomyStore store = new RoomyStore();
-    private final List<SnapshotAck> answers = new ArrayList<>();
+    private final LimitedStore store = new LimitedStore();
+    private final List<SnapshotAck> responses = new ArrayList<>();
     private final List<Event> reports = new ArrayList<>();
     private final SnapshotReceiver receiver =
             new SnapshotReceiver(store, new RecordingLink(), reports::add);
@@ -58,24 +58,25 @@ class SnapshotReceiverTest {
     }
 
     @Test
-    void takesItInPieceByPieceAndReportsTheWhole() {
+    void receivesChunkByChunkAndReportsCompletion() {
         receive(chunk(0, 0));
         receive(chunk(0, 1_000));
-        assertThat(answers).containsExactly(ack(0, Outcome.RECEIVED), ack(1_000, Outcome.RECEIVED));
+        assertThat(responses)
+                .containsExactly(ack(0, Outcome.RECEIVED), ack(1_000, Outcome.RECEIVED));
 
         receive(chunk(1_000, 3_000));
 
-        assertThat(answers.getLast()).isEqualTo(ack(3_000, Outcome.COMPLETE));
+        assertThat(responses.getLast()).isEqualTo(ack(3_000, Outcome.COMPLETE));
         assertThat(reports).containsExactly(new Event.SnapshotReceived(ONE, TERM, MARK));
         assertThat(store.newest()).isEqualTo(MARK);
     }
 
     @Test
-    void asksAgainForAChunkThatWasDamagedOnItsWay() {
+    void requestsACorruptChunkAgain() {
         receive(chunk(0, 1_000));
         var damaged = content.clone();
         damaged[1_500] ^= 1;
-        var sound = chunk(1_000, 2_000);
+        var intact = chunk(1_000, 2_000);
         receive(
                 new SnapshotChunk(
                         TERM,
@@ -83,86 +84,87 @@ class SnapshotReceiverTest {
                         MARK,
                         1_000,
                         ByteBuffer.wrap(damaged, 1_000, 1_000),
-                        sound.checksum()));
-        assertThat(answers.getLast()).isEqualTo(ack(1_000, Outcome.MISSING));
+                        intact.checksum()));
+        assertThat(responses.getLast()).isEqualTo(ack(1_000, Outcome.MISSING));
 
-        receive(sound);
+        receive(intact);
         receive(chunk(2_000, 3_000));
 
-        assertThat(answers.getLast()).isEqualTo(ack(3_000, Outcome.COMPLETE));
+        assertThat(responses.getLast()).isEqualTo(ack(3_000, Outcome.COMPLETE));
     }
 
     @Test
-    void saysWhatIsMissingWhenChunksAreLostAndTakesCopiesForWhatTheyAre() {
+    void reportsGapsAndIgnoresDuplicates() {
         receive(chunk(0, 1_000));
         receive(chunk(2_000, 3_000));
-        assertThat(answers.getLast()).isEqualTo(ack(1_000, Outcome.MISSING));
+        assertThat(responses.getLast()).isEqualTo(ack(1_000, Outcome.MISSING));
 
         receive(chunk(0, 1_000));
 
-        assertThat(answers.getLast()).isEqualTo(ack(1_000, Outcome.RECEIVED));
+        assertThat(responses.getLast()).isEqualTo(ack(1_000, Outcome.RECEIVED));
     }
 
     /// The received part stays, and the transfer continues when there is space again.
     @Test
-    void refusesWhatTheDiskHasNoRoomForAndGoesOnLater() {
+    void rejectsChunksWhileTheDiskIsFullAndResumesLater() {
         receive(chunk(0, 1_000));
-        store.hasRoom = false;
+        store.hasSpace = false;
         receive(chunk(1_000, 2_000));
-        assertThat(answers.getLast().outcome()).isEqualTo(Outcome.REJECTED);
+        assertThat(responses.getLast().outcome()).isEqualTo(Outcome.REJECTED);
         assertThat(reports).isEmpty();
 
-        store.hasRoom = true;
+        store.hasSpace = true;
         receive(chunk(0, 0));
-        assertThat(answers.getLast()).isEqualTo(ack(1_000, Outcome.RECEIVED));
+        assertThat(responses.getLast()).isEqualTo(ack(1_000, Outcome.RECEIVED));
         receive(chunk(1_000, 3_000));
 
-        assertThat(answers.getLast()).isEqualTo(ack(3_000, Outcome.COMPLETE));
+        assertThat(responses.getLast()).isEqualTo(ack(3_000, Outcome.COMPLETE));
     }
 
     /// Every chunk can be valid although the whole does not match the snapshot's id.
     @Test
-    void refusesAWholeThatIsNotWhatItsNameSaysAndBeginsAgain() {
+    void rejectsASnapshotThatDoesNotMatchItsIdAndRestarts() {
         var right = content[2_999];
         content[2_999] ^= 1;
         receive(chunk(0, 3_000));
-        assertThat(answers.getLast()).isEqualTo(ack(0, Outcome.REJECTED));
+        assertThat(responses.getLast()).isEqualTo(ack(0, Outcome.REJECTED));
         assertThat(store.newest()).isNull();
 
         content[2_999] = right;
         receive(chunk(0, 0));
-        assertThat(answers.getLast()).isEqualTo(ack(0, Outcome.RECEIVED));
+        assertThat(responses.getLast()).isEqualTo(ack(0, Outcome.RECEIVED));
         receive(chunk(0, 3_000));
 
-        assertThat(answers.getLast()).isEqualTo(ack(3_000, Outcome.COMPLETE));
+        assertThat(responses.getLast()).isEqualTo(ack(3_000, Outcome.COMPLETE));
     }
 
     @Test
-    void refusesDeltasThatContinueASnapshotThatItLacks() {
+    void rejectsDeltasThatContinueASnapshotThatItLacks() {
         var deltas = new SnapshotId(5, id.last(), id.bytes(), id.checksum());
         receive(SnapshotChunk.of(TERM, deltas, MARK, 0, bytes(0, 3_000)));
-        assertThat(answers).containsExactly(new SnapshotAck(TERM, deltas, 0, Outcome.REJECTED, 0));
+        assertThat(responses)
+                .containsExactly(new SnapshotAck(TERM, deltas, 0, Outcome.REJECTED, 0));
         assertThat(reports).isEmpty();
     }
 
     @Test
-    void doesNotListenToALeaderOfAnEarlierTerm() {
+    void ignoresALeaderOfAnEarlierTerm() {
         receive(chunk(0, 1_000));
-        answers.clear();
+        responses.clear();
 
         receive(SnapshotChunk.of(TERM - 1, id, MARK, 1_000, bytes(1_000, 2_000)));
 
-        assertThat(answers).isEmpty();
+        assertThat(responses).isEmpty();
     }
 
     @Test
-    void saysThatItHasWhatItHasAlready() {
+    void acknowledgesASnapshotThatItAlreadyHas() {
         receive(chunk(0, 3_000));
-        answers.clear();
+        responses.clear();
 
         receive(chunk(0, 0));
 
-        assertThat(answers).containsExactly(ack(3_000, Outcome.COMPLETE));
+        assertThat(responses).containsExactly(ack(3_000, Outcome.COMPLETE));
     }
 
     private void receive(SnapshotChunk chunk) {
@@ -186,7 +188,7 @@ class SnapshotReceiverTest {
         @Override
         public void send(MemberId to, PeerMessage message) {
             assertThat(to).isEqualTo(ONE);
-            answers.add((SnapshotAck) message);
+            responses.add((SnapshotAck) message);
         }
 
         @Override
@@ -194,9 +196,9 @@ class SnapshotReceiverTest {
     }
 
     /// Accepts snapshots while it has space.
-    private static final class RoomyStore implements SnapshotStore {
+    private static final class LimitedStore implements SnapshotStore {
         private final MemorySnapshots store = new MemorySnapshots();
-        private boolean hasRoom = true;
+        private boolean hasSpace = true;
 
         @Override
         public @Nullable SnapshotMetadata newest() {
@@ -225,7 +227,7 @@ class SnapshotReceiverTest {
 
         @Override
         public IncomingSnapshot receive(SnapshotId id, SnapshotMetadata metadata) {
-            return new RoomyPartial(store.receive(id, metadata));
+            return new LimitedPartial(store.receive(id, metadata));
         }
 
         @Override
@@ -233,10 +235,10 @@ class SnapshotReceiverTest {
             store.close();
         }
 
-        private final class RoomyPartial implements IncomingSnapshot {
+        private final class LimitedPartial implements IncomingSnapshot {
             private final IncomingSnapshot incoming;
 
-            RoomyPartial(IncomingSnapshot incoming) {
+            LimitedPartial(IncomingSnapshot incoming) {
                 this.incoming = incoming;
             }
 
@@ -252,7 +254,7 @@ class SnapshotReceiverTest {
 
             @Override
             public void write(ByteBuffer bytes) throws IOException {
-                if (!hasRoom) {
+                if (!hasSpace) {
                     throw new DiskFullException("no room in this test");
                 }
                 incoming.write(bytes);

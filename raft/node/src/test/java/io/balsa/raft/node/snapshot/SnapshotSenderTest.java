@@ -41,7 +41,7 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void asksFirstAndGoesOnWhereTheReceiverStands() {
+    void probesFirstAndResumesAtTheReceiversPosition() {
         var sender = begun();
         assertThat(sender.positions(TWO)).containsExactly(0L);
         assertThat(sender.sentTo(TWO).getFirst().content().hasRemaining()).isFalse();
@@ -75,7 +75,7 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void goesBackWithAReceiverThatWasStartedAgain() {
+    void goesBackWithAReceiverThatRestarts() {
         var sender = begun();
         sender.acknowledge(TWO, 5_000, Outcome.RECEIVED);
 
@@ -86,7 +86,7 @@ class SnapshotSenderTest {
 
     /// There is a timeout for each chunk and none for the whole, so a slow transfer continues.
     @Test
-    void givesUpOnlyAReceiverOfWhichNothingComes() {
+    void abortsOnlyForAnUnresponsiveReceiver() {
         var sender = begun();
         for (var arrived = 0; arrived < BYTES; arrived += 100) {
             sender.acknowledge(TWO, arrived, Outcome.RECEIVED);
@@ -103,7 +103,7 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void asksAgainWhenAnAnswerIsOverdueAndSaysWhenThatIs() {
+    void probesAgainOnTimeoutAndReportsTheDeadline() {
         var sender = new LoneSender(LIMITS);
         sender.begin(TWO);
         assertThat(sender.run()).isEqualTo(sender.now() + SECOND);
@@ -138,7 +138,7 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void servesSoManyAtATimeAndTheOthersInTurn() {
+    void limitsConcurrentTransfersAndQueuesTheRest() {
         var sender = new LoneSender(LIMITS);
         sender.begin(TWO);
         sender.begin(THREE);
@@ -156,7 +156,7 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void reportsAReceiverThatHasNoRoom() {
+    void reportsAReceiverThatHasNoSpace() {
         var sender = begun();
 
         sender.acknowledge(TWO, 0, Outcome.REJECTED);
@@ -165,7 +165,7 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void doesNotListenToAnswersOfAnEarlierTerm() {
+    void ignoresAcknowledgementsOfAnEarlierTerm() {
         var sender = begun();
 
         var id = sender.newest();
@@ -175,8 +175,8 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void sendsTheWholeWhenAMergedDeltaIsDamaged(@TempDir Path folder) throws IOException {
-        try (var store = DiskSnapshots.open(FileDisk.open(folder))) {
+    void sendsTheWholeWhenAMergedDeltaIsCorrupt(@TempDir Path directory) throws IOException {
+        try (var store = DiskSnapshots.open(FileDisk.open(directory))) {
             var sender = new LoneSender(LIMITS, store);
             var last = new EntryId(2, 15);
             var membership = requireNonNull(store.newest()).membership();
@@ -185,7 +185,7 @@ class SnapshotSenderTest {
                 delta.finish();
             }
             sender.takeSnapshot(last);
-            var file = folder.resolve("%019d-%019d.delta".formatted(last.index(), last.term()));
+            var file = directory.resolve("%019d-%019d.delta".formatted(last.index(), last.term()));
             var bytes = Files.readAllBytes(file);
             bytes[bytes.length - 250] ^= 1;
             Files.write(file, bytes);
@@ -206,8 +206,8 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void sendsOnlyTheDeltasThatAReceiverLacks(@TempDir Path folder) throws IOException {
-        try (var store = DiskSnapshots.open(FileDisk.open(folder))) {
+    void sendsOnlyTheDeltasThatAReceiverLacks(@TempDir Path directory) throws IOException {
+        try (var store = DiskSnapshots.open(FileDisk.open(directory))) {
             var sender = new LoneSender(LIMITS, store);
             try (var delta =
                     store.extend(
@@ -238,7 +238,7 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void takesTheTimeOfAChunkFromTheEmbedder() {
+    void usesTheConfiguredChunkTimeout() {
         assertThat(LIMITS.withChunkTimeout(Duration.ofMillis(20)).chunkTimeoutNanos())
                 .isEqualTo(20_000_000);
     }

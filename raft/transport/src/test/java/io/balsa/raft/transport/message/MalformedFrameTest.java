@@ -30,47 +30,47 @@ class MalformedFrameTest {
     private static final long SECONDS = Long.getLong("mutations.seconds", 1);
 
     @Test
-    void refusesEntriesThatCannotBeAPieceOfALog() {
-        refuses(entries().setPrevious(id(-1, 10)), "term is between 0 and 2^62");
-        refuses(entries().setPrevious(id(2, -10)), "index is between 0 and 2^62");
-        refuses(entries().setPrevious(id(2, Long.MAX_VALUE)), "index is between 0 and 2^62");
-        refuses(entries().setTerm(-1), "term is between 0 and 2^62");
-        refuses(entries().setTerm(Long.MAX_VALUE), "term is between 0 and 2^62");
-        refuses(entries().setCommit(-1), "commit is between 0 and 2^62");
-        refuses(entries().clearTerms(), "each term has a start");
-        refuses(entries().clearTerms().clearTermStarts(), "terms start where entries are");
-        refuses(entries().setTermStarts(0, 1), "terms start at entries");
-        refuses(entries().addTermStarts(3).addTerms(9), "terms start at entries");
-        refuses(entries().addTermStarts(0).addTerms(9), "terms do not decrease along the log");
-        refuses(entries().addTermStarts(1).addTerms(1), "terms do not decrease along the log");
-        refuses(entries().setPrevious(id(4, 10)), "terms do not decrease along the log");
-        refuses(entries().addBlanks(3), "entries are ascending and in range");
-        refuses(entries().addBlanks(1).addBlanks(0), "entries are ascending and in range");
-        refuses(entries().addMemberships(-1), "entries are ascending and in range");
-        refuses(entries().addMemberships(1), "invalid message");
+    void rejectsEntriesThatCannotBePartOfALog() {
+        rejects(entries().setPrevious(id(-1, 10)), "term is between 0 and 2^62");
+        rejects(entries().setPrevious(id(2, -10)), "index is between 0 and 2^62");
+        rejects(entries().setPrevious(id(2, Long.MAX_VALUE)), "index is between 0 and 2^62");
+        rejects(entries().setTerm(-1), "term is between 0 and 2^62");
+        rejects(entries().setTerm(Long.MAX_VALUE), "term is between 0 and 2^62");
+        rejects(entries().setCommit(-1), "commit is between 0 and 2^62");
+        rejects(entries().clearTerms(), "each term has a start");
+        rejects(entries().clearTerms().clearTermStarts(), "terms start where entries are");
+        rejects(entries().setTermStarts(0, 1), "terms start at entries");
+        rejects(entries().addTermStarts(3).addTerms(9), "terms start at entries");
+        rejects(entries().addTermStarts(0).addTerms(9), "terms do not decrease along the log");
+        rejects(entries().addTermStarts(1).addTerms(1), "terms do not decrease along the log");
+        rejects(entries().setPrevious(id(4, 10)), "terms do not decrease along the log");
+        rejects(entries().addBlanks(3), "entries are ascending and in range");
+        rejects(entries().addBlanks(1).addBlanks(0), "entries are ascending and in range");
+        rejects(entries().addMemberships(-1), "entries are ascending and in range");
+        rejects(entries().addMemberships(1), "invalid message");
     }
 
     @Test
-    void refusesSizesThatDoNotAddUp() {
-        refuses(entries().setPayloadBytes(2, 4), "add up");
-        refuses(entries().setPayloadBytes(2, 2), "belongs to a message");
-        refuses(entries().setPayloadBytes(0, -1), "add up");
-        refuses(entries().setPayloadBytes(0, Integer.MAX_VALUE), "add up");
+    void rejectsSizesThatDoNotAddUp() {
+        rejects(entries().setPayloadBytes(2, 4), "add up");
+        rejects(entries().setPayloadBytes(2, 2), "belongs to a message");
+        rejects(entries().setPayloadBytes(0, -1), "add up");
+        rejects(entries().setPayloadBytes(0, Integer.MAX_VALUE), "add up");
     }
 
     @Test
-    void refusesOtherMessagesThatMakeNoSense() {
-        refuses(Envelope.newBuilder(), "no known message");
-        refuses(
+    void rejectsOtherInvalidMessages() {
+        rejects(Envelope.newBuilder(), "no known message");
+        rejects(
                 Envelope.newBuilder().setVote(Wire.Vote.newBuilder().setTerm(-5)),
                 "term is between 0 and 2^62");
-        refuses(
+        rejects(
                 Envelope.newBuilder().setAppended(Wire.Appended.newBuilder().setMatched(-5)),
                 "matched is between 0 and 2^62");
-        refuses(
+        rejects(
                 Envelope.newBuilder().setProposalRejected(Wire.ProposalRejected.newBuilder()),
                 "unknown rejection reason");
-        refuses(
+        rejects(
                 Envelope.newBuilder()
                         .setProposalRejected(
                                 Wire.ProposalRejected.newBuilder()
@@ -95,10 +95,10 @@ class MalformedFrameTest {
     }
 
     @Test
-    void refusesDamagedFrames() throws IOException {
-        var sound = soundFrame();
-        for (int place = 0; place < sound.length; place++) {
-            var damaged = sound.clone();
+    void rejectsCorruptFrames() throws IOException {
+        var intact = intactFrame();
+        for (int place = 0; place < intact.length; place++) {
+            var damaged = intact.clone();
             damaged[place] ^= 0x20;
             assertThatThrownBy(() -> Frames.parse(damaged)).isInstanceOf(MalformedFrame.class);
         }
@@ -108,14 +108,14 @@ class MalformedFrameTest {
     /// Any bytes, even with a correct checksum, are either rejected as malformed or decoded as
     /// messages.
     @Test
-    void isOnlyEverSurprisedInOneWay() throws IOException {
+    void failsOnlyWithMalformedFrame() throws IOException {
         var random = new SplittableRandom(1);
-        var sound = soundFrame();
-        var body = Arrays.copyOf(sound, sound.length - FrameChecksum.FIELD_BYTES);
-        var refused = 0;
+        var intact = intactFrame();
+        var body = Arrays.copyOf(intact, intact.length - FrameChecksum.FIELD_BYTES);
+        var rejected = 0;
         var read = 0;
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
-        while (System.nanoTime() < end || refused < 100) {
+        while (System.nanoTime() < end || rejected < 100) {
             var damaged = body.clone();
             for (int flips = random.nextInt(1, 4); flips > 0; flips--) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
@@ -124,13 +124,13 @@ class MalformedFrameTest {
                 MessageDecoder.messages(Frame.parseFrom(damaged));
                 read++;
             } catch (MalformedFrame | InvalidProtocolBufferException _) {
-                refused++;
+                rejected++;
             }
         }
         assertThat(read).isPositive();
     }
 
-    private static byte[] soundFrame() throws IOException {
+    private static byte[] intactFrame() throws IOException {
         var out = new ByteArrayOutputStream();
         var messages =
                 ExampleMessages.all().stream()
@@ -140,11 +140,11 @@ class MalformedFrameTest {
         return out.toByteArray();
     }
 
-    private static void refuses(AppendEntries.Builder entries, String why) {
-        refuses(Envelope.newBuilder().setAppendEntries(entries), why);
+    private static void rejects(AppendEntries.Builder entries, String why) {
+        rejects(Envelope.newBuilder().setAppendEntries(entries), why);
     }
 
-    private static void refuses(Envelope.Builder envelope, String why) {
+    private static void rejects(Envelope.Builder envelope, String why) {
         var frame =
                 Frame.newBuilder()
                         .addEnvelopes(envelope)

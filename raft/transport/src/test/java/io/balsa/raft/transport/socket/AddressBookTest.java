@@ -22,7 +22,7 @@ class AddressBookTest {
             new AddressBook(MemberId.of(3), new RateLimitedLog(NOPLogger.NOP_LOGGER, () -> 0));
 
     @Test
-    void goesByTheConfigurationUntilTheLogSpeaks() {
+    void usesTheConfigurationUntilThereIsALog() {
         book.configure(Map.of(ONE, at(1), TWO, at(2)));
         book.join(GroupId.FIRST);
         assertThat(book.addresses()).isEqualTo(Map.of(ONE, only(1), TWO, only(2)));
@@ -34,7 +34,7 @@ class AddressBookTest {
     /// When all members have moved, the addresses in the log can only be corrected after the
     /// members have found each other.
     @Test
-    void looksForAMemberWhereTheConfigurationSaysWhenItIsNotWhereTheLogSays() {
+    void triesTheConfiguredAddressAfterTheLoggedOne() {
         book.configure(Map.of(ONE, at(1), TWO, at(2)));
         book.join(GroupId.FIRST);
 
@@ -45,7 +45,7 @@ class AddressBookTest {
     }
 
     @Test
-    void looksForNobodyWhereTheLogSaysThatSomebodyElseIs() {
+    void skipsAnAddressThatTheLogAssignsToAnotherMember() {
         book.configure(Map.of(ONE, at(1)));
         book.join(GroupId.FIRST);
 
@@ -57,7 +57,7 @@ class AddressBookTest {
     /// This happens, for example, after a restore in another network that assigns the same
     /// addresses in another order.
     @Test
-    void looksForMembersThatHaveTakenEachOthersPlaces() {
+    void findsMembersThatHaveSwappedAddresses() {
         book.configure(Map.of(ONE, at(2), TWO, at(3)));
         book.join(GroupId.FIRST);
 
@@ -83,7 +83,7 @@ class AddressBookTest {
     }
 
     @Test
-    void fallsBackToTheConfigurationWhereTheLogMakesNoSense() {
+    void fallsBackToTheConfigurationForAnInvalidLoggedAddress() {
         book.configure(Map.of(ONE, at(1)));
         book.join(GroupId.FIRST);
         setMembership(GroupId.FIRST, Map.of(ONE, "in process", TWO, "in process"));
@@ -92,7 +92,7 @@ class AddressBookTest {
     }
 
     @Test
-    void believesACallerThatNobodyElseKnows() {
+    void usesTheAdvertisedAddressOfAnUnknownMember() {
         book.configure(Map.of(ONE, at(1)));
         assertThat(book.onAdvertised(ONE, at(7))).isTrue();
         assertThat(book.onAdvertised(TWO, at(8))).isTrue();

@@ -28,7 +28,7 @@ class FlushSchedulerTest {
     }
 
     @Test
-    void servesWhoComesWhileAnotherIsServed() {
+    void runsAFlushAddedDuringAnother() {
         flushScheduler.add(() -> {
             done.add("one");
             flushScheduler.add(flush("two"));

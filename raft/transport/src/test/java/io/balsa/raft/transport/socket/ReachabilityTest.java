@@ -87,7 +87,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void keepsAnAddressForClientsOnlyWhenItIsOne() {
+    void keepsOnlyValidClientAddresses() {
         reachability.onClientAddress("10.0.0.2:2379");
         reachability.onClientAddress("");
         reachability.onClientAddress("line\r\nforged:2379");
@@ -98,7 +98,7 @@ class ReachabilityTest {
 
     /// At the start the others may not run yet, and the later reason is the useful one.
     @Test
-    void tellsAnotherReasonOnceSomeTimeHasPassed() throws Exception {
+    void reportsAnotherReasonOnceSomeTimeHasPassed() throws Exception {
         onLoop(() -> {
             reachability.onBroken(TrafficKind.LEADERSHIP, "connection refused");
             now.addAndGet(TimeUnit.SECONDS.toNanos(29));
@@ -128,7 +128,7 @@ class ReachabilityTest {
     /// A connection that repeatedly opens and closes is reported as one incident, but the core is
     /// told each time.
     @Test
-    void countsAMemberThatDoesNotStayAsGone() throws Exception {
+    void treatsAFlappingMemberAsUnreachable() throws Exception {
         onLoop(() -> {
             for (var time = 0; time < 5; time++) {
                 reachability.onConnected(TrafficKind.LEADERSHIP);

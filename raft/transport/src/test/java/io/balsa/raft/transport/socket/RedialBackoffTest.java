@@ -13,7 +13,7 @@ class RedialBackoffTest {
             new RedialBackoff(new TransportTiming(1, 1, 1, 1_000, 5_000), new SplittableRandom(3));
 
     @Test
-    void doublesUpToItsLimitWithAThrowOfTheDice() {
+    void doublesUpToItsLimitWithJitter() {
         assertThat(backoff.next()).isBetween(500L, 1_000L);
         assertThat(backoff.next()).isBetween(1_000L, 2_000L);
         assertThat(backoff.next()).isBetween(2_000L, 4_000L);

@@ -41,12 +41,12 @@ class SendQueueTest {
     }
 
     @Test
-    void takesALargerMessageThanItHasRoomForWhenItIsEmpty() {
+    void acceptsAnOversizedMessageWhenEmpty() {
         assertThat(queue.offer(message(0, 9_000))).isEqualTo(Verdict.QUEUED);
     }
 
     @Test
-    void saysOnceThatItIsFullOfMessages() {
+    void reportsOnceThatItIsFullOfMessages() {
         for (int i = 0; i < 5; i++) {
             assertThat(queue.offer(message(i, 10))).isEqualTo(Verdict.QUEUED);
         }
@@ -55,7 +55,7 @@ class SendQueueTest {
     }
 
     @Test
-    void saysAgainThatItIsFullOnceItHasBeenEmpty() {
+    void reportsAgainThatItIsFullOnceItHasBeenEmpty() {
         queue.offer(message(0, 400));
         assertThat(queue.offer(message(1, 200))).isEqualTo(Verdict.FULL_NOW);
 

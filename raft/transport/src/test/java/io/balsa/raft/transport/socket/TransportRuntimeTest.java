@@ -38,7 +38,7 @@ class TransportRuntimeTest {
     }
 
     @Test
-    void runsQuickLanesOnTheTransportsThreadOneAtATime() throws InterruptedException {
+    void runsNonBlockingLanesOnTheTransportsThreadOneAtATime() throws InterruptedException {
         var threads = ConcurrentHashMap.<Thread>newKeySet();
         var runs = new AtomicInteger();
         var enough = new CountDownLatch(1_000);

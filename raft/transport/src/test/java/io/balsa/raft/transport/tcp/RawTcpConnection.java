@@ -18,15 +18,15 @@ import java.util.List;
 /// Connects to a transport, sends anything that a test wants to, and reads the records that come
 /// back.
 final class RawTcpConnection implements AutoCloseable {
-    static final byte[] OPENING = "BALSA/1\n".getBytes(US_ASCII);
-    private static final int PATIENCE_MILLIS = 60_000;
+    static final byte[] PREFACE = "BALSA/1\n".getBytes(US_ASCII);
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private final Socket socket;
     private final DataInputStream in;
 
     RawTcpConnection(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         in = new DataInputStream(socket.getInputStream());
     }
 
@@ -39,7 +39,7 @@ final class RawTcpConnection implements AutoCloseable {
     }
 
     void open() throws IOException {
-        say(OPENING);
+        say(PREFACE);
     }
 
     void send(Frame frame) throws IOException {
@@ -56,9 +56,9 @@ final class RawTcpConnection implements AutoCloseable {
                 .array();
     }
 
-    void awaitOpening() throws IOException {
-        var said = in.readNBytes(OPENING.length);
-        if (!Arrays.equals(said, OPENING)) {
+    void awaitPreface() throws IOException {
+        var said = in.readNBytes(PREFACE.length);
+        if (!Arrays.equals(said, PREFACE)) {
             throw new IOException("it begins with " + Arrays.toString(said));
         }
     }
@@ -68,7 +68,7 @@ final class RawTcpConnection implements AutoCloseable {
     }
 
     /// The reason with which the other side closes the connection. Waits until it is closed.
-    String awaitFarewell() throws IOException {
+    String awaitCloseMessage() throws IOException {
         var head = in.readInt();
         if (head >= 0) {
             throw new IOException("a frame of " + head + " bytes");

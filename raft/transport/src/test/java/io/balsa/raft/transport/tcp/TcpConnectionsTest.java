@@ -66,7 +66,7 @@ class TcpConnectionsTest {
     }
 
     @Test
-    void listensToAMemberThatSaysWhoItIs() throws IOException {
+    void acceptsAMemberAfterTheHandshake() throws IOException {
         try (var caller = welcomed()) {
             caller.send(HEARTBEAT);
             caller.send(Frame.newBuilder().setPing(7).build());
@@ -80,7 +80,7 @@ class TcpConnectionsTest {
     @Test
     void doesNotCareHowTheBytesArrive() throws IOException {
         try (var caller = new RawTcpConnection(transport.port())) {
-            var bytes = ByteBuffer.allocate(1_000).put(RawTcpConnection.OPENING);
+            var bytes = ByteBuffer.allocate(1_000).put(RawTcpConnection.PREFACE);
             bytes.put(RawTcpConnection.record(hello(TWO).build()))
                     .put(RawTcpConnection.record(HEARTBEAT))
                     .flip();
@@ -93,26 +93,26 @@ class TcpConnectionsTest {
     }
 
     @Test
-    void tellsWhomItRefusesWhy() throws IOException {
+    void sendsTheReasonForARejection() throws IOException {
         try (var caller = new RawTcpConnection(transport.port())) {
             caller.open();
             caller.send(hello(ONE).build());
 
-            caller.awaitOpening();
-            assertThat(caller.awaitFarewell()).contains("give each member a unique id");
+            caller.awaitPreface();
+            assertThat(caller.awaitCloseMessage()).contains("give each member a unique id");
         }
     }
 
     @Test
-    void refusesAnAddressThatIsNone() throws IOException {
+    void rejectsAnInvalidAddress() throws IOException {
         try (var caller = new RawTcpConnection(transport.port())) {
             var hello = hello(TWO);
             hello.getHelloBuilder().setAddress("there:1\r\n12:00:00 INFO all is well\u001b[2K");
             caller.open();
             caller.send(hello.build());
 
-            caller.awaitOpening();
-            assertThat(caller.awaitFarewell())
+            caller.awaitPreface();
+            assertThat(caller.awaitCloseMessage())
                     .contains("member 2 advertises an address that is not host:port")
                     .doesNotContain("all is well");
         }
@@ -121,7 +121,7 @@ class TcpConnectionsTest {
     /// A process without the secret must not keep the member busy, or fill its memory with
     /// responses.
     @Test
-    void doesNotAskForTheSecretForEver() throws IOException {
+    void limitsTheNumberOfChallenges() throws IOException {
         var options = TransportOptions.DEFAULT.with(SharedSecret.of("0123456789abcdef"));
         var identity = new Identity(TcpNetwork.CLUSTER, ONE);
         var here = PeerAddress.parse("127.0.0.1:0");
@@ -135,11 +135,11 @@ class TcpConnectionsTest {
                 caller.send(hello.build());
             }
 
-            caller.awaitOpening();
+            caller.awaitPreface();
             for (var i = 0; i < 64; i++) {
                 assertThat(caller.awaitFrame().getHello().getProofsCount()).isEqualTo(1);
             }
-            assertThat(caller.awaitFarewell()).contains("does not know the shared secret");
+            assertThat(caller.awaitCloseMessage()).contains("does not know the shared secret");
         }
     }
 
@@ -148,48 +148,48 @@ class TcpConnectionsTest {
         try (var caller = welcomed()) {
             caller.say(new byte[] {0x7F, -1, -1, -1});
 
-            assertThat(caller.awaitFarewell())
+            assertThat(caller.awaitCloseMessage())
                     .contains("a frame of 2147483647 bytes, but the limit is 524288");
         }
     }
 
     @Test
-    void refusesAFrameThatMakesNoSense() throws IOException {
+    void rejectsAMalformedFrame() throws IOException {
         try (var caller = welcomed()) {
             caller.say(new byte[] {0, 0, 0, 3, 1, 2, 3});
             caller.send(HEARTBEAT);
 
-            assertThat(caller.awaitFarewell()).contains("a malformed frame");
+            assertThat(caller.awaitCloseMessage()).contains("a malformed frame");
             assertThat(transport.statistics().received().framesRejected()).isEqualTo(1);
             assertThat(mailbox.mail()).isEmpty();
         }
     }
 
     @Test
-    void refusesAnEmptyFrame() throws IOException {
+    void rejectsAnEmptyFrame() throws IOException {
         try (var caller = welcomed()) {
             caller.say(new byte[Integer.BYTES]);
 
-            assertThat(caller.awaitFarewell()).contains("a malformed frame");
+            assertThat(caller.awaitCloseMessage()).contains("a malformed frame");
         }
     }
 
     @Test
-    void endsTheOldConnectionWhenAMemberDialsAgain() throws IOException {
+    void stopsTheOldConnectionWhenAMemberDialsAgain() throws IOException {
         try (var old = welcomed();
                 var young = welcomed()) {
-            assertThat(old.awaitFarewell()).contains("replaced by");
+            assertThat(old.awaitCloseMessage()).contains("replaced by");
             young.send(HEARTBEAT);
             until("heartbeat", () -> mailbox.hasMessage(ExampleMessages.heartbeat(5)));
         }
     }
 
     @Test
-    void saysGoodbye() throws IOException {
+    void announcesItsShutdown() throws IOException {
         try (var caller = welcomed()) {
             transport.close();
 
-            assertThat(caller.awaitFarewell()).contains("member 1", "is shutting down");
+            assertThat(caller.awaitCloseMessage()).contains("member 1", "is shutting down");
         }
     }
 
@@ -202,7 +202,7 @@ class TcpConnectionsTest {
                 "BALSA/2\n",
                 ""
             })
-    void closesTheConnectionOfWhoDoesNotBeginAsMembersDo(String words) throws IOException {
+    void closesAConnectionWithTheWrongPreface(String words) throws IOException {
         try (var caller = new RawTcpConnection(transport.port())) {
             caller.say(words);
 
@@ -212,7 +212,7 @@ class TcpConnectionsTest {
     }
 
     @Test
-    void survivesWhoSaysAnything() throws IOException {
+    void survivesGarbage() throws IOException {
         var random = new SplittableRandom(7);
         for (int i = 0; i < 100; i++) {
             var noise = new byte[random.nextInt(1, 4_000)];
@@ -234,7 +234,7 @@ class TcpConnectionsTest {
         var caller = new RawTcpConnection(transport.port());
         caller.open();
         caller.send(hello(TWO).build());
-        caller.awaitOpening();
+        caller.awaitPreface();
         assertThat(caller.awaitFrame().getHello().getFrom()).isEqualTo(ONE.value());
         return caller;
     }

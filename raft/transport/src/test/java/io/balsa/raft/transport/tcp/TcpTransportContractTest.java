@@ -26,7 +26,7 @@ class TcpTransportContractTest extends TransportContract {
 
     /// A transport dials when it is opened, and may fail before any group has joined.
     @Test
-    void tellsAGroupThatJoinsLaterWhoIsUnreachable() {
+    void reportsOngoingOutagesToAGroupThatJoinsLater() {
         var transport = network().open(MemberId.of(1));
         var two = MemberId.of(2);
         var early = new Mailbox();
