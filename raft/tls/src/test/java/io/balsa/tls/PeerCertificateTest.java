@@ -39,7 +39,7 @@ class PeerCertificateTest {
     }
 
     @Test
-    void rejectsWhatOtherMembersWouldRefuse() throws Exception {
+    void rejectsWhatOtherMembersWouldReject() throws Exception {
         expectRejection(next.issue("member"), "first add its CA");
         expectRejection(TestAuthority.named("authority").issue("member"), "does not verify");
         expectRejection(authority.issueForServer("member"), "serverAuth,clientAuth");

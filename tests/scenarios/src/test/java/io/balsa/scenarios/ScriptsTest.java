@@ -106,7 +106,7 @@ class ScriptsTest {
 
             assertThat(result.exitCode()).isEqualTo(1);
             assertThat(result.output())
-                    .contains("   FAIL ", "member-1.log", "member 1 leads")
+                    .contains("   FAIL ", "member-1.log", "member 1 became leader")
                     .containsPattern("\nFAILED: \\d+ checks passed, [1-9]\\d* failed; .*\n$");
             assertThat(members(result.output())).isNotEmpty().noneMatch(ScriptsTest::isRunning);
         }

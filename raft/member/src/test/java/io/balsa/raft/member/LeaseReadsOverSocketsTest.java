@@ -133,7 +133,7 @@ class LeaseReadsOverSocketsTest {
     /// Retries the request while there is no leader. Other failures are errors.
     private static void retry(Runnable request) {
         Polling.until(
-                "an answer",
+                "a response",
                 () -> {
                     try {
                         request.run();

@@ -72,12 +72,12 @@ class BufferOwnershipTest {
     @Test
     void appliesAnUncopiedCommandWhoseCallerKeepsReadingTheBuffer() {
         try (var group = LocalGroup.of(3)) {
-            var command = UTF_8.encode("handed over");
+            var command = UTF_8.encode("uncopied");
             var response = group.leader().propose(command, RequestOptions.DEFAULT.uncopied());
             command.position(command.limit());
 
             response.join();
-            assertThat(group.applied(1)).containsExactly("handed over");
+            assertThat(group.applied(1)).containsExactly("uncopied");
         }
     }
 

@@ -184,11 +184,11 @@ final class DurableGroup implements AutoCloseable {
 
         @Override
         public StateView view() {
-            var frozen = List.copyOf(words);
-            return out -> write(frozen, out);
+            var copy = List.copyOf(words);
+            return out -> write(copy, out);
         }
 
-        private void write(List<String> frozen, OutputStream out) throws IOException {
+        private void write(List<String> copy, OutputStream out) throws IOException {
             try {
                 gate.await();
             } catch (InterruptedException e) {
@@ -203,8 +203,8 @@ final class DurableGroup implements AutoCloseable {
                 writing.countDown();
             }
             var data = new DataOutputStream(out);
-            data.writeInt(frozen.size());
-            for (var word : frozen) {
+            data.writeInt(copy.size());
+            for (var word : copy) {
                 data.writeUTF(word);
             }
             data.flush();

@@ -50,14 +50,14 @@ public final class DurableStateMachine implements StateMachine<Integer> {
 
     @Override
     public StateView view() {
-        var frozen = List.copyOf(words);
+        var copy = List.copyOf(words);
         var last = applied;
         return out -> {
             var data = new DataOutputStream(out);
             data.writeLong(last.term());
             data.writeLong(last.index());
-            data.writeInt(frozen.size());
-            for (var word : frozen) {
+            data.writeInt(copy.size());
+            for (var word : copy) {
                 data.writeUTF(word);
             }
             data.flush();

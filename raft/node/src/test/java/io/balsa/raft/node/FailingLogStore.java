@@ -46,7 +46,7 @@ final class FailingLogStore implements LogStore {
             throw new IOException(e);
         }
         if (isFull && !write.entries().isEmpty()) {
-            throw new DiskFullException("no room on the disk of this test");
+            throw new DiskFullException("no space on the disk of this test");
         }
         log.write(write);
     }

@@ -72,7 +72,7 @@ class ForwardedChangesTest {
         assertThat(address(moved)).isEqualTo("second");
     }
 
-    /// The leader has made the change, and somebody has changed the same thing since.
+    /// The leader has made the change, and a caller has changed the same thing since.
     @Test
     void areMadeOnceWhenTheResponseWasLost() {
         group.lose(message -> message instanceof PeerMessage.ChangeResponse);

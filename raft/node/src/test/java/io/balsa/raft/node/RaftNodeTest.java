@@ -272,7 +272,7 @@ class RaftNodeTest {
                 throw new OutOfMemoryError("no memory for the buffers of this test");
             }
             if (isFull && !write.entries().isEmpty()) { // A ballot takes no space.
-                throw new DiskFullException("no room on the disk of this test");
+                throw new DiskFullException("no space on the disk of this test");
             }
             log.write(write);
         }

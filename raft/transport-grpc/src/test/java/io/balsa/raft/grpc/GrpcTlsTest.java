@@ -54,7 +54,7 @@ class GrpcTlsTest {
 
     @Test
     void rejectsAMemberWithAnUntrustedCertificate() {
-        expectRejected(credentials.of("stranger", TestAuthority.named("strangers")));
+        expectRejected(credentials.of("outsider", TestAuthority.named("outsiders")));
     }
 
     @Test

@@ -41,7 +41,7 @@ class MemberDiscoveryTest {
                     return mailboxOfTwo.hasMessage(ExampleMessages.heartbeat(1));
                 });
         until(
-                "the answer",
+                "the response",
                 () -> {
                     linkOfTwo.send(ONE, ExampleMessages.appended(1));
                     return mailboxOfOne.hasMessage(ExampleMessages.appended(1));

@@ -227,7 +227,7 @@ class HttpRequestsTest {
                 caller.send(Frame.newBuilder().setHello(hello()).setPing(ping).build());
             }
 
-            until("answers", () -> caller.heard().split("HTTP/1.1 200 OK", -1).length == 21);
+            until("responses", () -> caller.heard().split("HTTP/1.1 200 OK", -1).length == 21);
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 /// The routes. Every member serves all of them, except the two that change the membership, which
-/// only the leader serves. Members pass writes on to the leader.
+/// only the leader serves. Members forward writes to the leader.
 ///
 ///     POST /write                {"Set":…}, {"Place":…} or {"Cancel":…}
 ///     POST /read                 "key": what this member has applied, which may be behind

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The whole state of an [Exchange] at one moment, and its format in a snapshot. Equal states have
+/// The whole state of an [Exchange] at one instant, and its format in a snapshot. Equal states have
 /// equal bytes.
 ///
 ///     format: int = 1

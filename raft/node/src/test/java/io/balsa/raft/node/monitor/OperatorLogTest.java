@@ -80,7 +80,9 @@ class OperatorLogTest {
 
         assertThat(lines.take())
                 .containsExactly(
-                        "WARN member 2 stepped down as leader of term 1. Last contact: member 1 1100 ms ago, member 3 never; a leader must hear a majority every 1000 ms");
+                        "WARN member 2 stepped down as leader of term 1. Last contact:"
+                                + " member 1 1100 ms ago, member 3 never; a leader"
+                                + " must hear a majority every 1000 ms");
     }
 
     private static FollowerStatus heardAt(long time) {

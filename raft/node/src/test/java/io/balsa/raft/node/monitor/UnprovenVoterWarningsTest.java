@@ -43,7 +43,9 @@ class UnprovenVoterWarningsTest {
         poll(UNPROVEN, 2 * TIMEOUT);
         assertThat(lines.take())
                 .containsExactly(
-                        "WARN member 1, the leader: member 2 does not count toward the quorum: its log was empty, and it must first receive all committed entries");
+                        "WARN member 1, the leader: member 2 does not count toward the"
+                                + " quorum: its log was empty, and it must first receive"
+                                + " all committed entries");
 
         poll(GOOD, 3 * TIMEOUT);
         poll(GOOD, 4 * TIMEOUT);

@@ -74,8 +74,8 @@ class SnapshotReceiverTest {
     @Test
     void requestsACorruptChunkAgain() {
         receive(chunk(0, 1_000));
-        var damaged = content.clone();
-        damaged[1_500] ^= 1;
+        var corrupt = content.clone();
+        corrupt[1_500] ^= 1;
         var intact = chunk(1_000, 2_000);
         receive(
                 new SnapshotChunk(
@@ -83,7 +83,7 @@ class SnapshotReceiverTest {
                         id,
                         MARK,
                         1_000,
-                        ByteBuffer.wrap(damaged, 1_000, 1_000),
+                        ByteBuffer.wrap(corrupt, 1_000, 1_000),
                         intact.checksum()));
         assertThat(responses.getLast()).isEqualTo(ack(1_000, Outcome.MISSING));
 
@@ -255,7 +255,7 @@ class SnapshotReceiverTest {
             @Override
             public void write(ByteBuffer bytes) throws IOException {
                 if (!hasSpace) {
-                    throw new DiskFullException("no room in this test");
+                    throw new DiskFullException("no space in this test");
                 }
                 incoming.write(bytes);
             }

@@ -88,11 +88,11 @@ class FrameTest {
         var scratch = new ScratchBuffer(1_000);
         var message = ExampleMessages.entries(3, 700);
         var expected = bytes(frame(List.of(message), ScratchBuffer.usual()));
-        for (int room = 0; room < expected.length; room += 1_000) {
-            var broken = new BrokenStream(room);
+        for (int capacity = 0; capacity < expected.length; capacity += 1_000) {
+            var broken = new BrokenStream(capacity);
 
             assertThatThrownBy(() -> frame(List.of(message), scratch).drainTo(broken))
-                    .hasMessage("no room");
+                    .hasMessage("no space");
 
             assertThat(bytes(frame(List.of(message), scratch))).isEqualTo(expected);
         }
@@ -100,16 +100,16 @@ class FrameTest {
 
     /// Fails after this many bytes.
     private static final class BrokenStream extends ByteArrayOutputStream {
-        private final int room;
+        private final int capacity;
 
-        BrokenStream(int room) {
-            this.room = room;
+        BrokenStream(int capacity) {
+            this.capacity = capacity;
         }
 
         @Override
         public synchronized void write(byte[] bytes, int offset, int length) {
-            if (count + length > room) {
-                throw new IllegalStateException("no room");
+            if (count + length > capacity) {
+                throw new IllegalStateException("no space");
             }
             super.write(bytes, offset, length);
         }

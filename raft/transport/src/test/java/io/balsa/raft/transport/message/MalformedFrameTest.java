@@ -98,9 +98,9 @@ class MalformedFrameTest {
     void rejectsCorruptFrames() throws IOException {
         var intact = intactFrame();
         for (int place = 0; place < intact.length; place++) {
-            var damaged = intact.clone();
-            damaged[place] ^= 0x20;
-            assertThatThrownBy(() -> Frames.parse(damaged)).isInstanceOf(MalformedFrame.class);
+            var corrupt = intact.clone();
+            corrupt[place] ^= 0x20;
+            assertThatThrownBy(() -> Frames.parse(corrupt)).isInstanceOf(MalformedFrame.class);
         }
         assertThatThrownBy(() -> Frames.parse(new byte[0])).isInstanceOf(MalformedFrame.class);
     }
@@ -116,12 +116,12 @@ class MalformedFrameTest {
         var read = 0;
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
         while (System.nanoTime() < end || rejected < 100) {
-            var damaged = body.clone();
+            var corrupt = body.clone();
             for (int flips = random.nextInt(1, 4); flips > 0; flips--) {
-                damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
+                corrupt[random.nextInt(corrupt.length)] = (byte) random.nextInt();
             }
             try {
-                MessageDecoder.messages(Frame.parseFrom(damaged));
+                MessageDecoder.messages(Frame.parseFrom(corrupt));
                 read++;
             } catch (MalformedFrame | InvalidProtocolBufferException _) {
                 rejected++;
