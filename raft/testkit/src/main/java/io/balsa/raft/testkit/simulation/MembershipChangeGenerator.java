@@ -93,7 +93,7 @@ final class MembershipChangeGenerator {
     }
 
     /// No voters at all, which must be rejected.
-    static MembershipChange nobody() {
+    static MembershipChange noVoters() {
         return new MembershipChange.ReplaceVoters(new TreeMap<>(), true);
     }
 

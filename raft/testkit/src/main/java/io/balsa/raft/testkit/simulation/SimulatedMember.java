@@ -373,7 +373,7 @@ final class SimulatedMember<R> {
         var others = node.divergedFrom();
         if (!others.isEmpty()) {
             var what = id + " says that it has diverged from " + others;
-            group.checker().fail(new Violation("NobodyDiverges", what));
+            group.checker().fail(new Violation("NoDivergence", what));
         }
     }
 
@@ -386,7 +386,7 @@ final class SimulatedMember<R> {
             note("stops because of its disk");
             crash();
         } else {
-            group.checker().fail(new Violation("NobodyStopsByItself", id + " stopped: " + reason));
+            group.checker().fail(new Violation("NoUnexpectedStop", id + " stopped: " + reason));
         }
     }
 

@@ -127,7 +127,7 @@ final class SimulatedOperator<R> {
         switch (random.nextInt(3)) {
             case 0 ->
                     operatorRequests.sendInvalid(
-                            view.member(), MembershipChangeGenerator.nobody(), null);
+                            view.member(), MembershipChangeGenerator.noVoters(), null);
             case 1 -> {
                 if (!retired.isEmpty()) {
                     var again = retired.get(random.nextInt(retired.size()));
