@@ -24,7 +24,7 @@ class GoldenTraceTest {
     }
 
     @ParameterizedTest
-    @MethodSource("stories")
+    @MethodSource("traces")
     void membersProduceTheRecordedOutput(Path trace) throws IOException {
         var written = Files.readString(trace);
 

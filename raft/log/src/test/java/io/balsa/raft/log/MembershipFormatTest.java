@@ -62,7 +62,7 @@ class MembershipFormatTest {
         "010100020000000000000002000000000000000100000000, member id 1 follows 2",
         "0101000100000000000000000000, member id 0 follows 0",
         "01000000000100000000000000010001ff, an address is not UTF-8",
-        "0100000000010000000000000001000561, in the middle"
+        "0100000000010000000000000001000561, truncated after 17 bytes"
     })
     void rejectsInvalidEncodings(String hex, String reason) {
         var bytes = ByteBuffer.wrap(HexFormat.of().parseHex(hex));

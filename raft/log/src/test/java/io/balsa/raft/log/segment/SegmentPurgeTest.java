@@ -131,7 +131,7 @@ class SegmentPurgeTest {
         }
         assertThatThrownBy(() -> SegmentedLog.open(disk, SEGMENT_BYTES))
                 .isInstanceOf(CorruptLogException.class)
-                .hasMessageContaining("behind 1/6");
+                .hasMessageContaining("after 1/6");
     }
 
     @Test
