@@ -164,7 +164,7 @@ class ConfigReaderTest {
                 .hasMessageEndingWith(
                         ": cluster.expected_voters mismatch: expected=3, actual=1 (self + peers)");
         assertThatThrownBy(() -> parse("node.listen_addr = \"2380\""))
-                .hasMessageEndingWith(": write host:port, as in 127.0.0.1:2379 or [::1]:2379");
+                .hasMessageEndingWith(": expected host:port, as in 127.0.0.1:2379 or [::1]:2379");
     }
 
     /// Its configuration lists the initial members, including the one that it replaces.
