@@ -95,7 +95,7 @@ class KeyValueRoutesTest {
         assertThat(send("POST", "/kv/read", "{\"key\":\"k\"}")).contains("\"2\"");
 
         assertThat(write("{'key':'k','value':'3','serial':9,'session':'t','opens':false}"))
-                .startsWith("409 {\"Err\":\"session is not known");
+                .startsWith("409 {\"Err\":\"session is unknown");
         assertThat(
                         write(
                                 "{'key':'k','value':'3','serial':9,'session':'s',"
