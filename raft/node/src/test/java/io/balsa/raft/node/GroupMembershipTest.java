@@ -134,7 +134,7 @@ class GroupMembershipTest {
 
         assertThat(reason(rejected))
                 .isEqualTo(new ChangeRejection.MembershipMismatch(new EntryId(1, 1)));
-        assertThat(rejected.exceptionNow()).hasMessageContaining("that of entry 1/1 now");
+        assertThat(rejected.exceptionNow()).hasMessageContaining("now that of entry 1/1");
     }
 
     @Test

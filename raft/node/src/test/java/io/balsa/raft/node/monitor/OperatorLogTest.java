@@ -82,7 +82,7 @@ class OperatorLogTest {
                 .containsExactly(
                         "WARN member 2 stepped down as leader of term 1. Last contact:"
                                 + " member 1 1100 ms ago, member 3 never; a leader"
-                                + " must hear a majority every 1000 ms");
+                                + " must hear from a majority every 1000 ms");
     }
 
     private static FollowerStatus heardAt(long time) {
