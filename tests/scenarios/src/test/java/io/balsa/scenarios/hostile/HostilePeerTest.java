@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 @Tag("nightly")
 class HostilePeerTest {
     private static final int NON_MEMBER = 9;
+    private static final String TERM_OUT_OF_RANGE = "term is between 0 and 2^62";
     private static final int CONNECTIONS_PER_PORT = 300;
 
     @RegisterExtension private final Cluster cluster = new Cluster();
@@ -42,9 +43,9 @@ class HostilePeerTest {
 
         for (var member : cluster.members()) {
             assertThat(new HostilePeer(member).sendHeartbeat(NON_MEMBER, Long.MAX_VALUE))
-                    .containsPattern("term is not.*beyond");
+                    .contains(TERM_OUT_OF_RANGE);
         }
-        assertThat(first.sendHeartbeat(2, Long.MAX_VALUE)).containsPattern("term is not.*beyond");
+        assertThat(first.sendHeartbeat(2, Long.MAX_VALUE)).contains(TERM_OUT_OF_RANGE);
         assertUndisturbed(before);
 
         for (var member : cluster.members()) {

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 class FileDescriptorLimitTest {
-    private static final int OPEN_FILES_MAX = 300;
+    private static final int OPEN_FILES_MAX = 400;
     private static final int IDLE_CONNECTIONS = 600;
 
     @RegisterExtension private final Cluster cluster = new Cluster();
