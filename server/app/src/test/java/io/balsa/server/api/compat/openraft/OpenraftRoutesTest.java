@@ -98,7 +98,7 @@ class OpenraftRoutesTest {
         assertThat(reply.body()).isEqualTo("the field \"key\" must be text");
         assertThat(http.post(server, "/write", "{")).startsWith("400 malformed JSON at line 1");
         assertThat(http.post(server, "/read", "foo")).startsWith("400 malformed JSON");
-        assertThat(http.post(server, "/read", "{}")).startsWith("400 the body is the key");
+        assertThat(http.post(server, "/read", "{}")).startsWith("400 the body must be the key");
         assertThat(http.post(server, "/init", "'h:1'")).startsWith("400 the initial members must");
         assertThat(http.post(server, "/add-learner", "[2]")).startsWith("400 a learner is written");
         assertThat(http.post(server, "/change-membership", "['1']"))
