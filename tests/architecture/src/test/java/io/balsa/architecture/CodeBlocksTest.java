@@ -17,10 +17,7 @@ class CodeBlocksTest {
     private static final Pattern FENCED =
             Pattern.compile("(?ms)^(?: *<!-- (?!setup: )([^\n]*) -->\n)? *```(\\w*)\n(.*?)^ *```$");
 
-    /// After a blank line, four spaces start a code block, except inside a list item.
-    private static final Pattern INDENTED = Pattern.compile("\n\n {4} *[^ \n][^\n]*");
-
-    private static final Pattern LIST_ITEM = Pattern.compile("(?s)(.*\n)?(-|\\d+\\.) .*");
+    private static final Pattern LIST_ITEM = Pattern.compile("(-|\\d+\\.) .*");
     private static final Pattern COMMAND =
             Pattern.compile("(?m)^ *(\\$ |\\./balsa |balsa |curl |mvn |etcdctl |scripts/)");
     private static final Pattern ARTIFACT =
@@ -49,26 +46,23 @@ class CodeBlocksTest {
 
     @Test
     void everyBlockIsFenced() {
-        var indented = new ArrayList<String>();
-        for (var page : pages()) {
-            var prose = FENCED.matcher(SourceTree.read(page)).replaceAll("");
-            INDENTED.matcher(prose.replaceAll("(?m)^ *<!--.*-->$", ""))
-                    .results()
-                    .filter(line -> !isInList(line, prose))
-                    .forEach(line -> indented.add(SourceTree.name(page) + line.group()));
-        }
-
-        assertThat(indented).isEmpty();
+        assertThat(pages().stream().flatMap(page -> indentedBlocks(page).stream())).isEmpty();
     }
 
-    /// Whether the line continues a list item: the last line without indentation starts one.
-    private static boolean isInList(MatchResult line, String prose) {
-        var before = prose.substring(0, prose.indexOf(line.group().strip())).lines().toList();
-        return !line.group().startsWith("\n\n" + " ".repeat(6))
-                && before.reversed().stream()
-                        .filter(earlier -> !earlier.isEmpty() && !earlier.startsWith(" "))
-                        .limit(1)
-                        .anyMatch(LIST_ITEM.asMatchPredicate());
+    /// After a blank line, four spaces start a code block. In a list item, it takes six or more.
+    private static List<String> indentedBlocks(Path page) {
+        var found = new ArrayList<String>();
+        var indentation = 4;
+        var previous = "";
+        for (var line : FENCED.matcher(SourceTree.read(page)).replaceAll("").lines().toList()) {
+            if (previous.isEmpty() && line.startsWith(" ".repeat(indentation))) {
+                found.add(SourceTree.name(page) + ": " + line.strip());
+            } else if (!line.isEmpty() && !line.startsWith(" ")) {
+                indentation = LIST_ITEM.matcher(line).matches() ? 6 : 4;
+            }
+            previous = line;
+        }
+        return found;
     }
 
     @Test
