@@ -123,7 +123,7 @@ export function health(members) {
             level: 'warning',
             state: t('Member {0} is unreachable. The cluster is available.', names),
             advice: left > needed
-                ? many(left - needed, 'It can tolerate one more failure. Start the member reload, or remove it.',
+                ? many(left - needed, 'It can tolerate one more failure. Restart the member, or remove it.',
                     'It can tolerate {0} more failures. Restart the member, or remove it.')
                 : t('One more voter failure would lose quorum. Restart the member, or remove it.'),
         };

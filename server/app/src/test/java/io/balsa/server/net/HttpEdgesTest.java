@@ -109,8 +109,8 @@ class HttpEdgesTest {
                                 + "6\r\nabcdef\r\n5\r\nghijk\r\n0\r\n\r\n");
 
         assertThat(fitting).startsWith("HTTP/1.1 200 ").endsWith("x".repeat(10));
-        assertThat(declared).startsWith("HTTP/1.1 413 ").contains("more than 10 bytes");
-        assertThat(chunked).startsWith("HTTP/1.1 413 ").contains("more than 10 bytes");
+        assertThat(declared).startsWith("HTTP/1.1 413 ").contains("exceeds 10 bytes");
+        assertThat(chunked).startsWith("HTTP/1.1 413 ").contains("exceeds 10 bytes");
     }
 
     @Test

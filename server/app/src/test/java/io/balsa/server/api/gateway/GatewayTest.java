@@ -76,7 +76,7 @@ class GatewayTest {
                 "{'key':'YQ==','keys_only':1}      | line 1, column 27: /keys_only must be",
                 "{'key':'YQ==','sort_order':'UP'}  | must be one of NONE, ASCEND, DESCEND",
                 "[]                                | line 1, column 1: the body must be",
-                "{'key':'YQ=='} {'key':'YQ=='}     | after the end of the JSON object",
+                "{'key':'YQ=='} {'key':'YQ=='}     | after the JSON object",
             })
     void saysWhereARequestIsWrong(String body, String reason) throws Exception {
         var reply = http.post(members.alone(), "/v3/kv/range", body);

@@ -100,7 +100,7 @@ class OpenraftRoutesTest {
         assertThat(http.post(server, "/read", "foo")).startsWith("400 malformed JSON");
         assertThat(http.post(server, "/read", "{}")).startsWith("400 the body must be the key");
         assertThat(http.post(server, "/init", "'h:1'")).startsWith("400 the initial members must");
-        assertThat(http.post(server, "/add-learner", "[2]")).startsWith("400 a learner is written");
+        assertThat(http.post(server, "/add-learner", "[2]")).startsWith("400 a learner must have");
         assertThat(http.post(server, "/change-membership", "['1']"))
                 .startsWith("400 a member id must be a positive integer, not \"1\"");
     }
