@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "example",
         description = {
-            "Prints a working configuration file that documents every key:",
+            "Prints a working configuration file that documents every key.",
             "balsa config example > config.toml; balsa serve --config config.toml"
         })
 public final class ExampleCommand implements Callable<Integer> {

@@ -17,9 +17,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "etcd",
         description = {
-            "Runs one member with etcd's configuration: its flags,"
-                    + " environment variables (ETCD_…)",
-            "or configuration file (--config-file). Unsupported flags are" + " rejected."
+            "Runs one member with etcd's configuration.",
+            "Reads etcd's flags, environment variables (ETCD_…) or configuration file",
+            "(--config-file). Unsupported flags are rejected."
         })
 public final class EtcdCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
