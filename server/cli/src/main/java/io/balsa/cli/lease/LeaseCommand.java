@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "lease",
         description = {
-            "Grants, renews and revokes leases. When a lease expires or is" + " revoked, the keys",
-            "attached with 'balsa put --lease' are deleted."
+            "Grants, renews and revokes leases.",
+            "When a lease expires or is revoked, its keys ('balsa put --lease') are deleted."
         },
         subcommands = {
             LeaseGrantCommand.class,
