@@ -82,7 +82,6 @@
 
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.5.0</archunit.version>
-    <armeria.version>1.36.0</armeria.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
@@ -329,16 +328,6 @@
         <groupId>io.swagger.parser.v3</groupId>
         <artifactId>swagger-parser-v3</artifactId>
         <version>${swagger-parser.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.linecorp.armeria</groupId>
-        <artifactId>armeria-grpc</artifactId>
-        <version>${armeria.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-grpcio-server</artifactId>
-        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>org.mvnpm</groupId>

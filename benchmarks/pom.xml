@@ -9,12 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>balsa-benchmarks</artifactId>
-  <description>Measurements, and side-by-side runs against others.</description>
-
-  <properties>
-    <!-- The other stacks' classes name annotations that they do not bring along. -->
-    <lint>all,-processing,-missing-explicit-ctor,-classfile</lint>
-  </properties>
+  <description>Benchmarks, and comparisons with other systems.</description>
 
   <dependencies>
     <dependency>
@@ -51,16 +46,6 @@
       <artifactId>grpc-netty</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-io_uring</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-io_uring</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
@@ -68,16 +53,6 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
-    </dependency>
-
-    <!-- The other server stacks, so that the choice can be measured again. -->
-    <dependency>
-      <groupId>com.linecorp.armeria</groupId>
-      <artifactId>armeria-grpc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-grpcio-server</artifactId>
     </dependency>
   </dependencies>
 
