@@ -117,8 +117,8 @@ class ReachabilityTest {
         assertThat(lines.stream().map(ReachabilityTest::text))
                 .anyMatch(text ->
                         text.startsWith(
-                                "member 2 at 127.0.0.1:1 is still unreachable: it does"
-                                        + " not accept the certificate"));
+                                "member 2 at 127.0.0.1:1 is still unreachable: it rejected"
+                                        + " the presented certificate"));
     }
 
     private static String text(SubstituteLoggingEvent line) {
