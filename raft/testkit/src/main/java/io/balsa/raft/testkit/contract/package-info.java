@@ -23,21 +23,21 @@
 ///   `RestoredStateTest#takesTheMembershipOfTheLogThatIsNewerThanThatOfTheSnapshot`
 /// - `get_initial_state_membership_from_sm_inlog_is_smaller`:
 ///   `RestoredStateTest#takesTheMembershipOfTheSnapshotThatIsNewerThanThatOfTheLog`,
-///   `#takesTheMembershipOfTheSnapshotWhenTheLogHasNoneBehindIt`
+///   `#takesTheMembershipOfTheSnapshotWhenTheLogHasNoneAfterIt`
 /// - `get_initial_state_with_state`: `remembersBallotAndLogTogether`
 /// - `get_initial_state_last_log_gt_sm`: `purgesAPrefix`
 /// - `get_initial_state_last_log_lt_sm`: `continuesAfterAnEntryItNeverHad`
 /// - `get_initial_state_inverted_log_order`:
-///   `RestoredStateTest#refusesASnapshotOfAnEarlierTermThanTheLogBeginsWith`; what was not
+///   `RestoredStateTest#rejectsASnapshotOfAnEarlierTermThanTheLogBeginsWith`; what was not
 ///   committed may be of a later term:
 ///   `#dropsWhatALaterLeaderHadWrittenHereAloneBeforeTheSnapshotEnds`
 /// - `get_initial_state_conflict_at_same_index`:
-///   `RestoredStateTest#refusesASnapshotThatEndsWithAnotherEntryThanTheLogBeginsBehind`; what was
-///   not committed may differ: `#beginsAnewBehindASnapshotThatTheLogContradicts`
+///   `RestoredStateTest#rejectsASnapshotThatConflictsWithTheBaseOfTheLog`; what was not committed
+///   may differ: `#resetsALogThatConflictsWithTheSnapshot`
 /// - `get_initial_state_log_ids`, `get_log_id`: `remembersTermsAndSizes`,
 ///   `remembersTermsAndSizesAfterItsBase`
 /// - `get_initial_state_re_apply_committed`: no store keeps the commit index, because the group
-///   tells it again: `RestoredStateTest#appliesWhatWasCommittedBehindTheSnapshotOnceMore`
+///   tells it again: `RestoredStateTest#appliesWhatWasCommittedAfterTheSnapshotOnceMore`
 /// - `save_vote`: `remembersTheLastBallot`, `changesTheBallotAloneWithoutTouchingTheLog`
 /// - `get_log_entries`, `entries_stream`: `readsBackWhatWasAppended`
 /// - `limited_get_log_entries`: `readsNoMoreThanFitsButAtLeastOne`
@@ -59,7 +59,7 @@
 ///   `restoresASnapshotAndContinuesIdentically`
 /// - `apply_single`, `apply_multiple`: `goesThroughTheSameStatesWithTheSameCommands`
 /// - `last_applied_state`: `hasTheEffectOfACommandWithItsIdWhereverThePowerFails`, and in raft-node
-///   `DurableStateMachineTest#goesOnWhereItStandsInTheLog`, checked by
+///   `DurableStateMachineTest#resumesAtItsPositionInTheLog`, checked by
 ///   [io.balsa.raft.node.CheckedStateMachine]; the membership with it:
 ///   `DurableStateMachineTest#knowsTheMembershipThatItHasPassedInTheLog`,
 ///   `#keepsTheMembershipOfTheSnapshotThatItHasPassed`
