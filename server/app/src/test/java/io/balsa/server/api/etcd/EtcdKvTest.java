@@ -122,7 +122,7 @@ class EtcdKvTest {
                                                         .setRangeEnd(copyFromUtf8("l"))
                                                         .setResult(CompareResult.GREATER))
                                         .build()))
-                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: transaction looks at too");
+                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: transaction visits too");
         assertThatThrownBy(() -> strict.range(all.build()))
                 .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: response is too large");
         assertThat(strict.range(range("k0").build()).getKvs(0).getVersion()).isEqualTo(1);
