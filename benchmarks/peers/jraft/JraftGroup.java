@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
-/// SOFAJRaft with its defaults: Bolt over loopback, its log in RocksDB, each write of it synced.
+/// SOFAJRaft with its defaults: Bolt over loopback, and a RocksDB log with fsync on every write.
 public final class JraftGroup implements Contender {
     private static final String GROUP = "benchmark";
     private static final int MEMBERS = 3;
@@ -41,7 +41,7 @@ public final class JraftGroup implements Contender {
 
     @Override
     public Group start(Path folder) throws Exception {
-        // It does not know today's Logback, and would say so with a stack trace.
+        // It does not support current Logback versions, and would print a stack trace.
         System.setProperty("sofa.middleware.log.disable", "true");
         var peers = new ArrayList<PeerId>();
         for (var number = 0; number < MEMBERS; number++) {

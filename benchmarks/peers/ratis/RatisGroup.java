@@ -28,7 +28,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
-/// Apache Ratis with its defaults: gRPC over loopback, segmented log, each write of it synced.
+/// Apache Ratis with its defaults: gRPC over loopback, and a segmented log with fsync on every
+/// write.
 public final class RatisGroup implements Contender {
     private static final int MEMBERS = 3;
     private static final RaftGroupId GROUP = RaftGroupId.randomId();

@@ -9,11 +9,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Measures durable writes per second for each technique and size: the median of several rounds, in
-/// which the techniques take turns.
+/// Measures durable writes per second for each technique and size, as the median of several
+/// interleaved rounds.
 ///
-/// Options: `folder=…` on the disk to measure, `seconds=…` for each technique, `rounds=…`, and
-/// `only=…`, a part of the titles of the chosen techniques.
+/// Options: `directory=…` on the disk to measure, `seconds=…` per technique, `rounds=…`, and
+/// `only=…`, a regular expression that selects techniques by title.
 public final class DiskComparison {
     private static final int[] SIZES = {512, 4 << 10, 64 << 10, 1 << 20};
     private static final int WARM_UP_WRITES = 20;

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 interface Technique {
     String title();
 
-    /// Creates one or more new files in an empty folder.
+    /// Creates one or more new files in an empty directory.
     Writing start(Path folder, int bytes) throws IOException;
 
-    /// Makes one durable write after the other.
+    /// Performs durable writes sequentially.
     interface Writing extends AutoCloseable {
         /// Writes the next bytes. They are durable when it returns.
         void write() throws IOException;

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
-/// Clients that wait for each answer before they send the next put. They run on the threads that
-/// deliver the answers, like callbacks of an asynchronous program, because one thread for each
-/// client would mostly measure threads.
+/// Closed-loop clients: each waits for its response before sending the next put. They run as
+/// callbacks on the threads that deliver the responses, because a thread per client would mostly
+/// measure context switches.
 final class ClosedLoop {
     static final int KEY_BYTES = 16;
 
@@ -35,7 +35,7 @@ final class ClosedLoop {
     /// The result of a run.
     record Result(long elapsedNanos, Histogram nanos) {}
 
-    /// Keeps `clients` puts in progress for this time, and then waits for the remaining answers.
+    /// Keeps `clients` puts in flight for the given time, then waits for the remaining responses.
     Result run(int clients, long forNanos) throws InterruptedException {
         nanos.reset();
         var begin = System.nanoTime();

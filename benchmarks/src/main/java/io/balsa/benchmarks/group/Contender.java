@@ -6,15 +6,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 
-/// A candidate: a system that replicates commands among three members in one process.
+/// A system under test, which replicates commands among three members in one process.
 public interface Contender {
     /// The name on the command line and in tables.
     String name();
 
-    /// Its parts: versions, transport, log, and what is durable when it answers.
+    /// A description: versions, transport, log, and what is durable when a write is acknowledged.
     String setUp();
 
-    /// Starts three members with their data in the empty folder `folder`. Returns when they have a
+    /// Starts three members with their data in the empty `directory`. Returns once they have a
     /// leader.
     Group start(Path folder) throws Exception;
 
@@ -25,7 +25,7 @@ public interface Contender {
         /// be called from any thread.
         void put(byte[] command, BiConsumer<@Nullable Object, @Nullable Throwable> done);
 
-        /// How often all members together have waited for their disks so far; -1 if unknown.
+        /// The number of fsyncs of all members so far; -1 if unknown.
         default long syncs() {
             return -1;
         }

@@ -11,7 +11,7 @@ import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// All candidates: those of this module, and other libraries if they are on the class path.
+/// All contenders: those of this module, and other libraries if they are on the class path.
 final class Contenders {
     private Contenders() {}
 
@@ -31,7 +31,7 @@ final class Contenders {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "nobody is called %s; there are %s"
+                                "unknown contender %s; choose from %s"
                                         .formatted(name, all().map(Contender::name).toList())));
     }
 

@@ -8,8 +8,8 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.file.Path;
 
-/// The process of one candidate. Each line of its input asks for one turn, and it prints the
-/// figures of that turn. Ends when its input ends.
+/// The process of one contender. Each input line requests one turn, whose results it prints. Exits
+/// at the end of its input.
 final class GroupMain {
     private GroupMain() {}
 
@@ -30,14 +30,14 @@ final class GroupMain {
 
     public static void main(String[] words) throws Exception {
         var answers = System.out;
-        System.setOut(System.err); // What libraries print is no answer.
+        System.setOut(System.err); // Keeps library output out of the results.
         var contender = Contenders.named(words[0]);
         answers.println(contender.setUp());
         try (var group = contender.start(Path.of(words[1]))) {
             answers.println("ready");
             takeTurns(group, answers);
         }
-        System.exit(0); // Others leave threads behind.
+        System.exit(0); // Other libraries leave threads running.
     }
 
     private static void takeTurns(Contender.Group group, PrintStream answers)

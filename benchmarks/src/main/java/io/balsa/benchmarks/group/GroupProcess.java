@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A candidate in a separate process: a [Contender] in [GroupMain], or a program that reads and
-/// prints the same lines.
+/// A contender in a separate process: a [Contender] in [GroupMain], or any executable that speaks
+/// the same line protocol.
 record GroupProcess(
         String name, String setUp, Process process, Writer commands, BufferedReader answers)
         implements AutoCloseable {
@@ -22,7 +22,7 @@ record GroupProcess(
 
     private static final int CLOSE_SECONDS_MAX = 10;
 
-    /// Runs a [Contender] with the same Java as this process.
+    /// Runs a [Contender] on the same JDK as this process.
     static GroupProcess startJava(String name, Path folder, String javaOptions, String classPath)
             throws IOException {
         var command = new ArrayList<String>();
@@ -35,7 +35,7 @@ record GroupProcess(
         return start(name, command);
     }
 
-    /// Returns when the candidate has a leader.
+    /// Returns once the contender has a leader.
     static GroupProcess start(String name, List<String> command) throws IOException {
         var process =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
@@ -51,7 +51,7 @@ record GroupProcess(
         return Measurement.parse(line(answers));
     }
 
-    /// Ends the process by closing its standard input.
+    /// Stops the process by closing its standard input.
     @Override
     public void close() throws IOException {
         commands.close();
@@ -68,7 +68,7 @@ record GroupProcess(
     private static String line(BufferedReader answers) throws IOException {
         var line = answers.readLine();
         if (line == null) {
-            throw new EOFException("a contender has ended, see above why");
+            throw new EOFException("a contender has exited; see its output above");
         }
         return line;
     }

@@ -4,15 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The state machine of all candidates: a hash map with keys of 16 bytes. Only for one thread.
+/// The state machine of all contenders: a hash map with 16-byte keys. Not thread-safe.
 public final class KeyValueTable {
     private final Map<Key, byte[]> values = new HashMap<>();
 
     private record Key(long high, long low) {
         private static final long SPREAD = 0x9E37_79B9_7F4A_7C15L;
 
-        /// The default hash of a record would give the same value for many keys that differ in a
-        /// few digits.
+        /// A record's default hash would collide for many keys that differ in a few digits.
         @Override
         public int hashCode() {
             return (int) ((((high * SPREAD) ^ low) * SPREAD) >>> Integer.SIZE);

@@ -13,17 +13,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Compares groups of three. Clients wait for each answer before they send the next put to the
-/// leader. Candidates take turns in one run, so that other work on the machine affects all of them.
-/// Each figure is the median of the candidate's turns, and each row ends with the ratio of its
-/// puts/s to those of the first candidate. The last table has the ratios of Balsa to each of the
-/// others, round by round.
+/// Compares three-member Raft groups under a closed-loop load on the leader. Contenders take turns
+/// within one run, so that background noise affects all of them. Each result is the median of a
+/// contender's turns, and each row ends with its throughput relative to the first contender. The
+/// last table has the per-round ratios of Balsa to each of the others.
 ///
 /// Arguments, all optional: `contenders=` names, `clients=` numbers of clients, `value=` bytes (0:
-/// an empty command without a key), `rounds=`, `seconds=` of each turn, `warmup=` seconds,
-/// `folder=` for data, `java=` options of each process, `path.NAME=` the class path of a candidate
-/// that needs its own, `program.NAME=` the file of one that is no Java. A name may end in `@` and a
-/// word, so that two builds of one candidate can take part. See benchmarks/README.md.
+/// an empty command without a key), `rounds=`, `seconds=` per turn, `warmup=` seconds, `directory=`
+/// for data, `java=` JVM options of each process, `path.NAME=` a contender's own class path,
+/// `program.NAME=` the executable of a non-Java contender. A name may end in `@` and a label, to
+/// compare two builds of one contender. `benchmarks/run` sets these arguments.
 public final class LibraryComparison {
     private static final Map<String, String> DEFAULTS =
             Map.of(
@@ -62,7 +61,7 @@ public final class LibraryComparison {
 
     private void run(Path data) throws IOException {
         System.out.printf(
-                "Java %s, %d cores, java options %s, values of %s bytes, %s rounds of %s s%n",
+                "Java %s, %d cores, JVM options %s, values of %s bytes, %s rounds" + " of %s s%n",
                 Runtime.version(),
                 Runtime.getRuntime().availableProcessors(),
                 text("java"),
@@ -99,7 +98,7 @@ public final class LibraryComparison {
         return GroupProcess.startJava(name, folder, text("java"), path);
     }
 
-    /// Runs each load twice, because Java compiles much again when the load changes.
+    /// Runs each load twice, because a change of load triggers recompilation.
     private void warmUp(GroupProcess contender) throws IOException {
         var loads = list("clients");
         var nanos = nanos("warmup") / WARM_UP_PASSES / loads.size();
@@ -117,7 +116,7 @@ public final class LibraryComparison {
                 "surefire.test.class.path", System.getProperty("java.class.path"));
     }
 
-    /// Prints the figures of each candidate, and returns the ratios of one to the others.
+    /// Prints the results of each contender, and returns the rows of ratios.
     private String compare(int clients) throws IOException {
         var figures = new LinkedHashMap<String, List<Measurement>>();
         for (var round = 0; round < Integer.parseInt(text("rounds")); round++) {
@@ -163,7 +162,7 @@ public final class LibraryComparison {
                 options.put(pair[0], pair[pair.length - 1]);
             } else if (options.replace(pair[0], pair[pair.length - 1]) == null) {
                 throw new IllegalArgumentException(
-                        "unknown option %s, known are %s".formatted(word, options.keySet()));
+                        "unknown option %s; choose from %s".formatted(word, options.keySet()));
             }
         }
         return options;

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 
-/// The figures of one turn. CPU time and allocation are per put, and include the clients and all
+/// The results of one turn. CPU time and allocation are per put, and include the clients and all
 /// three members.
 ///
 /// @param bytes allocated, negative if unknown
-/// @param syncsPerSecond of all members together, negative if unknown
+/// @param syncsPerSecond fsyncs of all members together, negative if unknown
 record Measurement(
         double putsPerSecond,
         double p50Micros,
@@ -52,7 +52,7 @@ record Measurement(
                         .toList());
     }
 
-    /// A row of the table with [#HEADING]: the median of each figure.
+    /// A table row under [#HEADING]: the median of each column.
     static String row(List<Measurement> turns) {
         var sorted = turns.stream().mapToDouble(Measurement::putsPerSecond).sorted().toArray();
         return "%,.0f | %,.0f..%,.0f | %,.0f | %,.0f | %.2f | %s | %s"

@@ -7,15 +7,15 @@ import java.util.StringJoiner;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/// The ratios of one candidate to each of the others in the same round: the median of the rounds,
-/// then the smallest and the largest.
+/// The ratios of one contender to each of the others in the same round: median, minimum and
+/// maximum.
 final class Ratios {
     static final String HEADING = "puts/s | p99 | CPU/put";
 
     private Ratios() {}
 
-    /// One row for each candidate of Balsa with each other one. Without Balsa, the first candidate
-    /// takes its place.
+    /// One row for each Balsa contender and each other contender. If there is no Balsa contender,
+    /// the first one is used.
     static String rows(int clients, List<String> names, Map<String, List<Measurement>> turns) {
         var own = names.stream().filter(name -> name.startsWith("balsa")).toList();
         var others = new ArrayList<>(names);

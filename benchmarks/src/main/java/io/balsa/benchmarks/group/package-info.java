@@ -1,7 +1,7 @@
-/// Compares replicated groups under load in one run.
+/// Compares Raft implementations under load.
 ///
 /// Start with [io.balsa.benchmarks.group.LibraryComparison]. It runs each
-/// [io.balsa.benchmarks.group.Contender] in a separate process, and they take turns.
+/// [io.balsa.benchmarks.group.Contender] in a separate process, in alternating rounds.
 @NullMarked
 package io.balsa.benchmarks.group;
 

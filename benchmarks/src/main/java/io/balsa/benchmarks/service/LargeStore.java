@@ -22,10 +22,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/// Fills a store, also with more than fits into the heap. Then it writes and reads at random while
-/// a snapshot is written and old revisions are compacted, and says how long commands took.
+/// Fills a store, possibly beyond the size of the heap, and then reports the latency of random
+/// writes and reads, with compaction and during a snapshot.
 ///
-/// Options: `engine=rocksdb` or `memory`, `mib=…` of values, `folder=…` for RocksDB.
+/// Options: `engine=rocksdb` or `memory`, `mib=…` of values, `directory=…` for RocksDB.
 public final class LargeStore {
     private static final int VALUE_BYTES = 1_024;
     private static final int HISTORY_REVISIONS = 10_000;
@@ -127,7 +127,7 @@ public final class LargeStore {
         read(KeyRange.from(key(random.nextInt(keys))), PAGE);
     }
 
-    /// Writes a snapshot to nowhere, on another thread.
+    /// Writes a snapshot to a null stream, on another thread.
     private Thread snapshot() {
         var view = store.view();
         return Thread.ofPlatform()

@@ -42,7 +42,7 @@ import java.util.stream.Gatherers;
 
 /// A running server, used through etcd's API.
 final class RunningServer implements AutoCloseable {
-    private static final double TICKS_PER_SECOND = 100; // As Linux tells them.
+    private static final double TICKS_PER_SECOND = 100; // The index of `utime` in `/proc/PID/stat`.
     private static final int USER_TICKS = 13;
     private static final int IN_PROGRESS_MAX = 500;
     private static final Pattern HEAP = Pattern.compile("(?:Total +\\d+ +|# HeapAlloc = )(\\d+)");
@@ -54,7 +54,7 @@ final class RunningServer implements AutoCloseable {
     private final LongAdder created = new LongAdder();
     private final LongAdder events = new LongAdder();
 
-    /// @param description such as `etcd=127.0.0.1:2379@4711`, with the id of its process
+    /// @param description such as `etcd=127.0.0.1:2379@4711`, where 4711 is the process ID
     RunningServer(String description) {
         var parts = description.split("[=:@]", -1);
         name = parts[0];
@@ -71,8 +71,8 @@ final class RunningServer implements AutoCloseable {
         return name;
     }
 
-    /// Creates watches of prefixes, the same number on each stream, and returns when all of them
-    /// have begun.
+    /// Creates prefix watches, spread evenly over the streams, and returns once all are
+    /// established.
     void watch(List<String> prefixes, int streamCount) throws InterruptedException {
         for (var i = 0; i < streamCount; i++) {
             var stream = channel.newCall(WatchCount.METHOD, CallOptions.DEFAULT);
@@ -94,13 +94,13 @@ final class RunningServer implements AutoCloseable {
         }
     }
 
-    /// The first key after those that begin with a prefix.
+    /// The exclusive end of a prefix's key range.
     private static String afterPrefix(String prefix) {
         var last = prefix.length() - 1;
         return prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
     }
 
-    /// Ends all watches.
+    /// Cancels all watches.
     void endWatches() {
         streams.forEach(stream -> stream.cancel("measured", null));
         streams.clear();
@@ -111,10 +111,10 @@ final class RunningServer implements AutoCloseable {
         return events.sum();
     }
 
-    /// Writes keys in turns for this time, with a fixed number of requests in progress. Returns the
-    /// number of keys written.
+    /// Writes the keys round-robin for the given time, with a fixed number of requests in flight.
+    /// Returns the number of keys written.
     ///
-    /// @param together the keys of one request: a put for 1, and otherwise a transaction
+    /// @param keysPerRequest 1 for single puts, more for transactions
     long write(List<String> keys, int together, int inFlight, long nanos)
             throws InterruptedException {
         var value = copyFromUtf8("v".repeat(100));
@@ -139,8 +139,8 @@ final class RunningServer implements AutoCloseable {
         return together * new Writers<>(KVGrpc.getTxnMethod(), transactions).run(inFlight, nanos);
     }
 
-    /// Each answer sends the next request, so that the load takes little from the server's
-    /// processors.
+    /// Each response triggers the next request, so that the load generator takes little CPU from
+    /// the server.
     private final class Writers<Q, A> extends ClientCall.Listener<A> {
         private final MethodDescriptor<Q, A> method;
         private final List<Q> requests;
@@ -171,7 +171,7 @@ final class RunningServer implements AutoCloseable {
         private void next() {
             var call = channel.newCall(method, CallOptions.DEFAULT);
             call.start(this, new Metadata());
-            call.request(2); // One answer, and room to notice a second.
+            call.request(2); // One response, and one more to detect a duplicate.
             call.sendMessage(requests.get(sent.getAndIncrement() % requests.size()));
             call.halfClose();
         }
@@ -191,7 +191,7 @@ final class RunningServer implements AutoCloseable {
         }
     }
 
-    /// Grants leases with these ids, which last for an hour.
+    /// Grants leases with IDs 1 to `count` and a TTL of one hour.
     void grant(int count) throws Exception {
         var stub = LeaseGrpc.newFutureStub(channel);
         var grants = new ArrayList<ListenableFuture<?>>();
@@ -204,7 +204,7 @@ final class RunningServer implements AutoCloseable {
         }
     }
 
-    /// Waits for an earlier request, because etcd refuses too many at once.
+    /// Limits the requests in flight, because etcd rejects too many concurrent ones.
     private static void add(List<ListenableFuture<?>> requests, ListenableFuture<?> next)
             throws Exception {
         requests.add(next);
@@ -213,7 +213,7 @@ final class RunningServer implements AutoCloseable {
         }
     }
 
-    /// Renews these leases once over one stream, and waits for the answers.
+    /// Renews each lease once over one stream, and waits for the responses.
     void renew(int count) throws InterruptedException {
         var answers = new CountDownLatch(count);
         var requests =
@@ -239,7 +239,7 @@ final class RunningServer implements AutoCloseable {
     }
 
     /// Lists a prefix in pages, all at the revision of the first page, as Kubernetes does. Returns
-    /// the number of pairs.
+    /// the number of keys.
     int list(String prefix, int pageSize) {
         var stub = KVGrpc.newBlockingStub(channel);
         var next = copyFromUtf8(prefix);
@@ -290,7 +290,7 @@ final class RunningServer implements AutoCloseable {
         return ticks / TICKS_PER_SECOND;
     }
 
-    /// What is in the server's heap after a garbage collection. etcd needs `--enable-pprof`.
+    /// The server's live heap after a garbage collection. etcd needs `--enable-pprof`.
     long heapBytes() throws IOException {
         var program = Path.of("/proc", "" + pid, "exe").toRealPath();
         try (var report =
@@ -308,7 +308,7 @@ final class RunningServer implements AutoCloseable {
                                 .openStream()) {
             var total = HEAP.matcher(new String(report.readAllBytes(), UTF_8));
             if (!total.find()) {
-                throw new IOException(name + " does not tell the size of its heap");
+                throw new IOException(name + " did not report its heap size");
             }
             return Long.parseLong(total.group(1));
         }

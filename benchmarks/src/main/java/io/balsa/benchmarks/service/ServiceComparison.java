@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Compares running servers: the events of many watches of one prefix, and of a prefix each, the
-/// memory of idle watches, the renewals of many leases, and long lists in pages.
+/// Compares running servers: event delivery to many watches on one prefix and on separate prefixes,
+/// the memory of idle watches, lease renewals, and paginated lists.
 public final class ServiceComparison {
-    /// As Kubernetes asks for them.
+    /// The page size that Kubernetes uses.
     private static final int PAGE_SIZE = 500;
 
-    /// The puts of a transaction. With one, the call costs more than the event.
+    /// Puts per transaction. With single puts, the RPC costs more than the event.
     private static final int TOGETHER = 10;
 
     private static final int LISTED_BYTES = 1_000;
@@ -26,12 +26,10 @@ public final class ServiceComparison {
         this.options = options;
     }
 
-    /// Prints one line for each round and server.
+    /// Prints one line per round and server.
     ///
-    /// @param arguments servers such as `etcd=127.0.0.1:2379@4711`, with the id of the server's
-    ///   process, and `watches=1000`, `streams=10`, `idle=100000`, `leases=10000`, `listed=10000`,
-    ///   `writes=64` in progress, `seconds=5`, `rounds=3`, and `warmup=60`, the seconds of load on
-    ///   each server before the first round
+    /// @param arguments servers such as `etcd=127.0.0.1:2379@4711`, where 4711 is the process ID,
+    ///   and options as `name=value`; see `benchmarks/run services --help`
     public static void main(String[] arguments) throws Exception {
         var options =
                 new TreeMap<>(
@@ -50,12 +48,12 @@ public final class ServiceComparison {
                         .toList();
         var comparison = new ServiceComparison(options);
         comparison.idle(servers);
-        comparison.events("a prefix each", servers, true, 1);
+        comparison.events("separate prefixes", servers, true, 1);
         comparison.events("one prefix", servers, false, 1);
         comparison.renewals(servers);
         comparison.lists(servers);
-        // Last, because the servers go on with its many writes in the background.
-        comparison.events("a prefix each, by " + TOGETHER, servers, true, TOGETHER);
+        // Last, because its many writes leave the servers with background work.
+        comparison.events("separate, txn of " + TOGETHER, servers, true, TOGETHER);
 
         servers.forEach(RunningServer::close);
         System.exit(0);
@@ -65,7 +63,7 @@ public final class ServiceComparison {
         return options.getOrDefault(name, 0);
     }
 
-    /// @param together the keys that one request writes
+    /// @param keysPerRequest 1 for single puts, more for transactions
     private void events(
             String what, List<RunningServer> servers, boolean isPrefixEach, int together)
             throws Exception {
@@ -89,8 +87,8 @@ public final class ServiceComparison {
                 var seconds = (System.nanoTime() - start) / 1e9;
                 var events = writes * load.eventsOfWrite;
                 System.out.printf(
-                        "%-10s %d watches of %-20s %,9.0f writes/s %,11.0f events/s %8.2f µs of"
-                                + " processor time for an event%n",
+                        "%-10s %d watches, %-20s %,9.0f writes/s %,11.0f events/s %8.2f"
+                                + " µs CPU per event%n",
                         server.name(),
                         watched.size(),
                         what,
@@ -104,7 +102,7 @@ public final class ServiceComparison {
 
     private record Load(List<String> keys, int together, int eventsOfWrite) {}
 
-    /// Writes for so many seconds, waits for all events, and returns the number of writes.
+    /// Writes for the given time, waits for all events, and returns the number of writes.
     private long write(RunningServer server, Load load, int seconds) throws InterruptedException {
         var before = server.events();
         var writes =
@@ -156,19 +154,19 @@ public final class ServiceComparison {
                         1,
                         () -> {
                             if (server.list("listed/", PAGE_SIZE) != listed) {
-                                throw new IllegalStateException("the list is not complete");
+                                throw new IllegalStateException("the list is incomplete");
                             }
                         });
             }
         }
     }
 
-    /// Something that takes a while.
+    /// The operation to measure.
     private interface Work {
         void run() throws Exception;
     }
 
-    /// Repeats `work`, which does something `times` times.
+    /// Repeats `work`, each run of which counts as `times` operations.
     private void measure(RunningServer server, String what, String each, int times, Work work)
             throws Exception {
         var cpu = server.cpuSeconds();
@@ -180,7 +178,7 @@ public final class ServiceComparison {
             count += times;
         }
         System.out.printf(
-                "%-10s %-22s %,11.0f/s %,11.2f µs of processor time for a %s%n",
+                "%-10s %-22s %,11.0f/s %,11.2f µs CPU per %s%n",
                 server.name(),
                 what,
                 count / ((System.nanoTime() - start) / 1e9),

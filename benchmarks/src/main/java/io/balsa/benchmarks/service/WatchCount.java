@@ -13,11 +13,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/// What a comparison needs of a watch response. Reading the whole response would cost the client
-/// more than the server, and the comparison would measure the client.
+/// The part of a watch response that the benchmark needs. Decoding the whole response would make
+/// the client the bottleneck.
 ///
-/// @param isCreated does it confirm a new watch?
-/// @param events how many events it has
+/// @param isCreated whether it confirms a new watch
+/// @param events its number of events
 record WatchCount(boolean isCreated, int events) {
     static final MethodDescriptor<WatchRequest, WatchCount> METHOD =
             WatchGrpc.getWatchMethod().toBuilder(
@@ -25,7 +25,8 @@ record WatchCount(boolean isCreated, int events) {
                             new Marshaller<WatchCount>() {
                                 @Override
                                 public InputStream stream(WatchCount response) {
-                                    throw new UnsupportedOperationException("a client sends none");
+                                    throw new UnsupportedOperationException(
+                                            "a client does not send responses");
                                 }
 
                                 @Override

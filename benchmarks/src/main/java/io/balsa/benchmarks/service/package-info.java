@@ -1,5 +1,5 @@
-/// Measures what Balsa and etcd do beside puts and gets, in turns and through etcd's API: watches,
-/// leases and long lists. Start with [ServiceComparison].
+/// Compares Balsa and etcd on watches, leases and paginated lists, through etcd's API. Start with
+/// [ServiceComparison].
 @NullMarked
 package io.balsa.benchmarks.service;
 

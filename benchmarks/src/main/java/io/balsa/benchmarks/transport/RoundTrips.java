@@ -25,8 +25,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
-/// The messages of a leader without the rest of Raft. Member 1 sends entries, and member 2 answers
-/// each message at once. The number of messages in progress is fixed.
+/// A leader's message traffic without the rest of Raft. Member 1 sends entries, and member 2
+/// acknowledges each message immediately. The number of messages in flight is fixed.
 final class RoundTrips {
     private static final MemberId LEADER = MemberId.of(1);
     private static final MemberId FOLLOWER = MemberId.of(2);
@@ -63,7 +63,7 @@ final class RoundTrips {
         follower.link = two.join(GroupId.FIRST, follower);
     }
 
-    /// Sends for this time to warm up, and then for the same time to measure.
+    /// Sends for the given time to warm up, and then as long again to measure.
     Figures run(long seconds) throws InterruptedException {
         send(TimeUnit.SECONDS.toNanos(seconds));
         isMeasured = true;

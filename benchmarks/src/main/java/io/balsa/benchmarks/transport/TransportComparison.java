@@ -28,8 +28,8 @@ public final class TransportComparison {
     public static void main(String[] arguments) throws Exception {
         var seconds = arguments.length == 0 ? SECONDS_DEFAULT : Long.parseLong(arguments[0]);
         System.out.println(
-                "carrier | payload | entries/message | in flight | messages/s | p50 µs | p99 µs"
-                        + " | CPU/message µs | B/message | messages/frame");
+                "transport | payload | entries/message | in flight | messages/s |"
+                        + " p50 µs | p99 µs | CPU/message µs | B/message | messages/frame");
         for (var load : LOADS) {
             for (var transportKind : TransportKind.values()) {
                 measure(transportKind, load, seconds);

@@ -11,14 +11,14 @@ import io.balsa.raft.transport.tcp.TcpProtocol;
 import java.io.IOException;
 import java.util.Map;
 
-/// The protocols between members.
+/// The peer protocols.
 public enum TransportKind {
     TCP,
     GRPC;
 
     private static final PeerAddress HERE = PeerAddress.parse("127.0.0.1:0");
 
-    /// Opens the transport of `member` on any free port of loopback.
+    /// Opens the transport of `member` on a free loopback port.
     public SocketTransport open(MemberId member) throws IOException {
         var protocol =
                 switch (this) {

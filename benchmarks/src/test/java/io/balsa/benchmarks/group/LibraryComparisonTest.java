@@ -14,8 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// Checks that the libraries in the comparison still run. The numbers of such a short run mean
-/// nothing.
+/// Checks that the contenders still run. The results of such a short run are meaningless.
 class LibraryComparisonTest {
     @TempDir private Path folder = Path.of("");
 
@@ -44,7 +43,7 @@ class LibraryComparisonTest {
                 .contains("| 16 | balsa / slow | 2.00 (2.00..2.00) | 0.50 (0.50..0.50) |");
     }
 
-    /// The option for a program that answers each turn with the same figures.
+    /// The option for an executable that reports the same results for every turn.
     private String program(String name, String figures) throws IOException {
         var script =
                 """

@@ -11,10 +11,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 
-/// The setup that OpenRaft has published: logs in memory, messages as function calls, and a state
-/// machine that does nothing.
+/// The setup of OpenRaft's published benchmark: in-memory logs, messages as function calls, and a
+/// no-op state machine.
 ///
-/// @param isOneThread do all members share a thread? Otherwise each lane has its own
+/// @param isOneThread whether all members share one thread; otherwise each `Lane` has its own
 public record BalsaInMemory(boolean isOneThread) implements Contender {
     @Override
     public String name() {

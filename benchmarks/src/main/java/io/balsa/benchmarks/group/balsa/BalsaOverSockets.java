@@ -21,15 +21,15 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The setup of a Java program that embeds Balsa: sockets over loopback, and the segmented log.
+/// The setup of an application that embeds Balsa: loopback sockets and the segmented log.
 ///
-/// @param name chooses the protocol, TCP by default
+/// @param name the contender's name
 /// @param isChecked whether the contracts of log and state machine are checked at run time
 public record BalsaOverSockets(String name, TransportKind transportKind, boolean isChecked)
         implements Contender {
     @Override
     public String setUp() {
-        return "RaftNode, segmented log, durable before it answers, "
+        return "RaftNode, segmented log, fsync before acknowledging, "
                 + transportKind
                 + " over loopback, hash map; "
                 + (isChecked ? "contracts checked; " : "")

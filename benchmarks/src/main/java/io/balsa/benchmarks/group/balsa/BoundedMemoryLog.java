@@ -9,8 +9,8 @@ import io.balsa.raft.log.RecoveredLog;
 
 import java.util.List;
 
-/// A log in memory that keeps about the last hundred thousand entries, as if snapshots covered the
-/// others. No member in one process is further behind.
+/// An in-memory log that retains roughly the last 100,000 entries, as if snapshots covered the
+/// rest. In-process members never lag further than that.
 final class BoundedMemoryLog implements LogStore {
     private static final int KEPT_MIN = 1 << 16;
 

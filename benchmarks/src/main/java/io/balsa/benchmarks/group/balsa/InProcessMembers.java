@@ -33,15 +33,15 @@ final class InProcessMembers implements Contender.Group {
 
     private static final long MILLI = 1_000_000;
 
-    /// A long timeout, because all members stop at the same time during a garbage collection.
+    /// A long election timeout, because a GC pause stops all members at once.
     private static final Timing TIMING = new Timing(100 * MILLI, 3_000 * MILLI, 6_000 * MILLI);
 
-    /// As with the other libraries, nobody changes the bytes of a command.
+    /// As with the other libraries, commands are not copied.
     private static final RequestOptions FOR_THIS_CALL = RequestOptions.DEFAULT.uncopied();
 
-    static final String TIMES = "heartbeats of 100 ms, elections after 3 to 6 s";
+    static final String TIMES = "100 ms heartbeats, 3 to 6 s election timeout";
 
-    /// The differences between the groups.
+    /// What differs between the contenders.
     interface World {
         Transport transport(MemberId member);
 
@@ -51,7 +51,7 @@ final class InProcessMembers implements Contender.Group {
 
         LogStore store(MemberId member) throws IOException;
 
-        /// Whether the members wait for a disk.
+        /// Whether the members fsync their logs.
         default boolean isDurable() {
             return true;
         }

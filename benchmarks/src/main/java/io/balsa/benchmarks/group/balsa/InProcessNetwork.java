@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// A network in one process, for one group. To send a message is to call its receiver, so that
-/// nothing else is measured.
+/// An in-process network for one group. Sending a message calls its receiver directly, so that no
+/// transport is measured.
 final class InProcessNetwork {
     private static final Logger log = LoggerFactory.getLogger(InProcessNetwork.class);
 
@@ -26,7 +26,7 @@ final class InProcessNetwork {
             public Link join(GroupId group, Receiver receiver) {
                 var calls = new Calls(self, receiver);
                 if (members.putIfAbsent(self, calls) != null) {
-                    throw new IllegalStateException("member %s has joined".formatted(self));
+                    throw new IllegalStateException("member %s has already joined".formatted(self));
                 }
                 return calls;
             }
@@ -71,7 +71,7 @@ final class InProcessNetwork {
             try {
                 receiver.onMessage(from, message);
             } catch (RuntimeException e) {
-                log.error("a receiver of messages failed", e);
+                log.error("a message receiver failed", e);
             }
         }
 

@@ -1,4 +1,4 @@
-/// Groups of Balsa to measure.
+/// Balsa's contenders.
 @NullMarked
 package io.balsa.benchmarks.group.balsa;
 

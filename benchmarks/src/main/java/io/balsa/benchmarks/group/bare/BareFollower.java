@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/// Reads the available bytes, makes them durable with one write, and answers with the number of its
-/// commands.
+/// Reads the available bytes, makes them durable with one write, and acknowledges with its total
+/// number of commands.
 final class BareFollower {
     static final int BATCH_BYTES_MAX = 4 << 20;
 
@@ -33,7 +33,7 @@ final class BareFollower {
                 takeIn();
             }
         } catch (IOException _) {
-            // The leader has closed the connection: the run is over.
+            // The leader closed the connection at the end of the run.
         }
     }
 
@@ -49,7 +49,7 @@ final class BareFollower {
         incoming.compact();
     }
 
-    /// The bytes of all complete commands. Adds their number to `commands`.
+    /// The length in bytes of all complete commands. Adds their count to `commands`.
     private int wholeCommands(ByteBuffer bytes) {
         var end = 0;
         while (end + Integer.BYTES <= bytes.limit()

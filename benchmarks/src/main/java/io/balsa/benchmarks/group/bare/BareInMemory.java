@@ -13,8 +13,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// The same without Raft: one thread collects waiting commands, two others acknowledge them, and
-/// the first acknowledgement completes the answer.
+/// The in-memory baseline without Raft: one thread batches commands, two others acknowledge them,
+/// and the first acknowledgement completes the batch.
 public final class BareInMemory implements Contender {
     private static final int BATCH_MAX = 4_096;
 
@@ -25,7 +25,7 @@ public final class BareInMemory implements Contender {
 
     @Override
     public String setUp() {
-        return "ceiling without Raft: three threads and queues between them, nothing is kept";
+        return "ceiling without Raft: three threads connected by queues, nothing" + " is stored";
     }
 
     @Override
@@ -77,7 +77,8 @@ public final class BareInMemory implements Contender {
             leader.tell(done);
         }
 
-        @SuppressWarnings("unchecked") // Either a batch that is done or somebody who waits.
+        @SuppressWarnings(
+                "unchecked") // An item is either an acknowledged batch or a client's callback.
         private void lead(ConcurrentLinkedQueue<Object> queue) {
             var batch = new Batch(new ArrayList<>(), new AtomicBoolean());
             for (var next = queue.poll(); next != null; next = queue.poll()) {

@@ -17,10 +17,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
-/// Sends waiting commands to both followers, writes them, and continues. A command is applied by
-/// the thread that learns that two members have it: this one, or one that reads from a follower.
+/// Sends queued commands to both followers and writes them locally, without waiting for
+/// acknowledgements. A command is applied by the thread that first sees it on a majority: the
+/// leader's, or one that reads from a follower.
 final class BareLeader implements Contender.Group {
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares puts.
+    @SuppressWarnings("ArrayRecordComponent") // Puts are never compared.
     private record Put(byte[] command, BiConsumer<@Nullable Object, @Nullable Throwable> done) {}
 
     private final List<SocketChannel> followers;
@@ -84,7 +85,7 @@ final class BareLeader implements Contender.Group {
                 }
             }
         } catch (IOException _) {
-            // The followers have closed their connections: the run is over.
+            // The followers closed their connections at the end of the run.
         }
     }
 
@@ -117,7 +118,7 @@ final class BareLeader implements Contender.Group {
                 }
             }
         } catch (IOException _) {
-            // The run is over.
+            // The run has finished.
         }
     }
 

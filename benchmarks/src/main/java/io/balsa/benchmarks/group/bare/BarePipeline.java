@@ -11,13 +11,13 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 
-/// The upper limit for any group. One writer copies batches of commands to two others over loopback
-/// sockets, all three make them durable, and commands that two have are applied and answered. It
-/// has nothing that makes Raft safe: no terms, elections, recovery or flow control, and followers
-/// apply commands before they are committed.
+/// An upper bound for any Raft implementation. One writer sends batches of commands to two
+/// followers over loopback, all three make them durable, and a command is applied and acknowledged
+/// once two have it. It has none of Raft's safety: no terms, elections, recovery or flow control,
+/// and followers apply commands before they are committed.
 ///
-/// @param withLog whether commands are written to Balsa's log; otherwise to a file that is written
-///   again and again, without checksums, and that could never be read
+/// @param withLog whether commands go to Balsa's log; otherwise they go to a circular file without
+///   checksums, which could not be recovered
 public record BarePipeline(boolean withLog) implements Contender {
     @Override
     public String name() {
@@ -29,8 +29,8 @@ public record BarePipeline(boolean withLog) implements Contender {
         return "ceiling without Raft: blocking sockets, "
                 + (withLog
                         ? "the segmented log with its checksums"
-                        : "O_DSYNC into a file written before, no checksums")
-                + ", followers that apply at once, hash map";
+                        : "O_DSYNC to a preallocated file, no checksums")
+                + ", followers apply immediately, hash map";
     }
 
     @Override

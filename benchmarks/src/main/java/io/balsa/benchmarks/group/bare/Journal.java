@@ -5,6 +5,6 @@ import java.nio.ByteBuffer;
 
 /// Stores the commands of a member of a pipeline.
 interface Journal {
-    /// Appends commands, each after its length in four bytes. They are durable when it returns.
+    /// Appends commands, each with a four-byte length prefix. They are durable when this returns.
     void append(ByteBuffer commands) throws IOException;
 }

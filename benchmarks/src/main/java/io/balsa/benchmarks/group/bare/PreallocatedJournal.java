@@ -10,13 +10,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.LongAdder;
 
-/// A file that is filled once and then written again and again from its beginning, which is the
-/// cheapest way to write durably.
+/// A preallocated file that is overwritten in a circle: the cheapest way to write durably.
 final class PreallocatedJournal implements Journal {
     private static final int BYTES = 256 << 20;
     private static final int CHUNK_BYTES = 1 << 20;
 
-    /// The number for all files in this process.
+    /// The number of fsyncs of all journals in this process.
     static final LongAdder SYNCS = new LongAdder();
 
     private final FileChannel channel;

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 
-/// Balsa's log. It shows the cost of entries that can be found and checked after a crash.
+/// Balsa's log. Shows the cost of entries that can be recovered and verified after a crash.
 final class SegmentedJournal implements Journal {
     private static final int TERM = 1;
 

@@ -1,4 +1,4 @@
-/// The smallest amount of work that any group has to do, for comparison.
+/// Baselines that do the minimum work of any replicated log.
 @NullMarked
 package io.balsa.benchmarks.group.bare;
 
