@@ -40,7 +40,7 @@ public final class JraftGroup implements Contender {
     }
 
     @Override
-    public Group start(Path folder) throws Exception {
+    public Group start(Path directory) throws Exception {
         // It does not support current Logback versions, and would print a stack trace.
         System.setProperty("sofa.middleware.log.disable", "true");
         var peers = new ArrayList<PeerId>();
@@ -51,21 +51,21 @@ public final class JraftGroup implements Contender {
         }
         var services = new ArrayList<RaftGroupService>();
         for (var peer : peers) {
-            services.add(start(peer, peers, folder.resolve("member-" + peer.getPort())));
+            services.add(start(peer, peers, directory.resolve("member-" + peer.getPort())));
         }
         return new Members(services);
     }
 
-    private static RaftGroupService start(PeerId self, List<PeerId> peers, Path folder)
+    private static RaftGroupService start(PeerId self, List<PeerId> peers, Path directory)
             throws Exception {
-        Files.createDirectories(folder);
+        Files.createDirectories(directory);
         var options = new NodeOptions();
         options.setElectionTimeoutMs(ELECTION_MILLIS);
         options.setSnapshotIntervalSecs(SNAPSHOT_NEVER_SECONDS);
         options.setInitialConf(new Configuration(peers));
         options.setFsm(new Machine());
-        options.setLogUri(folder.resolve("log").toString());
-        options.setRaftMetaUri(folder.resolve("meta").toString());
+        options.setLogUri(directory.resolve("log").toString());
+        options.setRaftMetaUri(directory.resolve("meta").toString());
         options.getRaftOptions().setSync(true);
         var service = new RaftGroupService(GROUP, self, options);
         service.start();
@@ -87,10 +87,10 @@ public final class JraftGroup implements Contender {
         }
     }
 
-    private record Done(BiConsumer<Object, Throwable> told) implements Closure {
+    private record Done(BiConsumer<Object, Throwable> output) implements Closure {
         @Override
         public void run(Status status) {
-            told.accept(null, status.isOk() ? null : new IllegalStateException("" + status));
+            output.accept(null, status.isOk() ? null : new IllegalStateException("" + status));
         }
     }
 

@@ -45,7 +45,7 @@ public final class RatisGroup implements Contender {
     }
 
     @Override
-    public Group start(Path folder) throws Exception {
+    public Group start(Path directory) throws Exception {
         var peers = new ArrayList<RaftPeer>();
         var ports = new ArrayList<Integer>();
         for (var number = 1; number <= MEMBERS; number++) {
@@ -63,7 +63,7 @@ public final class RatisGroup implements Contender {
                             .setServerId(peers.get(number).getId())
                             .setGroup(group)
                             .setStateMachine(new Machine())
-                            .setProperties(properties(ports.get(number), folder, number))
+                            .setProperties(properties(ports.get(number), directory, number))
                             .build();
             server.start();
             servers.add(server);
@@ -71,11 +71,11 @@ public final class RatisGroup implements Contender {
         return new Members(servers);
     }
 
-    private static RaftProperties properties(int port, Path folder, int number) {
+    private static RaftProperties properties(int port, Path directory, int number) {
         var properties = new RaftProperties();
         GrpcConfigKeys.Server.setPort(properties, port);
         RaftServerConfigKeys.setStorageDir(
-                properties, List.of(folder.resolve("member-" + number).toFile()));
+                properties, List.of(directory.resolve("member-" + number).toFile()));
         RaftServerConfigKeys.Write.setElementLimit(properties, 65_536);
         RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf("256MB"));
         return properties;

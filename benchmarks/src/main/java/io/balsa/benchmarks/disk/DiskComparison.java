@@ -19,28 +19,28 @@ public final class DiskComparison {
     private static final int WARM_UP_WRITES = 20;
 
     private final List<Technique> techniques;
-    private final Path folder;
+    private final Path directory;
     private final double seconds;
     private final int rounds;
 
-    private DiskComparison(List<Technique> techniques, Path folder, double seconds, int rounds) {
+    private DiskComparison(List<Technique> techniques, Path directory, double seconds, int rounds) {
         this.techniques = techniques;
-        this.folder = folder;
+        this.directory = directory;
         this.seconds = seconds;
         this.rounds = rounds;
     }
 
     public static void main(String... arguments) throws IOException {
-        var folder = Path.of(option(arguments, "folder", "target"));
+        var directory = Path.of(option(arguments, "folder", "target"));
         var seconds = Double.parseDouble(option(arguments, "seconds", "2"));
         var rounds = Integer.parseInt(option(arguments, "rounds", "5"));
         var techniques = new ArrayList<Technique>(List.of(FileTechnique.values()));
         techniques.addAll(List.of(LogTechnique.values()));
         var only = Pattern.compile(option(arguments, "only", ""));
         techniques.removeIf(technique -> !only.matcher(technique.title()).find());
-        Files.createDirectories(folder);
-        var place = Files.createTempDirectory(folder, "disk-");
-        new DiskComparison(techniques, place, seconds, rounds).run();
+        Files.createDirectories(directory);
+        var runDirectory = Files.createTempDirectory(directory, "disk-");
+        new DiskComparison(techniques, runDirectory, seconds, rounds).run();
     }
 
     private static String option(String[] arguments, String name, String otherwise) {
@@ -73,13 +73,13 @@ public final class DiskComparison {
             }
             System.out.println();
         }
-        Files.delete(folder);
+        Files.delete(directory);
     }
 
     /// Durable writes per second.
     private double measure(Technique technique, int bytes) throws IOException {
-        var place = Files.createTempDirectory(folder, "run-");
-        try (var writing = technique.start(place, bytes)) {
+        var runDirectory = Files.createTempDirectory(directory, "run-");
+        try (var writing = technique.start(runDirectory, bytes)) {
             for (var i = 0; i < WARM_UP_WRITES; i++) {
                 writing.write();
             }
@@ -94,7 +94,7 @@ public final class DiskComparison {
             }
             return count * 1e9 / (now - start);
         } finally {
-            delete(place);
+            delete(runDirectory);
         }
     }
 
@@ -103,8 +103,8 @@ public final class DiskComparison {
         return values[values.length / 2];
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (var files = Files.walk(directory)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

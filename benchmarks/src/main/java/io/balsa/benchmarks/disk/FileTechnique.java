@@ -33,8 +33,8 @@ enum FileTechnique implements Technique {
     }
 
     @Override
-    public Writing start(Path folder, int bytes) throws IOException {
-        var path = folder.resolve("file");
+    public Writing start(Path directory, int bytes) throws IOException {
+        var path = directory.resolve("file");
         return switch (this) {
             case GROWING_FORCE ->
                     new Forced(FileChannel.open(path, CREATE_NEW, WRITE), bytes, Long.MAX_VALUE);

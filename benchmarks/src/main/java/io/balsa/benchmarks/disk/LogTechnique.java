@@ -18,15 +18,15 @@ import java.util.ArrayList;
 enum LogTechnique implements Technique {
     SEGMENTED("segmented log, 256-byte entries") {
         @Override
-        LogStore open(Path folder) throws IOException {
-            return SegmentedLog.open(FileDisk.open(folder));
+        LogStore open(Path directory) throws IOException {
+            return SegmentedLog.open(FileDisk.open(directory));
         }
     },
     ROCKSDB("RocksDB log, 256-byte entries") {
         @Override
-        LogStore open(Path folder) throws IOException {
+        LogStore open(Path directory) throws IOException {
             RocksLibrary.load();
-            return new RocksLogFiles(folder).open();
+            return new RocksLogFiles(directory).open();
         }
     };
 
@@ -39,7 +39,7 @@ enum LogTechnique implements Technique {
         this.title = title;
     }
 
-    abstract LogStore open(Path folder) throws IOException;
+    abstract LogStore open(Path directory) throws IOException;
 
     @Override
     public String title() {
@@ -47,8 +47,8 @@ enum LogTechnique implements Technique {
     }
 
     @Override
-    public Writing start(Path folder, int bytes) throws IOException {
-        var log = open(folder);
+    public Writing start(Path directory, int bytes) throws IOException {
+        var log = open(directory);
         var payload = ByteBuffer.allocate(PAYLOAD_BYTES);
         for (var i = 0; i < PAYLOAD_BYTES; i++) {
             payload.put(i, (byte) (i * 31 + 7));

@@ -8,7 +8,7 @@ interface Technique {
     String title();
 
     /// Creates one or more new files in an empty directory.
-    Writing start(Path folder, int bytes) throws IOException;
+    Writing start(Path directory, int bytes) throws IOException;
 
     /// Performs durable writes sequentially.
     interface Writing extends AutoCloseable {

@@ -44,9 +44,9 @@ final class ClosedLoop {
             new Client(client, begin + forNanos, finished).put(System.nanoTime());
         }
         finished.await();
-        var why = failure.get();
-        if (why != null) {
-            throw new IllegalStateException("a put failed", why);
+        var cause = failure.get();
+        if (cause != null) {
+            throw new IllegalStateException("a put failed", cause);
         }
         return new Result(System.nanoTime() - begin, nanos);
     }
@@ -69,7 +69,7 @@ final class ClosedLoop {
         }
 
         @Override
-        public void accept(@Nullable Object answer, @Nullable Throwable reason) {
+        public void accept(@Nullable Object response, @Nullable Throwable reason) {
             var now = System.nanoTime();
             nanos.recordValue(now - sentAt);
             if (reason != null) {

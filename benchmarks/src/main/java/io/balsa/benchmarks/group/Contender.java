@@ -16,7 +16,7 @@ public interface Contender {
 
     /// Starts three members with their data in the empty `directory`. Returns once they have a
     /// leader.
-    Group start(Path folder) throws Exception;
+    Group start(Path directory) throws Exception;
 
     /// Three running members.
     interface Group extends AutoCloseable {

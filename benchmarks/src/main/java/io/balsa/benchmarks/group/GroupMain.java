@@ -29,18 +29,18 @@ final class GroupMain {
     }
 
     public static void main(String[] words) throws Exception {
-        var answers = System.out;
+        var responses = System.out;
         System.setOut(System.err); // Keeps library output out of the results.
         var contender = Contenders.named(words[0]);
-        answers.println(contender.setUp());
+        responses.println(contender.setUp());
         try (var group = contender.start(Path.of(words[1]))) {
-            answers.println("ready");
-            takeTurns(group, answers);
+            responses.println("ready");
+            takeTurns(group, responses);
         }
         System.exit(0); // Other libraries leave threads running.
     }
 
-    private static void takeTurns(Contender.Group group, PrintStream answers)
+    private static void takeTurns(Contender.Group group, PrintStream responses)
             throws IOException, InterruptedException {
         var commands = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (var line = commands.readLine(); line != null; line = commands.readLine()) {
@@ -49,7 +49,7 @@ final class GroupMain {
             var before = ResourceUsage.soFar(group.syncs());
             var result = loop.run(turn.clients(), turn.nanos());
             var usage = ResourceUsage.soFar(group.syncs()).since(before);
-            answers.println(Measurement.of(result, usage).line());
+            responses.println(Measurement.of(result, usage).line());
         }
     }
 }

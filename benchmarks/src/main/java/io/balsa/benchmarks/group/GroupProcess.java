@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /// A contender in a separate process: a [Contender] in [GroupMain], or any executable that speaks
 /// the same line protocol.
 record GroupProcess(
-        String name, String setUp, Process process, Writer commands, BufferedReader answers)
+        String name, String setUp, Process process, Writer commands, BufferedReader responses)
         implements AutoCloseable {
     /// Otherwise Logback would report that another module has a configuration as well.
     private static final String QUIET_LOGS =
@@ -23,7 +23,7 @@ record GroupProcess(
     private static final int CLOSE_SECONDS_MAX = 10;
 
     /// Runs a [Contender] on the same JDK as this process.
-    static GroupProcess startJava(String name, Path folder, String javaOptions, String classPath)
+    static GroupProcess startJava(String name, Path directory, String javaOptions, String classPath)
             throws IOException {
         var command = new ArrayList<String>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
@@ -31,7 +31,7 @@ record GroupProcess(
         command.add(QUIET_LOGS);
         command.addAll(List.of("-cp", classPath));
         command.addAll(
-                List.of(GroupMain.class.getName(), name.split("@", -1)[0], folder.toString()));
+                List.of(GroupMain.class.getName(), name.split("@", -1)[0], directory.toString()));
         return start(name, command);
     }
 
@@ -39,16 +39,16 @@ record GroupProcess(
     static GroupProcess start(String name, List<String> command) throws IOException {
         var process =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        var answers = process.inputReader(UTF_8);
-        var setUp = line(answers);
-        line(answers);
-        return new GroupProcess(name, setUp, process, process.outputWriter(UTF_8), answers);
+        var responses = process.inputReader(UTF_8);
+        var setUp = line(responses);
+        line(responses);
+        return new GroupProcess(name, setUp, process, process.outputWriter(UTF_8), responses);
     }
 
     Measurement take(GroupMain.Turn turn) throws IOException {
         commands.write(turn.line() + "\n");
         commands.flush();
-        return Measurement.parse(line(answers));
+        return Measurement.parse(line(responses));
     }
 
     /// Stops the process by closing its standard input.
@@ -65,8 +65,8 @@ record GroupProcess(
         }
     }
 
-    private static String line(BufferedReader answers) throws IOException {
-        var line = answers.readLine();
+    private static String line(BufferedReader responses) throws IOException {
+        var line = responses.readLine();
         if (line == null) {
             throw new EOFException("a contender has exited; see its output above");
         }

@@ -93,9 +93,9 @@ public final class LibraryComparison {
         if (program != null) {
             return GroupProcess.start(name, List.of(program));
         }
-        var folder = Files.createDirectory(data.resolve(name));
+        var directory = Files.createDirectory(data.resolve(name));
         var path = options.getOrDefault(PATH + name, classPath());
-        return GroupProcess.startJava(name, folder, text("java"), path);
+        return GroupProcess.startJava(name, directory, text("java"), path);
     }
 
     /// Runs each load twice, because a change of load triggers recompilation.
@@ -118,19 +118,19 @@ public final class LibraryComparison {
 
     /// Prints the results of each contender, and returns the rows of ratios.
     private String compare(int clients) throws IOException {
-        var figures = new LinkedHashMap<String, List<Measurement>>();
+        var results = new LinkedHashMap<String, List<Measurement>>();
         for (var round = 0; round < Integer.parseInt(text("rounds")); round++) {
             for (var contender : contenders) {
-                figures.computeIfAbsent(contender.name(), _ -> new ArrayList<>())
+                results.computeIfAbsent(contender.name(), _ -> new ArrayList<>())
                         .add(contender.take(new Turn(clients, nanos("seconds"), valueBytes())));
             }
         }
-        var first = requireNonNull(figures.get(contenders.getFirst().name()));
-        figures.forEach((name, turns) ->
+        var first = requireNonNull(results.get(contenders.getFirst().name()));
+        results.forEach((name, turns) ->
                 System.out.printf(
                         "| %d | %s | %s | %.2f |%n",
                         clients, name, Measurement.row(turns), ratio(turns, first)));
-        return Ratios.rows(clients, list("contenders"), figures);
+        return Ratios.rows(clients, list("contenders"), results);
     }
 
     private static double ratio(List<Measurement> turns, List<Measurement> first) {
@@ -157,10 +157,11 @@ public final class LibraryComparison {
     private static Map<String, String> options(String[] words) {
         var options = new LinkedHashMap<>(DEFAULTS);
         for (var word : words) {
-            var pair = word.split("=", 2);
-            if (pair[0].startsWith(PATH) || pair[0].startsWith(PROGRAM)) {
-                options.put(pair[0], pair[pair.length - 1]);
-            } else if (options.replace(pair[0], pair[pair.length - 1]) == null) {
+            var nameAndValue = word.split("=", 2);
+            if (nameAndValue[0].startsWith(PATH) || nameAndValue[0].startsWith(PROGRAM)) {
+                options.put(nameAndValue[0], nameAndValue[nameAndValue.length - 1]);
+            } else if (options.replace(nameAndValue[0], nameAndValue[nameAndValue.length - 1])
+                    == null) {
                 throw new IllegalArgumentException(
                         "unknown option %s; choose from %s".formatted(word, options.keySet()));
             }
@@ -168,8 +169,8 @@ public final class LibraryComparison {
         return options;
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (var files = Files.walk(directory)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }

@@ -33,9 +33,9 @@ record Measurement(
 
     /// Reads the format of [#line].
     static Measurement parse(String line) {
-        var figures = List.of(line.split(" ")).stream().mapToDouble(Double::parseDouble).toArray();
+        var results = List.of(line.split(" ")).stream().mapToDouble(Double::parseDouble).toArray();
         return new Measurement(
-                figures[0], figures[1], figures[2], figures[3], figures[4], figures[5]);
+                results[0], results[1], results[2], results[3], results[4], results[5]);
     }
 
     String line() {
@@ -67,12 +67,12 @@ record Measurement(
                         ifKnown(median(turns, Measurement::syncsPerSecond)));
     }
 
-    private static String ifKnown(double figure) {
-        return figure < 0 ? "?" : "%,.0f".formatted(figure);
+    private static String ifKnown(double metric) {
+        return metric < 0 ? "?" : "%,.0f".formatted(metric);
     }
 
-    static double median(List<Measurement> turns, ToDoubleFunction<Measurement> figure) {
-        var sorted = turns.stream().mapToDouble(figure).sorted().toArray();
+    static double median(List<Measurement> turns, ToDoubleFunction<Measurement> metric) {
+        var sorted = turns.stream().mapToDouble(metric).sorted().toArray();
         return sorted[sorted.length / 2];
     }
 }

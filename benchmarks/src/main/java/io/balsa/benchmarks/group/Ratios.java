@@ -42,12 +42,12 @@ final class Ratios {
     }
 
     private static String ratio(
-            List<Measurement> own, List<Measurement> others, ToDoubleFunction<Measurement> figure) {
+            List<Measurement> own, List<Measurement> others, ToDoubleFunction<Measurement> metric) {
         var sorted =
                 IntStream.range(0, own.size())
                         .mapToDouble(round ->
-                                figure.applyAsDouble(own.get(round))
-                                        / figure.applyAsDouble(others.get(round)))
+                                metric.applyAsDouble(own.get(round))
+                                        / metric.applyAsDouble(others.get(round)))
                         .sorted()
                         .toArray();
         return "%.2f (%.2f..%.2f)"

@@ -48,11 +48,11 @@ public final class LargeStore {
             new LargeStore(new KvStore(new MemoryStore()), keys).run();
             return;
         }
-        var folder = Path.of(option(arguments, "folder", "target"));
-        Files.createDirectories(folder);
-        var place = Files.createTempDirectory(folder, "pairs-");
-        try (var pairs = RocksStore.create(place, true)) {
-            new LargeStore(new KvStore(pairs), keys).run();
+        var directory = Path.of(option(arguments, "folder", "target"));
+        Files.createDirectories(directory);
+        var runDirectory = Files.createTempDirectory(directory, "pairs-");
+        try (var engine = RocksStore.create(runDirectory, true)) {
+            new LargeStore(new KvStore(engine), keys).run();
         }
     }
 

@@ -44,7 +44,7 @@ import java.util.stream.Gatherers;
 final class RunningServer implements AutoCloseable {
     private static final double TICKS_PER_SECOND = 100; // The index of `utime` in `/proc/PID/stat`.
     private static final int USER_TICKS = 13;
-    private static final int IN_PROGRESS_MAX = 500;
+    private static final int IN_FLIGHT_MAX = 500;
     private static final Pattern HEAP = Pattern.compile("(?:Total +\\d+ +|# HeapAlloc = )(\\d+)");
 
     private final String name;
@@ -101,7 +101,7 @@ final class RunningServer implements AutoCloseable {
     }
 
     /// Cancels all watches.
-    void endWatches() {
+    void cancelWatches() {
         streams.forEach(stream -> stream.cancel("measured", null));
         streams.clear();
         created.reset();
@@ -115,7 +115,7 @@ final class RunningServer implements AutoCloseable {
     /// Returns the number of keys written.
     ///
     /// @param keysPerRequest 1 for single puts, more for transactions
-    long write(List<String> keys, int together, int inFlight, long nanos)
+    long write(List<String> keys, int keysPerRequest, int inFlight, long nanos)
             throws InterruptedException {
         var value = copyFromUtf8("v".repeat(100));
         var puts =
@@ -126,17 +126,18 @@ final class RunningServer implements AutoCloseable {
                                         .setValue(value)
                                         .build())
                         .toList();
-        if (together == 1) {
+        if (keysPerRequest == 1) {
             return new Writers<>(KVGrpc.getPutMethod(), puts).run(inFlight, nanos);
         }
         var transactions =
                 puts.stream()
                         .map(put -> RequestOp.newBuilder().setRequestPut(put).build())
-                        .gather(Gatherers.windowFixed(together))
-                        .filter(some -> some.size() == together)
+                        .gather(Gatherers.windowFixed(keysPerRequest))
+                        .filter(some -> some.size() == keysPerRequest)
                         .map(some -> TxnRequest.newBuilder().addAllSuccess(some).build())
                         .toList();
-        return together * new Writers<>(KVGrpc.getTxnMethod(), transactions).run(inFlight, nanos);
+        return keysPerRequest
+                * new Writers<>(KVGrpc.getTxnMethod(), transactions).run(inFlight, nanos);
     }
 
     /// Each response triggers the next request, so that the load generator takes little CPU from
@@ -145,7 +146,7 @@ final class RunningServer implements AutoCloseable {
         private final MethodDescriptor<Q, A> method;
         private final List<Q> requests;
         private final AtomicInteger sent = new AtomicInteger();
-        private final LongAdder answered = new LongAdder();
+        private final LongAdder acknowledged = new LongAdder();
         private final Semaphore ended = new Semaphore(0);
         private volatile long endNanos;
         private volatile Status failure = Status.OK;
@@ -165,7 +166,7 @@ final class RunningServer implements AutoCloseable {
             if (!failure.isOk()) {
                 throw new IllegalStateException("%s failed a write: %s".formatted(name, failure));
             }
-            return answered.sum();
+            return acknowledged.sum();
         }
 
         private void next() {
@@ -179,7 +180,7 @@ final class RunningServer implements AutoCloseable {
         @Override
         public void onClose(Status status, Metadata trailers) {
             if (status.isOk()) {
-                answered.increment();
+                acknowledged.increment();
             } else {
                 failure = status;
             }
@@ -208,21 +209,21 @@ final class RunningServer implements AutoCloseable {
     private static void add(List<ListenableFuture<?>> requests, ListenableFuture<?> next)
             throws Exception {
         requests.add(next);
-        if (requests.size() > IN_PROGRESS_MAX) {
-            var _ = requests.get(requests.size() - IN_PROGRESS_MAX).get();
+        if (requests.size() > IN_FLIGHT_MAX) {
+            var _ = requests.get(requests.size() - IN_FLIGHT_MAX).get();
         }
     }
 
     /// Renews each lease once over one stream, and waits for the responses.
     void renew(int count) throws InterruptedException {
-        var answers = new CountDownLatch(count);
+        var responses = new CountDownLatch(count);
         var requests =
                 LeaseGrpc.newStub(channel)
                         .leaseKeepAlive(
                                 new StreamObserver<LeaseKeepAliveResponse>() {
                                     @Override
                                     public void onNext(LeaseKeepAliveResponse response) {
-                                        answers.countDown();
+                                        responses.countDown();
                                     }
 
                                     @Override
@@ -234,7 +235,7 @@ final class RunningServer implements AutoCloseable {
         for (var id = 1; id <= count; id++) {
             requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build());
         }
-        answers.await();
+        responses.await();
         requests.onCompleted();
     }
 

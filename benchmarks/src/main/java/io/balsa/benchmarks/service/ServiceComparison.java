@@ -16,7 +16,7 @@ public final class ServiceComparison {
     private static final int PAGE_SIZE = 500;
 
     /// Puts per transaction. With single puts, the RPC costs more than the event.
-    private static final int TOGETHER = 10;
+    private static final int PUTS_PER_TXN = 10;
 
     private static final int LISTED_BYTES = 1_000;
 
@@ -53,7 +53,7 @@ public final class ServiceComparison {
         comparison.renewals(servers);
         comparison.lists(servers);
         // Last, because its many writes leave the servers with background work.
-        comparison.events("separate, txn of " + TOGETHER, servers, true, TOGETHER);
+        comparison.events("separate, txn of " + PUTS_PER_TXN, servers, true, PUTS_PER_TXN);
 
         servers.forEach(RunningServer::close);
         System.exit(0);
@@ -65,18 +65,24 @@ public final class ServiceComparison {
 
     /// @param keysPerRequest 1 for single puts, more for transactions
     private void events(
-            String what, List<RunningServer> servers, boolean isPrefixEach, int together)
+            String what,
+            List<RunningServer> servers,
+            boolean hasSeparatePrefixes,
+            int keysPerRequest)
             throws Exception {
         var watched =
-                isPrefixEach
+                hasSeparatePrefixes
                         ? keys("each/", option("watches")).stream().map(key -> key + "/").toList()
                         : Collections.nCopies(option("watches"), "one/");
         var written = watched.stream().distinct().map(prefix -> prefix + "key").toList();
-        var load = new Load(written, together, watched.size() / written.size());
+        var load = new Load(written, keysPerRequest, watched.size() / written.size());
         for (var server : servers) {
             server.watch(watched, option("streams"));
-            write(server, load, option(isPrefixEach && together == 1 ? "warmup" : "seconds"));
-            server.endWatches();
+            write(
+                    server,
+                    load,
+                    option(hasSeparatePrefixes && keysPerRequest == 1 ? "warmup" : "seconds"));
+            server.cancelWatches();
         }
         for (var round = 0; round < option("rounds"); round++) {
             for (var server : servers) {
@@ -85,7 +91,7 @@ public final class ServiceComparison {
                 var start = System.nanoTime();
                 var writes = write(server, load, option("seconds"));
                 var seconds = (System.nanoTime() - start) / 1e9;
-                var events = writes * load.eventsOfWrite;
+                var events = writes * load.eventsPerWrite;
                 System.out.printf(
                         "%-10s %d watches, %-20s %,9.0f writes/s %,11.0f events/s %8.2f"
                                 + " µs CPU per event%n",
@@ -95,12 +101,12 @@ public final class ServiceComparison {
                         writes / seconds,
                         events / seconds,
                         (server.cpuSeconds() - cpu) * 1e6 / events);
-                server.endWatches();
+                server.cancelWatches();
             }
         }
     }
 
-    private record Load(List<String> keys, int together, int eventsOfWrite) {}
+    private record Load(List<String> keys, int keysPerRequest, int eventsPerWrite) {}
 
     /// Writes for the given time, waits for all events, and returns the number of writes.
     private long write(RunningServer server, Load load, int seconds) throws InterruptedException {
@@ -108,10 +114,10 @@ public final class ServiceComparison {
         var writes =
                 server.write(
                         load.keys,
-                        load.together,
+                        load.keysPerRequest,
                         option("writes"),
                         TimeUnit.SECONDS.toNanos(seconds));
-        while (server.events() < before + writes * load.eventsOfWrite) {
+        while (server.events() < before + writes * load.eventsPerWrite) {
             TimeUnit.MILLISECONDS.sleep(1);
         }
         return writes;
@@ -124,7 +130,7 @@ public final class ServiceComparison {
             System.out.printf(
                     "%-10s %,d idle watches: %,d bytes of heap each%n",
                     server.name(), option("idle"), (server.heapBytes() - before) / option("idle"));
-            server.endWatches();
+            server.cancelWatches();
         }
     }
 

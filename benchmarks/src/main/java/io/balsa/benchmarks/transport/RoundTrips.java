@@ -36,7 +36,7 @@ final class RoundTrips {
 
     /// The result. CPU time and allocation are per message and include both members. A round trip
     /// has two messages.
-    record Figures(
+    record Result(
             double messagesPerSecond,
             double p50Micros,
             double p99Micros,
@@ -50,21 +50,21 @@ final class RoundTrips {
     }
 
     private final Load load;
-    private final Semaphore room;
+    private final Semaphore permits;
     private final Histogram nanos = new Histogram(TimeUnit.MINUTES.toNanos(1), 3);
     private final Link leader;
     private volatile boolean isMeasured;
 
     RoundTrips(Load load, Transport one, Transport two) {
         this.load = load;
-        this.room = new Semaphore(load.inFlight());
+        this.permits = new Semaphore(load.inFlight());
         var follower = new Follower();
-        this.leader = one.join(GroupId.FIRST, new Leader(this::onAnswer));
+        this.leader = one.join(GroupId.FIRST, new Leader(this::onResponse));
         follower.link = two.join(GroupId.FIRST, follower);
     }
 
     /// Sends for the given time to warm up, and then as long again to measure.
-    Figures run(long seconds) throws InterruptedException {
+    Result run(long seconds) throws InterruptedException {
         send(TimeUnit.SECONDS.toNanos(seconds));
         isMeasured = true;
         var cpuBefore = cpuNanos();
@@ -73,7 +73,7 @@ final class RoundTrips {
         var sent = send(TimeUnit.SECONDS.toNanos(seconds));
         var elapsed = System.nanoTime() - begin;
         var messages = 2.0 * sent;
-        return new Figures(
+        return new Result(
                 messages * 1e9 / elapsed,
                 nanos.getValueAtPercentile(50) / 1e3,
                 nanos.getValueAtPercentile(99) / 1e3,
@@ -86,13 +86,13 @@ final class RoundTrips {
         var begin = System.nanoTime();
         var sent = 0L;
         for (var now = begin; now - begin < forNanos; now = System.nanoTime()) {
-            room.acquire();
+            permits.acquire();
             var append = new Message.AppendEntries(1, template.slice(), sent, System.nanoTime());
             leader.send(FOLLOWER, new PeerMessage.Protocol(append, template.entries()));
             sent++;
         }
-        room.acquire(load.inFlight());
-        room.release(load.inFlight());
+        permits.acquire(load.inFlight());
+        permits.release(load.inFlight());
         return sent;
     }
 
@@ -109,11 +109,11 @@ final class RoundTrips {
         return new Template(slice, List.copyOf(entries));
     }
 
-    private void onAnswer(long stamp) {
+    private void onResponse(long stamp) {
         if (isMeasured) {
             nanos.recordValue(System.nanoTime() - stamp);
         }
-        room.release();
+        permits.release();
     }
 
     private static long cpuNanos() {
@@ -125,11 +125,11 @@ final class RoundTrips {
                 .getTotalThreadAllocatedBytes();
     }
 
-    private record Leader(LongConsumer answered) implements Receiver {
+    private record Leader(LongConsumer acknowledged) implements Receiver {
         @Override
         public void onMessage(MemberId from, PeerMessage message) {
             if (message instanceof PeerMessage.Protocol(Message.Appended appended, _)) {
-                answered.accept(appended.stamp());
+                acknowledged.accept(appended.stamp());
             }
         }
 
@@ -145,8 +145,9 @@ final class RoundTrips {
             var back = link;
             if (back != null
                     && message instanceof PeerMessage.Protocol(Message.AppendEntries append, _)) {
-                var answer = new Message.Appended(1, append.entries().lastIndex(), append.stamp());
-                back.send(LEADER, new PeerMessage.Protocol(answer, List.of()));
+                var response =
+                        new Message.Appended(1, append.entries().lastIndex(), append.stamp());
+                back.send(LEADER, new PeerMessage.Protocol(response, List.of()));
             }
         }
 

@@ -44,7 +44,7 @@ public final class TransportComparison {
             var addresses = Map.of(MemberId.of(1), address(one), MemberId.of(2), address(two));
             one.updateAddresses(addresses);
             two.updateAddresses(addresses);
-            var figures = new RoundTrips(load, one, two).run(seconds);
+            var results = new RoundTrips(load, one, two).run(seconds);
             var sent = one.statistics().sent();
             System.out.printf(
                     "%s | %d | %d | %d | %s | %.1f%n",
@@ -52,7 +52,7 @@ public final class TransportComparison {
                     load.payloadBytes(),
                     load.entriesPerMessage(),
                     load.inFlight(),
-                    figures,
+                    results,
                     (double) sent.messages() / sent.frames());
         }
     }

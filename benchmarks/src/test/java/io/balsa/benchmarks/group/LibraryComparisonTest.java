@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Checks that the contenders still run. The results of such a short run are meaningless.
 class LibraryComparisonTest {
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     @Test
     void comparesAPipelineWithAGroupOverSockets() throws IOException {
@@ -33,7 +33,7 @@ class LibraryComparisonTest {
     }
 
     @Test
-    void comparesProgramsThatAreNoJava() throws IOException {
+    void comparesExternalExecutables() throws IOException {
         var slow = program("slow", "500 40 80 8 -1 0");
         var fast = program("balsa", "1000 20 40 2 -1 0");
 
@@ -44,7 +44,7 @@ class LibraryComparisonTest {
     }
 
     /// The option for an executable that reports the same results for every turn.
-    private String program(String name, String figures) throws IOException {
+    private String program(String name, String results) throws IOException {
         var script =
                 """
                 #!/bin/sh
@@ -52,16 +52,16 @@ class LibraryComparisonTest {
                 echo ready
                 while read -r turn; do echo %s; done
                 """
-                        .formatted(name, figures);
-        var file = Files.writeString(folder.resolve(name), script);
+                        .formatted(name, results);
+        var file = Files.writeString(directory.resolve(name), script);
         assertThat(file.toFile().setExecutable(true)).isTrue();
         return "program.%s=%s".formatted(name, file);
     }
 
     private String run(String contenders, String... options) throws IOException {
-        var told = new ByteArrayOutputStream();
+        var output = new ByteArrayOutputStream();
         var out = System.out;
-        System.setOut(new PrintStream(told, true, UTF_8));
+        System.setOut(new PrintStream(output, true, UTF_8));
         try {
             var common =
                     Stream.of(
@@ -70,12 +70,12 @@ class LibraryComparisonTest {
                             "rounds=1",
                             "seconds=0.2",
                             "warmup=0.2",
-                            "folder=" + folder);
+                            "folder=" + directory);
             LibraryComparison.main(
                     Stream.concat(common, Stream.of(options)).toArray(String[]::new));
         } finally {
             System.setOut(out);
         }
-        return told.toString(UTF_8);
+        return output.toString(UTF_8);
     }
 }

@@ -25,18 +25,18 @@ public record BalsaInMemory(boolean isOneThread) implements Contender {
     public String setUp() {
         return "RaftNode, in-memory log, function calls, no-op state machine; nothing is durable; "
                 + (isOneThread ? "one thread for all; " : "")
-                + InProcessMembers.TIMES;
+                + InProcessMembers.TIMING_TEXT;
     }
 
     @Override
-    public Group start(Path folder) throws IOException {
+    public Group start(Path directory) throws IOException {
         var network = new InProcessNetwork();
         var shared =
                 new ExecutorRuntime(
                         Executors.newSingleThreadScheduledExecutor(
                                 Thread.ofPlatform().daemon().factory()));
-        var world =
-                new InProcessMembers.World() {
+        var resources =
+                new InProcessMembers.Environment() {
                     @Override
                     public Transport transport(MemberId member) {
                         return network.transport(member);
@@ -44,7 +44,9 @@ public record BalsaInMemory(boolean isOneThread) implements Contender {
 
                     @Override
                     public NodeRuntime runtime(MemberId member) {
-                        return isOneThread ? shared : InProcessMembers.World.super.runtime(member);
+                        return isOneThread
+                                ? shared
+                                : InProcessMembers.Environment.super.runtime(member);
                     }
 
                     @Override
@@ -57,6 +59,6 @@ public record BalsaInMemory(boolean isOneThread) implements Contender {
                         return new BoundedMemoryLog();
                     }
                 };
-        return InProcessMembers.start(world, () -> (_, _) -> true);
+        return InProcessMembers.start(resources, () -> (_, _) -> true);
     }
 }

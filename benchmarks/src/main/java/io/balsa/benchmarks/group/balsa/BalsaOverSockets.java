@@ -33,11 +33,11 @@ public record BalsaOverSockets(String name, TransportKind transportKind, boolean
                 + transportKind
                 + " over loopback, hash map; "
                 + (isChecked ? "contracts checked; " : "")
-                + InProcessMembers.TIMES;
+                + InProcessMembers.TIMING_TEXT;
     }
 
     @Override
-    public Group start(Path folder) throws IOException {
+    public Group start(Path directory) throws IOException {
         var transports = new TreeMap<MemberId, SocketTransport>();
         var addresses = new TreeMap<MemberId, PeerAddress>();
         for (var id = 1; id <= InProcessMembers.COUNT; id++) {
@@ -48,7 +48,7 @@ public record BalsaOverSockets(String name, TransportKind transportKind, boolean
         }
         transports.values().forEach(transport -> transport.updateAddresses(addresses));
         return InProcessMembers.start(
-                new Doors(folder, transports, isChecked), BalsaOverSockets::machine);
+                new SocketEnvironment(directory, transports, isChecked), BalsaOverSockets::machine);
     }
 
     private static StateMachine<Boolean> machine() {
@@ -59,8 +59,9 @@ public record BalsaOverSockets(String name, TransportKind transportKind, boolean
         };
     }
 
-    private record Doors(Path folder, Map<MemberId, SocketTransport> transports, boolean isChecked)
-            implements InProcessMembers.World {
+    private record SocketEnvironment(
+            Path directory, Map<MemberId, SocketTransport> transports, boolean isChecked)
+            implements InProcessMembers.Environment {
         @Override
         public Transport transport(MemberId member) {
             return requireNonNull(transports.get(member));
@@ -74,7 +75,7 @@ public record BalsaOverSockets(String name, TransportKind transportKind, boolean
 
         @Override
         public LogStore store(MemberId member) throws IOException {
-            return SegmentedLog.open(FileDisk.open(folder.resolve("member-" + member)));
+            return SegmentedLog.open(FileDisk.open(directory.resolve("member-" + member)));
         }
     }
 }

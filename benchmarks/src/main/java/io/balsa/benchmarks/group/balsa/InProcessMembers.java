@@ -37,12 +37,12 @@ final class InProcessMembers implements Contender.Group {
     private static final Timing TIMING = new Timing(100 * MILLI, 3_000 * MILLI, 6_000 * MILLI);
 
     /// As with the other libraries, commands are not copied.
-    private static final RequestOptions FOR_THIS_CALL = RequestOptions.DEFAULT.uncopied();
+    private static final RequestOptions UNCOPIED = RequestOptions.DEFAULT.uncopied();
 
-    static final String TIMES = "100 ms heartbeats, 3 to 6 s election timeout";
+    static final String TIMING_TEXT = "100 ms heartbeats, 3 to 6 s election timeout";
 
     /// What differs between the contenders.
-    interface World {
+    interface Environment {
         Transport transport(MemberId member);
 
         default NodeRuntime runtime(MemberId member) {
@@ -61,17 +61,18 @@ final class InProcessMembers implements Contender.Group {
         }
     }
 
-    private final World world;
+    private final Environment resources;
     private final List<RaftNode<Boolean>> nodes;
     private final RaftNode<Boolean> leader;
 
-    private InProcessMembers(World world, List<RaftNode<Boolean>> nodes, RaftNode<Boolean> leader) {
-        this.world = world;
+    private InProcessMembers(
+            Environment resources, List<RaftNode<Boolean>> nodes, RaftNode<Boolean> leader) {
+        this.resources = resources;
         this.nodes = nodes;
         this.leader = leader;
     }
 
-    static InProcessMembers start(World world, Supplier<StateMachine<Boolean>> machines)
+    static InProcessMembers start(Environment resources, Supplier<StateMachine<Boolean>> machines)
             throws IOException {
         var addresses = new TreeMap<MemberId, String>();
         for (var id = 1; id <= COUNT; id++) {
@@ -79,18 +80,18 @@ final class InProcessMembers implements Contender.Group {
         }
         var nodes = new ArrayList<RaftNode<Boolean>>();
         for (var member : addresses.keySet()) {
-            var doors =
+            var environment =
                     new RaftSetup.Environment(
-                            world.runtime(member),
-                            world.store(member),
-                            world.transport(member),
+                            resources.runtime(member),
+                            resources.store(member),
+                            resources.transport(member),
                             new SplittableRandom(member.value()),
                             Observer.NONE);
             var first = nodes.isEmpty() ? Membership.ofVoters(addresses) : null;
-            var setup = RaftSetup.of(member, TIMING, first, doors, machines.get());
-            nodes.add(RaftNode.start(world.isChecked() ? setup.checked() : setup));
+            var setup = RaftSetup.of(member, TIMING, first, environment, machines.get());
+            nodes.add(RaftNode.start(resources.isChecked() ? setup.checked() : setup));
         }
-        return new InProcessMembers(world, nodes, leaderOf(nodes));
+        return new InProcessMembers(resources, nodes, leaderOf(nodes));
     }
 
     private static RaftNode<Boolean> leaderOf(List<RaftNode<Boolean>> nodes) {
@@ -106,12 +107,12 @@ final class InProcessMembers implements Contender.Group {
 
     @Override
     public void put(byte[] command, BiConsumer<@Nullable Object, @Nullable Throwable> done) {
-        var _ = leader.propose(ByteBuffer.wrap(command), FOR_THIS_CALL).whenComplete(done);
+        var _ = leader.propose(ByteBuffer.wrap(command), UNCOPIED).whenComplete(done);
     }
 
     @Override
     public long syncs() {
-        return world.isDurable()
+        return resources.isDurable()
                 ? nodes.stream().mapToLong(node -> node.counters().diskWrites()).sum()
                 : 0;
     }
@@ -120,7 +121,7 @@ final class InProcessMembers implements Contender.Group {
     public void close() {
         nodes.forEach(RaftNode::close);
         for (var id = 1; id <= COUNT; id++) {
-            world.transport(MemberId.of(id)).close();
+            resources.transport(MemberId.of(id)).close();
         }
     }
 }

@@ -15,7 +15,7 @@ final class BareFollower {
     private final Journal journal;
     private final KeyValueTable table = new KeyValueTable();
     private final ByteBuffer incoming = ByteBuffer.allocateDirect(BATCH_BYTES_MAX);
-    private final ByteBuffer answer = ByteBuffer.allocateDirect(Long.BYTES);
+    private final ByteBuffer response = ByteBuffer.allocateDirect(Long.BYTES);
     private long commands;
 
     BareFollower(SocketChannel leader, Journal journal) {
@@ -30,27 +30,27 @@ final class BareFollower {
     private void run() {
         try {
             while (leader.read(incoming) >= 0) {
-                takeIn();
+                processBatch();
             }
         } catch (IOException _) {
             // The leader closed the connection at the end of the run.
         }
     }
 
-    private void takeIn() throws IOException {
+    private void processBatch() throws IOException {
         incoming.flip();
-        var whole = wholeCommands(incoming);
+        var whole = completeCommandBytes(incoming);
         if (whole > 0) {
             journal.append(incoming.slice(0, whole));
-            answer.clear().putLong(commands).flip();
-            leader.write(answer);
+            response.clear().putLong(commands).flip();
+            leader.write(response);
             apply(whole);
         }
         incoming.compact();
     }
 
     /// The length in bytes of all complete commands. Adds their count to `commands`.
-    private int wholeCommands(ByteBuffer bytes) {
+    private int completeCommandBytes(ByteBuffer bytes) {
         var end = 0;
         while (end + Integer.BYTES <= bytes.limit()
                 && end + Integer.BYTES + bytes.getInt(end) <= bytes.limit()) {

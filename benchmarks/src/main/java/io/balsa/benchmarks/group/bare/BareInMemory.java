@@ -29,7 +29,7 @@ public final class BareInMemory implements Contender {
     }
 
     @Override
-    public Group start(Path folder) {
+    public Group start(Path directory) {
         return new Threads();
     }
 
@@ -44,7 +44,7 @@ public final class BareInMemory implements Contender {
             thread.start();
         }
 
-        void tell(T item) {
+        void send(T item) {
             queue.add(item);
             if (!isAwake.get() && isAwake.compareAndSet(false, true)) {
                 LockSupport.unpark(thread);
@@ -70,11 +70,11 @@ public final class BareInMemory implements Contender {
         /// A batch of commands, and whether a follower has acknowledged it.
         private record Batch(
                 List<BiConsumer<@Nullable Object, @Nullable Throwable>> puts,
-                AtomicBoolean isKept) {}
+                AtomicBoolean isAcknowledged) {}
 
         @Override
         public void put(byte[] command, BiConsumer<@Nullable Object, @Nullable Throwable> done) {
-            leader.tell(done);
+            leader.send(done);
         }
 
         @SuppressWarnings(
@@ -96,14 +96,14 @@ public final class BareInMemory implements Contender {
                 leader.isAwake.set(true);
             }
             if (!batch.puts().isEmpty()) {
-                followers.forEach(follower -> follower.tell(batch));
+                followers.forEach(follower -> follower.send(batch));
             }
         }
 
         private void follow(ConcurrentLinkedQueue<Batch> queue) {
             for (var next = queue.poll(); next != null; next = queue.poll()) {
-                if (next.isKept().compareAndSet(false, true)) {
-                    leader.tell(next);
+                if (next.isAcknowledged().compareAndSet(false, true)) {
+                    leader.send(next);
                 }
             }
         }

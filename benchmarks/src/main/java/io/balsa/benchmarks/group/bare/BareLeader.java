@@ -50,7 +50,7 @@ final class BareLeader implements Contender.Group {
         thread.start();
         for (var number = 1; number <= followers.size(); number++) {
             var follower = number;
-            Thread.ofPlatform().daemon().name("hears-" + number).start(() -> hear(follower));
+            Thread.ofPlatform().daemon().name("hears-" + number).start(() -> readAcks(follower));
         }
         return this;
     }
@@ -108,13 +108,13 @@ final class BareLeader implements Contender.Group {
         return batch.flip().hasRemaining();
     }
 
-    private void hear(int number) {
-        var answer = ByteBuffer.allocateDirect(Long.BYTES);
+    private void readAcks(int number) {
+        var response = ByteBuffer.allocateDirect(Long.BYTES);
         try {
-            while (followers.get(number - 1).read(answer) >= 0) {
-                if (!answer.hasRemaining()) {
-                    onDurable(number, answer.getLong(0));
-                    answer.clear();
+            while (followers.get(number - 1).read(response) >= 0) {
+                if (!response.hasRemaining()) {
+                    onDurable(number, response.getLong(0));
+                    response.clear();
                 }
             }
         } catch (IOException _) {

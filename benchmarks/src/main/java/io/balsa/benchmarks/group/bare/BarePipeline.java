@@ -34,23 +34,23 @@ public record BarePipeline(boolean withLog) implements Contender {
     }
 
     @Override
-    public Group start(Path folder) throws IOException {
+    public Group start(Path directory) throws IOException {
         var sockets = new ArrayList<SocketChannel>();
         for (var number = 2; number <= 3; number++) {
             try (var listening = ServerSocketChannel.open()) {
                 listening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
                 sockets.add(open(SocketChannel.open(listening.getLocalAddress())));
                 var accepted = open(listening.accept());
-                new BareFollower(accepted, journal(folder, number)).start();
+                new BareFollower(accepted, journal(directory, number)).start();
             }
         }
-        return new BareLeader(sockets, journal(folder, 1)).start();
+        return new BareLeader(sockets, journal(directory, 1)).start();
     }
 
-    private Journal journal(Path folder, int number) throws IOException {
+    private Journal journal(Path directory, int number) throws IOException {
         return withLog
-                ? new SegmentedJournal(folder, number)
-                : new PreallocatedJournal(folder, number);
+                ? new SegmentedJournal(directory, number)
+                : new PreallocatedJournal(directory, number);
     }
 
     private static SocketChannel open(SocketChannel socket) throws IOException {

@@ -21,8 +21,8 @@ final class PreallocatedJournal implements Journal {
     private final FileChannel channel;
     private long end;
 
-    PreallocatedJournal(Path folder, int number) throws IOException {
-        var path = folder.resolve("member-" + number);
+    PreallocatedJournal(Path directory, int number) throws IOException {
+        var path = directory.resolve("member-" + number);
         try (var filling = FileChannel.open(path, CREATE, WRITE)) {
             var zeros = ByteBuffer.allocateDirect(CHUNK_BYTES);
             for (var filled = 0L; filled < BYTES; filled += CHUNK_BYTES) {

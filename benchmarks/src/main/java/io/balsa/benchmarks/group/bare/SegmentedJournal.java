@@ -18,8 +18,8 @@ final class SegmentedJournal implements Journal {
     private final SegmentedLog log;
     private long lastIndex;
 
-    SegmentedJournal(Path folder, int number) throws IOException {
-        log = SegmentedLog.open(FileDisk.open(folder.resolve("member-" + number)));
+    SegmentedJournal(Path directory, int number) throws IOException {
+        log = SegmentedLog.open(FileDisk.open(directory.resolve("member-" + number)));
     }
 
     @Override
