@@ -22,7 +22,7 @@ public record ClientLimits(int inFlightCallsMax, int pendingWritesMax, int respo
         }
         if (pendingWritesMax > SESSION_RESPONSES_MAX) {
             throw new IllegalArgumentException(
-                    ("%d pending writes: the store caches at most %d responses per" + " session")
+                    "%d pending writes: the store caches at most %d responses per session"
                             .formatted(pendingWritesMax, SESSION_RESPONSES_MAX));
         }
     }

@@ -36,7 +36,7 @@ public final class FencedTable {
     public void check(Connection connection, String name, long fencingToken) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException(
-                    "the check and the write must be in one transaction: disable" + " auto-commit");
+                    "the check and the write must be in one transaction: disable auto-commit");
         }
         if (update(connection, name, fencingToken)) {
             return;

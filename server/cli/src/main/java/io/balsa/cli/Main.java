@@ -63,8 +63,8 @@ import java.util.Map;
             "1:failed: not found, rejected, or a member failed",
             "2:invalid command line or configuration",
             "3:no member could be reached",
-            "4:temporarily unavailable (no leader, overloaded, timeout);" + " nothing was changed",
-            "5:outcome unknown: the write may have been applied; check before" + " retrying"
+            "4:temporarily unavailable (no leader, overloaded, timeout); nothing was changed",
+            "5:outcome unknown: the write may have been applied; check before retrying"
         })
 public final class Main {
     @Option(

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
         name = "auth",
         description = {
             "Enables or disables authentication.",
-            "Before enabling it, add a user 'root' and grant it the role" + " 'root'."
+            "Before enabling it, add a user 'root' and grant it the role 'root'."
         })
 public final class AuthCommand {
     @Spec private CommandSpec spec = CommandSpec.create();

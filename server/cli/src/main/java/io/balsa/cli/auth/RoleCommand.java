@@ -54,7 +54,7 @@ public final class RoleCommand {
             }
             if (keys.length == 0 || (isPrefix && keys.length > 1)) {
                 throw CommandLineFailure.usage(
-                        "expected one KEY, one KEY with --prefix, or the two KEYs of a" + " range");
+                        "expected one KEY, one KEY with --prefix, or the two KEYs of a range");
             }
             var first = ByteString.copyFromUtf8(keys[0]);
             if (isPrefix) {

@@ -21,15 +21,14 @@ import java.util.function.Function;
 /// `balsa user`.
 @Command(
         name = "user",
-        description = "Manages users. Their permissions come from roles: see 'balsa" + " role'.")
+        description = "Manages users. Their permissions come from roles: see 'balsa role'.")
 public final class UserCommand {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Command(
             name = "add",
             description =
-                    "Adds a user without roles. Prompts for the password, or reads it"
-                            + " from stdin.")
+                    "Adds a user without roles. Prompts for the password, or reads it from stdin.")
     int add(
             @Parameters(paramLabel = "NAME[:PASSWORD]") String name,
             @Option(

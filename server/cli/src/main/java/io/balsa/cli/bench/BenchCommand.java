@@ -25,8 +25,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "bench",
         description = {
-            "Benchmarks put or get against Balsa, or any server with etcd's" + " v3 KV service.",
-            "Closed loop: each client waits for its response before sending" + " the next request."
+            "Benchmarks put or get against Balsa, or any server with etcd's v3 KV service.",
+            "Closed loop: each client waits for its response before sending the next request."
         })
 public final class BenchCommand implements Callable<Integer> {
     enum Operation {
@@ -67,8 +67,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--warmup-rounds",
-            description =
-                    "Unmeasured rounds to run first, to warm up the load generator's" + " JIT.")
+            description = "Unmeasured rounds to run first, to warm up the load generator's JIT.")
     private int warmUpRounds;
 
     @Option(

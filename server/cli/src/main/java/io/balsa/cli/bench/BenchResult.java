@@ -25,7 +25,7 @@ record BenchResult(String target, Pace pace, Histogram latencyNanos, Map<String,
     private static final double BUSY_SHARE = 0.9;
 
     private static final String BUSY_HINT =
-            "  <- saturated: the generator may be the bottleneck, try more" + " --threads";
+            "  <- saturated: the generator may be the bottleneck, try more --threads";
 
     /// Totals for the period in which the generator sent requests.
     ///

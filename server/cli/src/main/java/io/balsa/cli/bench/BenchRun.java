@@ -56,8 +56,7 @@ final class BenchRun {
     private void requireSuccess(BenchResult result, String doing) {
         if (result.responses() == 0 && !result.failures().isEmpty()) {
             throw CommandLineFailure.unreachable(
-                    ("%s failed: no request to %s at %s succeeded (%s). Are the"
-                                    + " members running?")
+                    "%s failed: no request to %s at %s succeeded (%s). Are the members running?"
                             .formatted(doing, target.name(), endpoints(), reasons(result)));
         }
     }

@@ -20,15 +20,13 @@ final class LoadOptions {
 
     @Option(
             names = "--connections",
-            description =
-                    "Connections, spread over the endpoints (default: one per" + " endpoint).")
+            description = "Connections, spread over the endpoints (default: one per endpoint).")
     private int connections;
 
     @Option(
             names = "--threads",
             defaultValue = "1",
-            description =
-                    "Event loop threads of the load generator (default:" + " ${DEFAULT-VALUE}).")
+            description = "Event loop threads of the load generator (default: ${DEFAULT-VALUE}).")
     private int threads;
 
     @Option(

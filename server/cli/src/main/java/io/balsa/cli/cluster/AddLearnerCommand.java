@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "add-learner",
         description = {
-            "Adds a learner (a non-voting member) and waits until it has" + " caught up.",
+            "Adds a learner (a non-voting member) and waits until it has caught up.",
             "If the member is already a learner, updates its address."
         })
 public final class AddLearnerCommand implements Callable<Integer> {

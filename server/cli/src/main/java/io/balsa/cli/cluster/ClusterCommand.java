@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "cluster",
         description =
-                "Shows the cluster's status, changes its membership and transfers" + " leadership.",
+                "Shows the cluster's status, changes its membership and transfers leadership.",
         subcommands = {
             StatusCommand.class,
             InitCommand.class,

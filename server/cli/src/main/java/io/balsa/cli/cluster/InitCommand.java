@@ -31,8 +31,7 @@ public final class InitCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "ID=HOST:PORT",
             converter = MemberAddressConverter.class,
-            description =
-                    "The initial voters with their peer addresses, including that" + " member.")
+            description = "The initial voters with their peer addresses, including that member.")
     private List<MemberAddress> members = List.of();
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
@@ -42,8 +41,7 @@ public final class InitCommand implements Callable<Integer> {
         var endpoints = options.connection().endpoints();
         if (endpoints.size() != 1) {
             throw CommandLineFailure.usage(
-                    "init bootstraps the cluster on exactly one member: name it with"
-                            + " --endpoints");
+                    "init bootstraps the cluster on exactly one member: name it with --endpoints");
         }
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {

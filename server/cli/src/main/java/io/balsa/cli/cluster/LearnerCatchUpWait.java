@@ -109,7 +109,7 @@ final class LearnerCatchUpWait {
 
     private CommandLineFailure timedOut(Duration catchUpTimeout) {
         return CommandLineFailure.unavailable(
-                        ("member %d is in the cluster, but has not caught up within %d s:" + " %s")
+                        "member %d is in the cluster, but has not caught up within %d s: %s"
                                 .formatted(id, catchUpTimeout.toSeconds(), situation))
                 .hint(
                         """

@@ -22,8 +22,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "move",
         description = {
-            "Updates the peer addresses of members, and waits until they" + " respond there.",
-            "First restart them at the new addresses with their data; they" + " keep their ids."
+            "Updates the peer addresses of members, and waits until they respond there.",
+            "First restart them at the new addresses with their data; they keep their ids."
         })
 public final class MoveCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();

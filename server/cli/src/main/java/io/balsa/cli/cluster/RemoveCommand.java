@@ -19,8 +19,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "remove",
         description = {
-            "Removes voters or learners permanently: their ids are never" + " reused.",
-            "A removed leader transfers leadership first. Stop the processes" + " afterwards."
+            "Removes voters or learners permanently: their ids are never reused.",
+            "A removed leader transfers leadership first. Stop the processes afterwards."
         })
 public final class RemoveCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -30,8 +30,7 @@ public final class RemoveCommand implements Callable<Integer> {
 
     @Option(
             names = "--force",
-            description =
-                    "Remove them even if the remaining reachable voters are not a" + " quorum.")
+            description = "Remove them even if the remaining reachable voters are not a quorum.")
     private boolean isForced;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();

@@ -27,8 +27,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "status",
         description = {
-            "Shows the status of each member, and the leader's view of the" + " cluster.",
-            "Exits with 1 if a member is unreachable or there is no leader," + " with 3 if all are."
+            "Shows the status of each member, and the leader's view of the cluster.",
+            "Exits with 1 if a member is unreachable or there is no leader, with 3 if all are."
         })
 public final class StatusCommand implements Callable<Integer> {
     /// The maximum timeout for a member that is down.
@@ -158,7 +158,7 @@ public final class StatusCommand implements Callable<Integer> {
         }
         if (clusterStatus.leader().isEmpty()) {
             throw CommandLineFailure.failed("no leader: " + clusterStatus.describe())
-                    .hint("A majority of the voters must be up and able to reach each" + " other.");
+                    .hint("A majority of the voters must be up and able to reach each other.");
         }
     }
 }

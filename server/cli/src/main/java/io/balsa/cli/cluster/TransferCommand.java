@@ -19,8 +19,7 @@ import java.util.concurrent.Callable;
 /// `balsa cluster transfer`.
 @Command(
         name = "transfer",
-        description =
-                "Transfers leadership to the given voter, or to the most" + " up-to-date one.")
+        description = "Transfers leadership to the given voter, or to the most up-to-date one.")
 public final class TransferCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -17,9 +17,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "watch",
         description = {
-            "Streams each member's view of the leader, term, progress and" + " membership.",
+            "Streams each member's view of the leader, term, progress and membership.",
             "Runs until Ctrl-C.",
-            "Progress updates are rate-limited. With -o json, prints one" + " object per line."
+            "Progress updates are rate-limited. With -o json, prints one object per line."
         })
 public final class WatchCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();

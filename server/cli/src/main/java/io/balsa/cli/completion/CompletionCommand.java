@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         description = {
-            "Prints a shell completion script for commands, options and their" + " values.",
+            "Prints a shell completion script for commands, options and their values.",
             "For the current shell:",
             "  source <(balsa completion bash)",
             "To make it permanent, add that line to ~/.bashrc or ~/.zshrc."

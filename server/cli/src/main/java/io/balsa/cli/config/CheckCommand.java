@@ -30,8 +30,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "check",
         description = {
-            "Validates a member's configuration and shows each value with its" + " source.",
-            "Takes the options of serve, but starts nothing. Prints errors" + " one per line,",
+            "Validates a member's configuration and shows each value with its source.",
+            "Takes the options of serve, but starts nothing. Prints errors one per line,",
             "and exits with 2 if there are any."
         })
 public final class CheckCommand implements Callable<Integer> {

@@ -38,7 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Command(
         name = "data",
         aliases = "log",
-        description = "Verifies, repairs and inspects the data directory of a stopped" + " member.",
+        description = "Verifies, repairs and inspects the data directory of a stopped member.",
         subcommands = DataSnapshotCommand.class)
 public final class DataCommand {
     private static final int ENTRIES_AT_ONCE = 1_000;
@@ -114,8 +114,7 @@ public final class DataCommand {
                 return ExitCode.OK;
             }
             throw CommandLineFailure.failed(
-                    ("corrupt: %s If the cluster has other members, start this one: it"
-                                            + " recovers")
+                    "corrupt: %s If the cluster has other members, start this one: it recovers"
                                     .formatted(verdict.corruption)
                             + " the data from them. Otherwise restore a backup.");
         } catch (IOException failure) {

@@ -22,8 +22,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "snapshot",
         description = {
-            "Saves a snapshot of a stopped member, including every write in" + " its log.",
-            "Use it for disaster recovery, when the other members are" + " permanently lost.",
+            "Saves a snapshot of a stopped member, including every write in its log.",
+            "Use it for disaster recovery, when the other members are permanently lost.",
             "Restore the file as a new cluster.",
             "The last writes in it may never have been committed."
         })
@@ -39,8 +39,7 @@ final class DataSnapshotCommand implements Callable<Integer> {
     @Option(
             names = "--allow-incomplete",
             description =
-                    "Save the data even if the member has lost some and has not"
-                            + " caught up since.")
+                    "Save the data even if the member has lost some and has not caught up since.")
     private boolean allowsIncomplete;
 
     @Override

@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "demo",
         description = {
-            "Runs a local cluster: three members in three processes, on" + " loopback.",
+            "Runs a local cluster: three members in three processes, on loopback.",
             "Prints example commands and cluster events until Ctrl-C."
         })
 public final class DemoCommand implements Callable<Integer> {
@@ -54,7 +54,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Keep the data here and reuse it (default: a temporary" + " directory).")
+            description = "Keep the data here and reuse it (default: a temporary directory).")
     private @Nullable Path dataDirectory;
 
     @Option(names = "--restart", description = "Restart members that have died.")

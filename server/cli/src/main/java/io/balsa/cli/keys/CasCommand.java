@@ -37,7 +37,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "cas",
         description = {
-            "Writes a key if a condition holds (compare-and-set), exactly" + " once.",
+            "Writes a key if a condition holds (compare-and-set), exactly once.",
             "Otherwise exits with 1 and shows the current value."
         })
 public final class CasCommand implements Callable<Integer> {
@@ -101,8 +101,7 @@ public final class CasCommand implements Callable<Integer> {
                 names = "--if-lock-held",
                 required = true,
                 description = {
-                    "The lock under which 'balsa lock' or 'balsa elect' runs this"
-                            + " command is still",
+                    "The lock under which 'balsa lock' or 'balsa elect' runs this command is still",
                     "held (BALSA_LOCK_KEY, BALSA_FENCING_TOKEN)."
                 })
         private boolean isLockHeld;

@@ -15,8 +15,7 @@ final class ConsistencyOption {
             description = {
                 "linearizable sees every previously acknowledged write;",
                 "follower gives the same guarantee, but is served by a follower;",
-                "local reads one member's state, which may be stale, and works"
-                        + " without a leader",
+                "local reads one member's state, which may be stale, and works without a leader",
                 "(default: ${DEFAULT-VALUE})."
             })
     private Consistency consistency = Consistency.LINEARIZABLE;

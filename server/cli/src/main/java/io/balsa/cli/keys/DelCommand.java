@@ -37,7 +37,7 @@ public final class DelCommand implements Callable<Integer> {
     public Integer call() {
         if (isPrefix && key.isEmpty()) {
             throw CommandLineFailure.usage(
-                    "--prefix with an empty KEY would delete all keys: specify a" + " prefix");
+                    "--prefix with an empty KEY would delete all keys: specify a prefix");
         }
         var bytes = KeyValueArguments.key(key);
         var range = isPrefix ? KeyRange.startingWith(bytes) : KeyRange.of(bytes);

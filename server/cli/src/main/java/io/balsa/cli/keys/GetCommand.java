@@ -26,7 +26,7 @@ import java.util.concurrent.Callable;
         name = "get",
         description = {
             "Reads a key, or all keys with a prefix. Exits with 1 if there is none.",
-            "Prints the value; with --prefix, one tab-separated key and value" + " per line."
+            "Prints the value; with --prefix, one tab-separated key and value per line."
         })
 public final class GetCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -23,8 +23,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "history",
         description = {
-            "Shows the changes of a key since the last compaction, newest" + " first.",
-            "Prints one tab-separated revision and value per line; a deletion" + " has no value.",
+            "Shows the changes of a key since the last compaction, newest first.",
+            "Prints one tab-separated revision and value per line; a deletion has no value.",
             "Exits with 1 if there are none."
         })
 public final class HistoryCommand implements Callable<Integer> {

@@ -43,8 +43,7 @@ final class KeyValueFormatter {
         if (output == OutputFormat.SIMPLE
                 && !page.keyValues().stream()
                         .allMatch(keyValue -> keyValue.value().isValidUtf8())) {
-            err.println(
-                    "a value is not UTF-8: use --raw for its bytes, or -o json for" + " Base64");
+            err.println("a value is not UTF-8: use --raw for its bytes, or -o json for Base64");
         }
         err.flush();
     }

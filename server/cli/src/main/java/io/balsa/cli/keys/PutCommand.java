@@ -22,7 +22,7 @@ import java.util.concurrent.Callable;
         name = "put",
         description = {
             "Writes a key, exactly once even if the request is retried.",
-            "On failure, the exit code tells whether the write may have been" + " applied."
+            "On failure, the exit code tells whether the write may have been applied."
         })
 public final class PutCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -27,8 +27,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "range",
         description = {
-            "Reads a key range in order, at a single revision. The default is" + " all keys.",
-            "Prints one tab-separated key and value per line. Exits with 1 if" + " there are none."
+            "Reads a key range in order, at a single revision. The default is all keys.",
+            "Prints one tab-separated key and value per line. Exits with 1 if there are none."
         })
 public final class RangeCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -29,7 +29,7 @@ import java.util.function.BiFunction;
 @Command(
         name = "txn",
         description = {
-            "Atomically changes several keys if all conditions hold, exactly" + " once.",
+            "Atomically changes several keys if all conditions hold, exactly once.",
             "Otherwise changes nothing and exits with 1. Each option may be repeated."
         })
 public final class TxnCommand implements Callable<Integer> {
@@ -40,8 +40,7 @@ public final class TxnCommand implements Callable<Integer> {
             arity = "2",
             paramLabel = "KEY REVISION",
             hideParamSyntax = true,
-            description =
-                    "The key was last modified at this revision; 0 if it must not" + " exist.")
+            description = "The key was last modified at this revision; 0 if it must not exist.")
     private List<String> revisions = new ArrayList<>();
 
     @Option(

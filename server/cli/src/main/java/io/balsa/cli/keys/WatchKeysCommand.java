@@ -32,8 +32,8 @@ import java.util.concurrent.Callable;
         description = {
             "Streams the changes of a key, or of all keys with a prefix.",
             "Runs until Ctrl-C. If a member fails, the watch resumes on another one.",
-            "Prints tab-separated lines: put, key and value, or delete and" + " key;",
-            "-o table puts the revision first, and -o json prints one object" + " per line."
+            "Prints tab-separated lines: put, key and value, or delete and key;",
+            "-o table puts the revision first, and -o json prints one object per line."
         })
 public final class WatchKeysCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -28,12 +28,11 @@ import java.util.concurrent.Callable;
 @Command(
         name = "keep-alive",
         description = {
-            "Keeps a lease alive until Ctrl-C. After that, it expires at the" + " end of its TTL.",
-            "Reports when renewals fail ('in doubt'), and exits if the lease" + " is lost.",
+            "Keeps a lease alive until Ctrl-C. After that, it expires at the end of its TTL.",
+            "Reports when renewals fail ('in doubt'), and exits if the lease is lost.",
             "",
-            "With a COMMAND, such as a registered service, the lease is"
-                    + " revoked and its keys are",
-            "deleted when the command exits. If the lease is lost, the" + " command is terminated."
+            "With a COMMAND, such as a registered service, the lease is revoked and its keys are",
+            "deleted when the command exits. If the lease is lost, the command is terminated."
         })
 final class KeepAliveCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();

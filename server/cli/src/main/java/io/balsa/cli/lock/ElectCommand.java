@@ -22,9 +22,8 @@ import java.util.concurrent.Callable;
 @Command(
         name = "elect",
         description = {
-            "Campaigns for leadership, and holds it until Ctrl-C or until a" + " command exits.",
-            "One candidate is the leader at a time. VALUE describes this"
-                    + " candidate, for example",
+            "Campaigns for leadership, and holds it until Ctrl-C or until a command exits.",
+            "One candidate is the leader at a time. VALUE describes this candidate, for example",
             "its address. Without VALUE, prints the current leader's value.",
             "Interoperates with 'etcdctl elect'.",
             "",

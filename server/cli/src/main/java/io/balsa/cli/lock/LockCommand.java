@@ -13,14 +13,13 @@ import java.util.concurrent.Callable;
 @Command(
         name = "lock",
         description = {
-            "Runs a command while holding a lock, and exits with the" + " command's exit code.",
+            "Runs a command while holding a lock, and exits with the command's exit code.",
             "The lock is exclusive and granted in FIFO order.",
             "Interoperates with 'etcdctl lock'.",
             "",
-            "The command gets a fencing token in BALSA_FENCING_TOKEN that is"
-                    + " higher than that of",
-            "any previous holder. The protected resource should reject lower" + " tokens.",
-            "If the lock is lost, the command and its descendants are" + " terminated.",
+            "The command gets a fencing token in BALSA_FENCING_TOKEN that is higher than that of",
+            "any previous holder. The protected resource should reject lower tokens.",
+            "If the lock is lost, the command and its descendants are terminated.",
             "Without a command, the lock is held until Ctrl-C."
         })
 public final class LockCommand implements Callable<Integer> {

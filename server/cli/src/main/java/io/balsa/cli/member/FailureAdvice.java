@@ -115,8 +115,7 @@ public final class FailureAdvice {
         return switch (reason) {
             case UNREACHABLE -> "Is it running, and is that its client port? " + CHECK_STATUS;
             case NO_LEADER ->
-                    "A majority of the voters must be up and able to reach each"
-                            + " other. "
+                    "A majority of the voters must be up and able to reach each other. "
                             + CHECK_STATUS;
             case NOT_LEADER -> "Add the leader to --endpoints. " + CHECK_STATUS;
             case NOT_A_MEMBER ->
@@ -135,7 +134,7 @@ public final class FailureAdvice {
             case NOT_FOUND -> "'balsa lease list' shows the leases.";
             case COMPACTED -> "'balsa get' shows the current value.";
             case UNSUPPORTED, INTERNAL ->
-                    "Is that the client port of a Balsa member? See its log for" + " details.";
+                    "Is that the client port of a Balsa member? See its log for details.";
             case INVALID, TOO_LARGE, CHANGE_REJECTED, CLOSED -> "";
         };
     }

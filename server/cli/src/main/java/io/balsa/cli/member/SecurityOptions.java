@@ -22,7 +22,7 @@ public final class SecurityOptions {
     @Option(
             names = "--cacert",
             paramLabel = "FILE",
-            description = "Use TLS, and verify the members' certificates with this CA" + " bundle.")
+            description = "Use TLS, and verify the members' certificates with this CA bundle.")
     private @Nullable Path authorities;
 
     @Option(
@@ -93,7 +93,7 @@ public final class SecurityOptions {
         if (authorities == null) {
             if (certificate != null) {
                 throw CommandLineFailure.usage(
-                        "--cert needs --cacert, the CA bundle for the members'" + " certificates");
+                        "--cert needs --cacert, the CA bundle for the members' certificates");
             }
             return new ConnectionSecurity.Plaintext();
         }

@@ -21,10 +21,10 @@ import java.util.concurrent.Callable;
 @Command(
         name = "migrate",
         description = {
-            "Replicates writes from a running etcd until its clients switch" + " to Balsa.",
-            "Start from a snapshot of etcd (balsa snapshot restore" + " --skip-revisions 0).",
-            "Then run this command, and run it again with --switch to cut" + " over.",
-            "Revision numbers are preserved, so nothing else may write to" + " Balsa until then."
+            "Replicates writes from a running etcd until its clients switch to Balsa.",
+            "Start from a snapshot of etcd (balsa snapshot restore --skip-revisions 0).",
+            "Then run this command, and run it again with --switch to cut over.",
+            "Revision numbers are preserved, so nothing else may write to Balsa until then."
         })
 public final class MigrateCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -43,7 +43,7 @@ public final class MigrateCommand implements Callable<Integer> {
     @Option(
             names = "--from-cacert",
             paramLabel = "FILE",
-            description = "Use TLS for etcd, and verify its certificates with this CA" + " bundle.")
+            description = "Use TLS for etcd, and verify its certificates with this CA bundle.")
     private @Nullable Path authorities;
 
     @Option(
@@ -67,9 +67,8 @@ public final class MigrateCommand implements Callable<Integer> {
     @Option(
             names = "--switch",
             description = {
-                "Once Balsa has caught up, make etcd reject puts, copy the rest," + " and exit.",
-                "Writes are unavailable for about a second, plus the time clients"
-                        + " take to switch."
+                "Once Balsa has caught up, make etcd reject puts, copy the rest, and exit.",
+                "Writes are unavailable for about a second, plus the time clients take to switch."
             })
     private boolean isSwitch;
 

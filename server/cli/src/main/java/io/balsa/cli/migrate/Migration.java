@@ -45,8 +45,7 @@ final class Migration {
         report.accept("etcd %s is at revision %d, Balsa at %d".formatted(version, there, here));
         if (here > there || (here == 1 && there > 1) || differ(here)) {
             throw CommandLineFailure.failed(
-                    ("Balsa's data differs from etcd's at revision %d. Start from a"
-                                            + " snapshot of")
+                    "Balsa's data differs from etcd's at revision %d. Start from a snapshot of"
                                     .formatted(here)
                             + " etcd: `etcdctl snapshot save`, then `balsa snapshot restore"
                             + " --skip-revisions 0` for each member");

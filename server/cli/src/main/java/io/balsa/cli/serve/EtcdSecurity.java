@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// In etcd the URL scheme enables TLS, and in Balsa a certificate does, so the two must agree.
 final class EtcdSecurity {
     private static final String NO_CRL =
-            "revocation lists are not checked. Replace the CA to revoke a" + " certificate";
+            "revocation lists are not checked. Replace the CA to revoke a certificate";
 
     private static final String NO_NAMES =
             "every certificate from a trusted CA is accepted. Use a CA that"

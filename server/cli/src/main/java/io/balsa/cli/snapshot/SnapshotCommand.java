@@ -6,9 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "snapshot",
         description = {
-            "Saves a snapshot of all keys to a file, or restores a new" + " cluster from one.",
-            "The format is that of 'etcdctl snapshot save', so etcd snapshots"
-                    + " can be restored too."
+            "Saves a snapshot of all keys to a file, or restores a new cluster from one.",
+            "The format is that of 'etcdctl snapshot save', so etcd snapshots can be restored too."
         },
         subcommands = {
             SnapshotSaveCommand.class,

@@ -29,9 +29,9 @@ import java.util.concurrent.Callable;
 @Command(
         name = "restore",
         description = {
-            "Creates a member's data directory for a new cluster from a" + " snapshot.",
-            "Run it for each initial member, with the configuration that the" + " member will use.",
-            "The cluster must have a new name. Members that join later start" + " empty, as usual."
+            "Creates a member's data directory for a new cluster from a snapshot.",
+            "Run it for each initial member, with the configuration that the member will use.",
+            "The cluster must have a new name. Members that join later start empty, as usual."
         })
 public final class SnapshotRestoreCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -52,10 +52,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             defaultValue = "1000000000",
             paramLabel = "N",
             description = {
-                "Advance the revision by N and drop the history (default:" + " ${DEFAULT-VALUE}),",
-                "so that clients that saw writes after the snapshot detect the" + " restore.",
-                "0 preserves revisions and history: use it only if no writes"
-                        + " followed the snapshot."
+                "Advance the revision by N and drop the history (default: ${DEFAULT-VALUE}),",
+                "so that clients that saw writes after the snapshot detect the restore.",
+                "0 preserves revisions and history: use it only if no writes followed the snapshot."
             })
     private long skippedRevisions;
 
@@ -65,9 +64,8 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             converter = DurationConverter.class,
             paramLabel = "DURATION",
             description = {
-                "Minimum time before restored leases expire without renewal"
-                        + " (default: their TTL).",
-                "Use 1h before 'balsa migrate', because their owners switch over" + " later."
+                "Minimum time before restored leases expire without renewal (default: their TTL).",
+                "Use 1h before 'balsa migrate', because their owners switch over later."
             })
     private Duration leaseGrace = Duration.ZERO;
 

@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "save",
         description = {
-            "Saves a snapshot of all keys and their history from a running" + " cluster.",
+            "Saves a snapshot of all keys and their history from a running cluster.",
             "The file appears only after it has been verified and fsynced."
         })
 public final class SnapshotSaveCommand implements Callable<Integer> {

@@ -29,7 +29,7 @@ public final class PasswordPrompt {
             }
         }
         throw CommandLineFailure.usage(
-                ("%s is missing: type it, or pass it as the first line of standard" + " input")
+                "%s is missing: type it, or pass it as the first line of standard input"
                         .formatted(prompt));
     }
 
