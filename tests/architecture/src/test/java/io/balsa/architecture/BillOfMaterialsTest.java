@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// The module `bom` has no parent, so it repeats what stands in the parent of all others.
+/// The BOM has no parent POM, so it repeats the root POM's versions.
 class BillOfMaterialsTest {
     private static final Pattern VERSION =
             Pattern.compile("<(grpc|netty|protobuf)\\.version>[^<]+</");
@@ -15,7 +15,7 @@ class BillOfMaterialsTest {
     private static final Pattern OWN_VERSION = Pattern.compile("<version>(.*?)</version>");
 
     @Test
-    void namesTheVersionsThatBalsaIsBuiltWith() {
+    void declaresTheVersionsThatBalsaIsBuiltWith() {
         var bom = SourceTree.read(SourceTree.ROOT.resolve("integrations/bom/pom.xml"));
         var parent = SourceTree.read(SourceTree.ROOT.resolve("pom.xml"));
         var versions = VERSION.matcher(bom).results().map(MatchResult::group).toList();

@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Checks that links in documents work, and that the map shows every package.
+/// Checks that links in documents work, and that ARCHITECTURE.md lists every package.
 class DocumentsTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
-    private static final Pattern ELSEWHERE = Pattern.compile("[a-z]+:.*");
+    private static final Pattern EXTERNAL = Pattern.compile("[a-z]+:.*");
     private static final Pattern NAMED_TEST =
             Pattern.compile("`(\\w+(?:Test|Contract))?(?:#(\\w+))?`");
     private static final Pattern OUTLINE =
@@ -30,7 +30,7 @@ class DocumentsTest {
             LINK.matcher(SourceTree.read(document))
                     .results()
                     .map(match -> match.group(1))
-                    .filter(link -> !ELSEWHERE.matcher(link).matches() && isDead(document, link))
+                    .filter(link -> !EXTERNAL.matcher(link).matches() && isDead(document, link))
                     .forEach(link -> dead.add(SourceTree.name(document) + ": " + link));
         }
 
@@ -55,7 +55,7 @@ class DocumentsTest {
                         .map(SourceTree::name)
                         .filter(file -> file.endsWith("/package-info.java"))
                         .map(file -> file.substring(0, file.lastIndexOf('/')))
-                        .filter(folder -> folder.contains("/src/main/java/"))
+                        .filter(directory -> directory.contains("/src/main/java/"))
                         .toList();
         var missing = new ArrayList<String>();
         for (var outer : packages) {
@@ -82,7 +82,7 @@ class DocumentsTest {
     }
 
     @Test
-    void everyDocumentIsInTheIndexOfItsFolder() {
+    void everyDocumentIsInTheIndexOfItsDirectory() {
         var documents = SourceTree.ROOT.resolve("docs");
 
         assertThat(SourceTree.withExtension("md"))
@@ -93,7 +93,7 @@ class DocumentsTest {
                 .isEmpty();
     }
 
-    /// What the text says must be the same, too, but only a reader can check that.
+    /// Compares structure and commands only. A reviewer must check the translation.
     @Test
     void theGuideShowsTheSameCommandsInBothLanguages() {
         var guides = SourceTree.ROOT.resolve("docs/use");
@@ -145,7 +145,7 @@ class DocumentsTest {
                         .noneMatch(heading -> anchor(heading.group(1)).equals(parts[1]));
     }
 
-    /// The anchor of a heading, as the usual renderers make it.
+    /// The anchor of a heading, as GitHub generates it.
     private static String anchor(String heading) {
         return heading.toLowerCase(Locale.ROOT)
                 .replaceAll("[^\\p{L}\\p{N} _-]", "")

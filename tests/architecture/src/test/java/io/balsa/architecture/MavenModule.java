@@ -3,17 +3,17 @@ package io.balsa.architecture;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A module on the map.
+/// A Maven module and its allowed dependencies.
 ///
-/// @param folder the folder of the module
-/// @param packages the package that it owns, with all below it
-/// @param uses folders of the modules that it may depend on
-/// @param libraries packages from outside that it may depend on, or [#ANY]
-record MavenModule(String folder, String packages, List<String> uses, List<String> libraries) {
+/// @param directory the directory of the module
+/// @param packages the package that it owns, including subpackages
+/// @param uses directories of the modules that it may depend on
+/// @param libraries third-party packages that it may depend on, or [#ANY]
+record MavenModule(String directory, String packages, List<String> uses, List<String> libraries) {
     static final List<String> ANY = List.of("..");
     private static final List<String> LANGUAGE = List.of("java..", "org.jspecify.annotations");
 
-    /// All modules that others are built on. Modules that only measure or test may use anything.
+    /// All production modules. Benchmarks and test modules may depend on anything.
     static final List<MavenModule> MAP =
             List.of(
                     module("raft/core", "io.balsa.raft.core..", List.of(), LANGUAGE),
@@ -172,33 +172,33 @@ record MavenModule(String folder, String packages, List<String> uses, List<Strin
                             ANY));
 
     private static MavenModule module(
-            String folder, String packages, List<String> uses, List<String> libraries) {
-        return new MavenModule(folder, packages, uses, libraries);
+            String directory, String packages, List<String> uses, List<String> libraries) {
+        return new MavenModule(directory, packages, uses, libraries);
     }
 
     private static List<String> with(String... libraries) {
         return Stream.concat(LANGUAGE.stream(), Stream.of(libraries)).toList();
     }
 
-    /// The packages that classes of this module may name.
+    /// The packages that classes of this module may reference.
     String[] allowed() {
         var modules =
                 MAP.stream()
-                        .filter(other -> other.equals(this) || uses.contains(other.folder))
+                        .filter(other -> other.equals(this) || uses.contains(other.directory))
                         .map(MavenModule::packages);
         return Stream.concat(modules, libraries.stream()).toArray(String[]::new);
     }
 
-    /// The packages of this repository that classes of this module may not name.
+    /// The packages of this repository that classes of this module may not reference.
     String[] forbidden() {
         return MAP.stream()
-                .filter(other -> !other.equals(this) && !uses.contains(other.folder))
+                .filter(other -> !other.equals(this) && !uses.contains(other.directory))
                 .map(MavenModule::packages)
                 .toArray(String[]::new);
     }
 
     @Override
     public String toString() {
-        return folder;
+        return directory;
     }
 }

@@ -15,12 +15,12 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 import java.util.List;
 
-/// Dependencies follow the arrows of ARCHITECTURE.md.
+/// Module dependencies follow the diagram in ARCHITECTURE.md.
 class ModuleDependenciesTest {
     static final List<MavenModule> MAP = MavenModule.MAP;
 
-    /// These stand on top: nothing depends on them, and they may use anything.
-    private static final List<String> ON_TOP =
+    /// Nothing depends on these modules, and they may depend on anything.
+    private static final List<String> UNRESTRICTED =
             List.of(
                     "tests/simulation",
                     "tests/scenarios",
@@ -34,7 +34,7 @@ class ModuleDependenciesTest {
 
     @ParameterizedTest
     @FieldSource("MAP")
-    void usesOnlyWhatTheArrowsAllow(MavenModule module) {
+    void hasOnlyAllowedDependencies(MavenModule module) {
         if (module.libraries().equals(MavenModule.ANY)) {
             noClasses()
                     .that()
@@ -56,12 +56,11 @@ class ModuleDependenciesTest {
         }
     }
 
-    /// The rooms below a package may use its vocabulary, and it may open them. Otherwise arrows
-    /// lead one way.
+    /// A package and its subpackages may depend on each other. No other cycles are allowed.
     @Test
-    void noPackagesDependOnEachOtherInACircle() {
+    void packagesAreFreeOfCycles() {
         SliceRule rule = slices().matching("io.balsa.(**)").should().beFreeOfCycles();
-        for (var outer : packagesWithRooms()) {
+        for (var outer : parentPackages()) {
             rule = rule.ignoreDependency(resideInAPackage(outer + ".."), resideInAPackage(outer));
         }
         rule.check(Classes.BALSA);
@@ -89,19 +88,19 @@ class ModuleDependenciesTest {
                 .check(Classes.BALSA.that(resideInAPackage(root + "..")));
     }
 
-    private static List<String> packagesWithRooms() {
+    private static List<String> parentPackages() {
         var packages = Classes.packages();
         return packages.stream()
-                .filter(outer -> packages.stream().anyMatch(room -> room.startsWith(outer + ".")))
+                .filter(outer -> packages.stream().anyMatch(sub -> sub.startsWith(outer + ".")))
                 .toList();
     }
 
     @Test
-    void everyModuleHasAPlaceOnTheMap() {
-        var onTheMap = MAP.stream().map(MavenModule::folder).toList();
+    void everyModuleHasDependencyRules() {
+        var withRules = MAP.stream().map(MavenModule::directory).toList();
 
         assertThat(SourceTree.modules())
-                .filteredOn(module -> !ON_TOP.contains(module) && !onTheMap.contains(module))
+                .filteredOn(module -> !UNRESTRICTED.contains(module) && !withRules.contains(module))
                 .isEmpty();
     }
 }

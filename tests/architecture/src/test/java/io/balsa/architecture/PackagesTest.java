@@ -11,10 +11,9 @@ import java.nio.file.Files;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Every package says where to start reading, and takes part in the null checks.
+/// Every package is documented, null-checked, meaningfully named and limited in size.
 class PackagesTest {
-    private static final Pattern NOT_A_CONCEPT =
-            Pattern.compile(".*/(impl|utils?|common|internal)");
+    private static final Pattern GENERIC_NAME = Pattern.compile(".*/(impl|utils?|common|internal)");
 
     private static final long TYPES_MAX = 30;
 
@@ -22,48 +21,48 @@ class PackagesTest {
     private static final Pattern GENERATED = Pattern.compile("server/api/.*");
 
     @Test
-    void everyPackageSaysWhatItIs() {
+    void everyPackageIsDocumented() {
         assertThat(packages())
-                .filteredOn(folder -> !introduction(folder).startsWith("///"))
+                .filteredOn(directory -> !packageInfo(directory).startsWith("///"))
                 .isEmpty();
     }
 
     @Test
     void everyPackageIsNullMarked() {
         assertThat(packages())
-                .filteredOn(folder -> !GENERATED.matcher(folder).matches())
-                .filteredOn(folder -> !introduction(folder).contains("@NullMarked"))
+                .filteredOn(directory -> !GENERATED.matcher(directory).matches())
+                .filteredOn(directory -> !packageInfo(directory).contains("@NullMarked"))
                 .isEmpty();
     }
 
     @Test
-    void noPackageIsNamedForNothing() {
+    void noPackageHasAGenericName() {
         assertThat(packages())
-                .filteredOn(folder -> NOT_A_CONCEPT.matcher(folder).matches())
+                .filteredOn(directory -> GENERIC_NAME.matcher(directory).matches())
                 .isEmpty();
     }
 
-    /// If this fails, the package has parts that want packages of their own. `raft-core` is flat on
-    /// purpose: its types need each other's package-private members.
+    /// If this fails, split the package into subpackages. `raft-core` is deliberately flat: its
+    /// types need each other's package-private members.
     @Test
-    void noPackageIsTooLargeToOversee() {
+    void noPackageIsTooLarge() {
         var sizes =
                 SourceTree.withExtension("java").stream()
                         .filter(file -> !file.getFileName().toString().endsWith("-info.java"))
                         .map(file -> SourceTree.name(file.resolve("..").normalize()))
-                        .filter(folder -> folder.contains("/src/main/java/"))
-                        .filter(folder -> !folder.startsWith("raft/core/"))
-                        .collect(groupingBy(folder -> folder, counting()));
+                        .filter(directory -> directory.contains("/src/main/java/"))
+                        .filter(directory -> !directory.startsWith("raft/core/"))
+                        .collect(groupingBy(directory -> directory, counting()));
 
         assertThat(sizes)
                 .allSatisfy((_, types) -> assertThat(types).isLessThanOrEqualTo(TYPES_MAX));
     }
 
-    /// Tests in a package of their own have an introduction. Others share that of the code that
-    /// they test.
-    private static String introduction(String folder) {
-        return Stream.of(folder, folder.replace("src/test/java", "src/main/java"))
-                .map(place -> SourceTree.ROOT.resolve(place, "package-info.java"))
+    /// A test-only package has its own `package-info.java`. Other tests share that of the code
+    /// under test.
+    private static String packageInfo(String directory) {
+        return Stream.of(directory, directory.replace("src/test/java", "src/main/java"))
+                .map(path -> SourceTree.ROOT.resolve(path, "package-info.java"))
                 .filter(Files::exists)
                 .findFirst()
                 .map(SourceTree::read)
@@ -74,7 +73,7 @@ class PackagesTest {
         return SourceTree.withExtension("java").stream()
                 .filter(file -> !file.endsWith("module-info.java"))
                 .map(file -> SourceTree.name(file.resolve("..").normalize()))
-                .filter(folder -> folder.contains("src/"))
+                .filter(directory -> directory.contains("src/"))
                 .distinct();
     }
 }

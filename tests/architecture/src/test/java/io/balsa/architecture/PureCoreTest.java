@@ -22,7 +22,7 @@ class PureCoreTest {
     private static final Set<String> SALTED = Set.of("of", "ofEntries", "entry", "copyOf");
 
     @Test
-    void needsNothingButTheLanguage() {
+    void dependsOnlyOnAllowedJdkPackages() {
         classes()
                 .should()
                 .onlyDependOnClassesThat(
@@ -41,15 +41,15 @@ class PureCoreTest {
     }
 
     @Test
-    void makesNoRunUnrepeatable() {
+    void isDeterministic() {
         noClasses()
                 .should()
                 .accessTargetWhere(
-                        describe("it makes a run unrepeatable", PureCoreTest::isUnrepeatable))
+                        describe("it is nondeterministic", PureCoreTest::isNondeterministic))
                 .check(CORE);
     }
 
-    private static boolean isUnrepeatable(JavaAccess<?> access) {
+    private static boolean isNondeterministic(JavaAccess<?> access) {
         var target = access.getName();
         return switch (access.getTargetOwner().getName()) {
             case "java.lang.System" -> !target.equals("arraycopy");

@@ -28,25 +28,25 @@ class SeamsTest {
 
     private static final Set<String> CLOCK = Set.of("nanoTime", "currentTimeMillis");
 
-    /// These calls ask about the current thread or interrupt it, and do not depend on time.
+    /// These calls inspect the current thread or interrupt it, and do not depend on time.
     private static final Set<String> HARMLESS =
             Set.of("currentThread", "interrupt", "getName", "getStackTrace");
 
-    /// This class belongs to the real disk. It fills the next file with zeros in the background.
-    private static final String SPARE_FILE = "io.balsa.raft.log.disk.PreallocatedFile";
+    /// Part of the real disk: zero-fills the next file in the background.
+    private static final String PREALLOCATION = "io.balsa.raft.log.disk.PreallocatedFile";
 
-    /// Whoever restores a state waits for the thread of this class, so nothing depends on its pace.
-    private static final String RESTORATION = "io.balsa.kv.store.snapshot.Pipeline";
+    /// A snapshot restore waits for this class's thread, so its timing affects nothing.
+    private static final String RESTORE_PIPELINE = "io.balsa.kv.store.snapshot.Pipeline";
 
     @Test
-    void onlyTheThreadsOfTheRuntimeReadClocksAndStartThreads() {
+    void onlyRuntimesReadClocksAndStartThreads() {
         noClasses()
                 .that(
                         areNot(
                                 "io.balsa.raft.node.runtime.ThreadRuntime",
                                 "io.balsa.raft.node.runtime.ExecutorRuntime",
-                                SPARE_FILE,
-                                RESTORATION))
+                                PREALLOCATION,
+                                RESTORE_PIPELINE))
                 .should()
                 .accessTargetWhere(
                         describe(
@@ -74,7 +74,7 @@ class SeamsTest {
                 .that(
                         areNot(
                                 "io.balsa.raft.log.disk.FileDisk",
-                                SPARE_FILE,
+                                PREALLOCATION,
                                 "io.balsa.raft.log.disk.DirectFile",
                                 "io.balsa.raft.log.disk.DataDirectory"))
                 .should()
@@ -83,10 +83,10 @@ class SeamsTest {
                 .check(SIMULATED);
     }
 
-    private static DescribedPredicate<JavaClass> areNot(String... doors) {
-        var named = Set.of(doors);
+    private static DescribedPredicate<JavaClass> areNot(String... classNames) {
+        var named = Set.of(classNames);
         return describe(
-                "are not " + String.join(", ", doors),
+                "are not " + String.join(", ", classNames),
                 type -> !named.contains(type.getName().replaceFirst("\\$.*", "")));
     }
 }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /// Checks that methods and parameter lists stay small. Those over the limit are listed in
 /// `ratchet.txt` with their size. They may not grow, and leave the list when they are small again.
 ///
-/// `-Dratchet.rewrite` records the present sizes. Review the difference like code.
+/// `-Dratchet.rewrite` records the current sizes. Review the diff like code.
 class SizesTest {
     private static final Path RATCHET =
             SourceTree.ROOT.resolve(
@@ -30,7 +30,7 @@ class SizesTest {
     private static final int LINE_MAX = 100;
 
     private final SortedMap<String, Long> overSoft = new TreeMap<>();
-    private final List<String> complaints = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
 
     @Test
     void nothingGrows() throws IOException {
@@ -39,18 +39,18 @@ class SizesTest {
             rewrite();
         }
         var listed = listed();
-        overSoft.forEach((thing, size) -> {
-            if (size > listed.getOrDefault(thing, 0L)) {
-                complaints.add("%s has grown to %d: split it".formatted(thing, size));
+        overSoft.forEach((key, size) -> {
+            if (size > listed.getOrDefault(key, 0L)) {
+                violations.add("%s has grown to %d: split it".formatted(key, size));
             }
         });
-        listed.forEach((thing, size) -> {
-            if (overSoft.getOrDefault(thing, 0L) < size) {
-                complaints.add("%s is smaller now: -Dratchet.rewrite".formatted(thing));
+        listed.forEach((key, size) -> {
+            if (overSoft.getOrDefault(key, 0L) < size) {
+                violations.add("%s is smaller now: -Dratchet.rewrite".formatted(key));
             }
         });
 
-        assertThat(complaints).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     @Test
@@ -70,21 +70,21 @@ class SizesTest {
 
     private void measure() {
         for (var method : Syntax.methods()) {
-            var thing = method.toString();
-            judge(METHOD, thing, method.lines());
+            var key = method.toString();
+            checkLimit(METHOD, key, method.lines());
             if (!method.isOfRecord() && !method.isOverride()) {
-                judge(PARAMETERS, thing, method.tree().getParameters().size());
+                checkLimit(PARAMETERS, key, method.tree().getParameters().size());
             }
         }
     }
 
-    private void judge(Limit limit, String thing, long size) {
+    private void checkLimit(Limit limit, String key, long size) {
         if (size > limit.hard()) {
-            complaints.add(
-                    "%s %s is %d, over the last limit %d"
-                            .formatted(limit.kind(), thing, size, limit.hard()));
+            violations.add(
+                    "%s %s is %d, over the hard limit %d"
+                            .formatted(limit.kind(), key, size, limit.hard()));
         } else if (size > limit.soft()) {
-            overSoft.merge(limit.kind() + " " + thing, size, Math::max);
+            overSoft.merge(limit.kind() + " " + key, size, Math::max);
         }
     }
 

@@ -14,19 +14,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/// The files of this repository that people write.
+/// The source files of this repository, without build output.
 final class SourceTree {
-    /// Relative to the module's folder, which is where Maven runs tests.
+    /// Relative to the module's directory, which is where Maven runs tests.
     static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
-    private static final Set<String> NOT_OURS = Set.of("target", ".git", ".balsa", ".idea");
+    private static final Set<String> IGNORED = Set.of("target", ".git", ".balsa", ".idea");
     private static final Set<String> TEXT =
             Set.of("java", "md", "proto", "xml", "toml", "txt", "properties", "sh");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 
     private SourceTree() {}
 
-    /// The folders of the modules in the root `pom.xml`.
+    /// The directories of the modules in the root `pom.xml`.
     static List<String> modules() {
         return MODULE.matcher(read(ROOT.resolve("pom.xml")))
                 .results()
@@ -81,8 +81,8 @@ final class SourceTree {
         }
 
         @Override
-        public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return NOT_OURS.contains(folder.getFileName().toString())
+        public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            return IGNORED.contains(directory.getFileName().toString())
                     ? FileVisitResult.SKIP_SUBTREE
                     : FileVisitResult.CONTINUE;
         }

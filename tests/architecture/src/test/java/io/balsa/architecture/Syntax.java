@@ -55,7 +55,7 @@ final class Syntax {
         }
     }
 
-    private static final Syntax OF_ALL = parse(SourceTree.withExtension("java"));
+    private static final Syntax ALL_SOURCES = parse(SourceTree.withExtension("java"));
 
     private final List<Method> methods = new ArrayList<>();
     private final List<Type> types = new ArrayList<>();
@@ -63,11 +63,11 @@ final class Syntax {
     private Syntax() {}
 
     static List<Method> methods() {
-        return OF_ALL.methods;
+        return ALL_SOURCES.methods;
     }
 
     static List<Type> types() {
-        return OF_ALL.types;
+        return ALL_SOURCES.types;
     }
 
     private static Syntax parse(List<Path> paths) {
@@ -101,13 +101,13 @@ final class Syntax {
         }
 
         @Override
-        public Void visitClass(ClassTree type, Void nothing) {
+        public Void visitClass(ClassTree type, Void unused) {
             types.add(new Type(file, type.getSimpleName().toString()));
             return super.visitClass(type, null);
         }
 
         @Override
-        public Void visitMethod(MethodTree method, Void nothing) {
+        public Void visitMethod(MethodTree method, Void unused) {
             var owner = (ClassTree) getCurrentPath().getParentPath().getLeaf();
             methods.add(new Method(file, method, owner, lines(method)));
             return super.visitMethod(method, null);
