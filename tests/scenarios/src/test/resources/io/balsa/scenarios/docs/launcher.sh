@@ -27,5 +27,15 @@ case "$*" in
     ;;
 esac
 
-# shellcheck source=/dev/null
-. "${0%/*}/../java.sh" "${arguments[@]}"
+run() {
+  # shellcheck source=/dev/null
+  . "${0%/*}/../java.sh" "${arguments[@]}"
+}
+
+# `cluster status` gives each member only two seconds, whatever the timeout.
+if [[ $* = 'cluster status'* ]]; then
+  for _ in 1 2 3 4; do
+    status=$(run) && echo "$status" && exit
+  done
+fi
+run
