@@ -146,14 +146,14 @@ public final class CommandLineClient implements AutoCloseable {
     public void watch(WatchQuery query, Predicate<KeyChanges> listener)
             throws InterruptedException {
         var enough = new CompletableFuture<Void>();
-        Consumer<KeyChanges> taker =
+        Consumer<KeyChanges> consumer =
                 response -> {
                     if (!enough.isDone() && !listener.test(response)) {
                         enough.complete(null);
                     }
                 };
         awaitCluster();
-        try (var watch = client.asyncKeys().watch(query, taker)) {
+        try (var watch = client.asyncKeys().watch(query, consumer)) {
             awaitEnd(CompletableFuture.anyOf(enough, watch.end()));
         }
     }

@@ -123,9 +123,9 @@ final class CommandsAwaitingApply<R> {
         }
     }
 
-    /// Removes all waiting callers and passes them to `taker`.
-    void drain(Consumer<Command<R>> taker) {
-        runs.forEach(run -> run.remove(run.first().index(), run.end(), taker));
+    /// Removes all waiting callers and passes them to `consumer`.
+    void drain(Consumer<Command<R>> consumer) {
+        runs.forEach(run -> run.remove(run.first().index(), run.end(), consumer));
         runs.clear();
     }
 

@@ -200,15 +200,15 @@ public final class Inbox<R> {
         return isCutShort;
     }
 
-    /// Passes at most `limit` other items to `taker`, then at most `limit` requests.
-    void drain(int limit, Consumer<Item<R>> taker) {
-        var leavesOthers = drain(items, limit, taker);
-        var leavesRequests = drain(requestItems, limit, taker);
+    /// Passes at most `limit` other items to `consumer`, then at most `limit` requests.
+    void drain(int limit, Consumer<Item<R>> consumer) {
+        var leavesOthers = drain(items, limit, consumer);
+        var leavesRequests = drain(requestItems, limit, consumer);
         isCutShort = leavesOthers || leavesRequests;
     }
 
     /// Returns whether it left items because of the limit.
-    private boolean drain(Queue<Item<R>> queue, int limit, Consumer<Item<R>> taker) {
+    private boolean drain(Queue<Item<R>> queue, int limit, Consumer<Item<R>> consumer) {
         for (var taken = 0; taken < limit; taken++) {
             var item = queue.poll();
             if (item == null) {
@@ -219,7 +219,7 @@ public final class Inbox<R> {
             } else if (itemCount(item) > 0) {
                 requests.remove(itemCount(item), bytes(item));
             }
-            taker.accept(item);
+            consumer.accept(item);
         }
         return !queue.isEmpty();
     }
