@@ -42,10 +42,10 @@ public final class FencedFile {
     /// Replaces the content of the file, with a token received from the lock holder.
     public void write(long fencingToken, byte[] content) throws IOException {
         IN_THIS_PROCESS.lock();
-        try (var tokens = FileChannel.open(beside(".token"), CREATE, READ, WRITE)) {
+        try (var tokens = FileChannel.open(siblingOf(".token"), CREATE, READ, WRITE)) {
             Results.ignore(tokens.lock()); // Released when the channel closes.
             StaleTokenException.check(fencingToken, highest(tokens), "" + file);
-            var next = beside(".next");
+            var next = siblingOf(".next");
             Files.write(next, content);
             tokens.write(ByteBuffer.wrap(text(fencingToken)), 0);
             tokens.force(true);
@@ -55,7 +55,7 @@ public final class FencedFile {
         }
     }
 
-    private Path beside(String end) {
+    private Path siblingOf(String end) {
         return file.resolveSibling(file.getFileName() + end);
     }
 

@@ -73,7 +73,7 @@ final class DataSnapshotCommand implements Callable<Integer> {
                                 + " repaired, and has not caught up. Use another member's data."
                                 + " If there is none, --allow-incomplete saves what is left");
             }
-            StoppedMemberSnapshot.write(directory, stores, SortSpace.beside(file), out);
+            StoppedMemberSnapshot.write(directory, stores, SortSpace.siblingOf(file), out);
         }
     }
 }

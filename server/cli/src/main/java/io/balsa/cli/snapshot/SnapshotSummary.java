@@ -52,7 +52,7 @@ public record SnapshotSummary(long revision, long keys, int leases, long bytes, 
                         () -> {
                             try (var snapshot =
                                     SnapshotFile.open(
-                                            file, SortSpace.beside(file), progress, checksum)) {
+                                            file, SortSpace.siblingOf(file), progress, checksum)) {
                                 return of(snapshot);
                             }
                         });

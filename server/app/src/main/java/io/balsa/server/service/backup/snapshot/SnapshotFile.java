@@ -105,7 +105,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
     ///
     /// @throws IOException if it is corrupt or not a snapshot; the message says which
     public static SnapshotFile open(Path path) throws IOException {
-        return open(path, SortSpace.beside(path), Progress.IGNORED);
+        return open(path, SortSpace.siblingOf(path), Progress.IGNORED);
     }
 
     /// Like [#open(Path)].

@@ -26,7 +26,7 @@ public record SortSpace(Path directory, long heapBytesMax, long freeBytesMin) {
     }
 
     /// In the directory of `file` or, if that is read-only, in the system's temporary directory.
-    public static SortSpace beside(Path file) {
+    public static SortSpace siblingOf(Path file) {
         var directory = file.toAbsolutePath().getParent();
         return in(
                 directory != null && Files.isWritable(directory)
