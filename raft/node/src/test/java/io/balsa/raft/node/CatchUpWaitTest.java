@@ -114,7 +114,7 @@ class CatchUpWaitTest {
         group.run();
 
         assertThat(transferred).isCompleted();
-        assertThat(group.leaderBesides(1)).isNotZero();
+        assertThat(group.leaderOtherThan(1)).isNotZero();
         assertThat(reason(caughtUp)).isEqualTo(new ChangeRejection.LeadershipLost());
         assertThat(caughtUp.exceptionNow()).hasMessageContaining("the progress of member 4");
     }

@@ -129,7 +129,7 @@ class ForwardedChangesTest {
         passAnElectionTimeout();
 
         assertThat(removed.resultNow().membership().retired()).containsExactlyElementsOf(leader);
-        assertThat(group.leaderBesides(1)).isNotZero();
+        assertThat(group.leaderOtherThan(1)).isNotZero();
     }
 
     @Test
@@ -148,7 +148,7 @@ class ForwardedChangesTest {
         group.lose(message -> message instanceof PeerMessage.ChangeResponse);
         var transferred = group.node(2).membership().transferLeadership(THREE);
         group.run();
-        assertThat(group.leaderBesides(1)).isEqualTo(3);
+        assertThat(group.leaderOtherThan(1)).isEqualTo(3);
         assertThat(transferred).isNotDone();
 
         group.lose(_ -> false);

@@ -251,7 +251,7 @@ class GroupMembershipTest {
 
             assertThat(transfer).isCompleted();
             assertThat(end).isCompleted();
-            assertThat(leased.leaderBesides(1)).isEqualTo(2);
+            assertThat(leased.leaderOtherThan(1)).isEqualTo(2);
         }
     }
 

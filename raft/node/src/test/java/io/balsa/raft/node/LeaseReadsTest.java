@@ -115,12 +115,12 @@ class LeaseReadsTest {
         group.cut(1, LEARNER);
         var readsOfOld = new ArrayList<CompletableFuture<List<String>>>();
 
-        while (group.leaderBesides(1) == 0) {
+        while (group.leaderOtherThan(1) == 0) {
             group.pass(MILLISECOND);
             readsOfOld.add(group.leaseRead(1));
             readsOfOld.add(group.leaseRead(LEARNER));
         }
-        var later = group.leaderBesides(1);
+        var later = group.leaderOtherThan(1);
         group.write(later, "y");
         readsOfOld.stream()
                 .filter(read -> read.isDone() && !read.isCompletedExceptionally())
@@ -146,7 +146,7 @@ class LeaseReadsTest {
         var _ = group.node(1).membership().transferLeadership(MemberId.of(2));
         group.run();
 
-        assertThat(group.leaderBesides(1)).isEqualTo(2);
+        assertThat(group.leaderOtherThan(1)).isEqualTo(2);
         group.write(2, "y");
 
         for (var member : List.of(1, 2, LEARNER)) {

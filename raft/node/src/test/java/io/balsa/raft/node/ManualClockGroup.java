@@ -135,7 +135,7 @@ public final class ManualClockGroup implements AutoCloseable {
     }
 
     /// A leader other than `id`, 0 when there is none.
-    int leaderBesides(int id) {
+    int leaderOtherThan(int id) {
         return nodes.entrySet().stream()
                 .filter(node ->
                         node.getKey() != id

@@ -20,13 +20,13 @@ class SwitchesAndTriggersTest {
             mayCampaign(group, false);
             group.cut(1);
             group.pass(10 * ELECTION_NANOS);
-            assertThat(group.leaderBesides(1)).isZero();
+            assertThat(group.leaderOtherThan(1)).isZero();
             assertThat(group.node(2).state().term()).isEqualTo(term);
             assertThat(group.node(3).state().term()).isEqualTo(term);
 
             mayCampaign(group, true);
             group.pass(10 * ELECTION_NANOS);
-            assertThat(group.leaderBesides(1)).isNotZero();
+            assertThat(group.leaderOtherThan(1)).isNotZero();
         }
     }
 
@@ -40,7 +40,7 @@ class SwitchesAndTriggersTest {
             group.node(2).trigger().elect(true);
             group.run();
 
-            assertThat(group.leaderBesides(1)).isEqualTo(2);
+            assertThat(group.leaderOtherThan(1)).isEqualTo(2);
         }
     }
 
@@ -54,12 +54,12 @@ class SwitchesAndTriggersTest {
     void followersDeposeALeaderWhoseHeartbeatsAreOff() {
         try (var group = new ManualClockGroup(3, 4)) {
             group.pass(10 * ELECTION_NANOS);
-            assertThat(group.leaderBesides(1)).isZero();
+            assertThat(group.leaderOtherThan(1)).isZero();
 
             group.node(1).switches().heartbeat(false);
             group.pass(10 * ELECTION_NANOS);
 
-            assertThat(group.leaderBesides(1)).isNotZero();
+            assertThat(group.leaderOtherThan(1)).isNotZero();
         }
     }
 
