@@ -76,7 +76,7 @@ class EngineTest {
     }
 
     private static Path keyValues(Map<String, String> settings) {
-        return Path.of(settings.get("node.data_dir"), "pairs-rocksdb");
+        return Path.of(settings.get("node.data_dir"), "store-rocksdb");
     }
 
     private KVBlockingStub keys(Server server) {

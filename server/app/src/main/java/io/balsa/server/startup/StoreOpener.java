@@ -15,7 +15,7 @@ import java.nio.file.Path;
 /// Creates the empty store, which the member then restores from its snapshot and its log.
 final class StoreOpener {
     /// The on-disk engine's subdirectory in a data directory. It exists only with that engine.
-    static final String DIRECTORY = "pairs-rocksdb";
+    static final String DIRECTORY = "store-rocksdb";
 
     private StoreOpener() {}
 
