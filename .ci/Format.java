@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Holds every Java file of the repository to one format: `check` complains, `write` mends.
+/// Checks the format of every Java file in the repository (`check`), or fixes it (`write`).
 ///
 /// A program of its own because the formatter needs a newer Java than Maven may run on. The build
 /// starts it with the JDK that it compiles with.
@@ -19,7 +19,7 @@ final class Format {
     public static void main(String[] arguments) throws IOException {
         var options = new ArrayList<String>();
         options.add("--aosp");
-        // It would need a second run to be content with what it wrote in the first.
+        // Reflowing is not idempotent: a second run would change the result.
         options.add("--skip-reflowing-long-strings");
         switch (arguments[0]) {
             case "check" -> options.addAll(List.of("--dry-run", "--set-exit-if-changed"));
@@ -31,8 +31,8 @@ final class Format {
         Main.main(options.toArray(String[]::new)); // Ends this process.
     }
 
-    private static void addSources(Path folder, ArrayList<String> found) throws IOException {
-        try (var entries = Files.list(folder)) {
+    private static void addSources(Path directory, ArrayList<String> found) throws IOException {
+        try (var entries = Files.list(directory)) {
             for (var entry : entries.sorted().toList()) {
                 if (Files.isDirectory(entry)
                         && !GENERATED.contains(entry.getFileName().toString())) {

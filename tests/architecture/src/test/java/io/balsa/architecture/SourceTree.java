@@ -21,7 +21,25 @@ final class SourceTree {
 
     private static final Set<String> IGNORED = Set.of("target", ".git", ".balsa", ".idea");
     private static final Set<String> TEXT =
-            Set.of("java", "md", "proto", "xml", "toml", "txt", "properties", "sh");
+            Set.of(
+                    "java",
+                    "md",
+                    "proto",
+                    "xml",
+                    "toml",
+                    "txt",
+                    "properties",
+                    "sh",
+                    "js",
+                    "html",
+                    "css",
+                    "json",
+                    "yaml",
+                    "yml",
+                    "go",
+                    "py",
+                    "rs",
+                    "example");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 
     private SourceTree() {}

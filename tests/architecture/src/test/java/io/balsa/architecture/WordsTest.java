@@ -18,6 +18,9 @@ class WordsTest {
             Pattern.compile(".*(Impl|Manager|Helpers?|Utils?)");
     private static final Pattern GETTER = Pattern.compile("get[A-Z].*");
 
+    /// Splits identifiers, so that their words are checked too.
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("(?<=[a-z])(?=[A-Z])|_");
+
     @Test
     void typesAreNamedForWhatTheyAre() {
         assertThat(Syntax.types())
@@ -40,8 +43,10 @@ class WordsTest {
             if (!file.equals(BANNED)) {
                 var lines = SourceTree.read(file).lines().toList();
                 for (var i = 0; i < lines.size(); i++) {
+                    var line = lines.get(i);
+                    var words = WORD_BOUNDARY.matcher(line).replaceAll(" ");
                     for (var word : banned) {
-                        if (word.matcher(lines.get(i)).find()) {
+                        if (word.matcher(line).find() || word.matcher(words).find()) {
                             found.add(SourceTree.name(file) + ":" + (i + 1) + ": " + word);
                         }
                     }

@@ -171,7 +171,7 @@ class DivergenceTest {
                 entries.stream()
                         .map(entry ->
                                 entry.payload().equals(UTF_8.encode("odd"))
-                                        ? new Entry(entry.id(), entry.kind(), UTF_8.encode("ill"))
+                                        ? new Entry(entry.id(), entry.kind(), UTF_8.encode("bad"))
                                         : entry)
                         .toList());
     }
