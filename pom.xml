@@ -55,30 +55,45 @@
     <java.version>25</java.version>
     <maven.compiler.release>${java.version}</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Two builds of one commit give the same bytes, if the same Java runs Maven. -->
+    <!-- Builds are reproducible if Maven runs on the same Java version. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!--
-      A module of generated code sets this to "none". What is left out besides: "path", which
-      complains where a module has tests only, and libraries without a module descriptor, as
-      grpc-java, which no change here could mend.
+      Modules of generated code set this to "none". "path" warns about modules that have only tests,
+      and "requires-automatic" about libraries without a module descriptor, such as grpc-java.
     -->
     <lint>all,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>
 
-    <!-- "write" instead mends what "check" complains about. -->
+    <!-- "write" reformats the sources; "check" fails if they are not formatted. -->
     <format>check</format>
     <!-- For a fast inner loop: no format check, no Error Prone, no warnings as errors. -->
     <skipChecks>false</skipChecks>
+
+    <!-- JUnit tags that scripts/nightly.sh runs. -->
+    <excludedGroups>nightly,soak,mutants</excludedGroups>
     <test.timeout>5 m</test.timeout>
-    <!-- "concurrent" where classes of tests share nothing: so many at once per core. -->
+    <!-- "concurrent" in modules whose unit tests share no state. -->
     <test.classes>same_thread</test.classes>
     <test.classes.per.core>1</test.classes.per.core>
-    <!-- What tests print is beside their reports; "false" shows it. -->
+    <!-- A test that hangs fails with a thread dump, even if it cannot be interrupted. -->
+    <junit.timeouts>
+      junit.jupiter.execution.timeout.default = ${test.timeout}
+      junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
+      junit.jupiter.execution.timeout.threaddump.enabled = true
+    </junit.timeouts>
+    <!-- The output of tests is saved next to their reports; "false" prints it. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <test.native.access>ALL-UNNAMED</test.native.access>
-    <!-- Most tests are over before optimizing them would have paid. -->
+    <!-- Most tests finish before the optimizing JIT compiler would pay off. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
-    <argLine>--enable-native-access=${test.native.access} ${test.jvm}</argLine>
+    <argLine>--enable-native-access=${test.native.access} ${test.jvm} "-Dbalsa.root=${maven.multiModuleProjectDirectory}"</argLine>
+
+    <!-- "true" in modules that are not published: tests, examples, benchmarks. -->
+    <unpublished>false</unpublished>
+    <maven.install.skip>${unpublished}</maven.install.skip>
+    <maven.deploy.skip>${unpublished}</maven.deploy.skip>
+    <maven.source.skip>${unpublished}</maven.source.skip>
+    <maven.javadoc.skip>${unpublished}</maven.javadoc.skip>
 
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.5.0</archunit.version>
@@ -236,7 +251,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- For gRPC and Protocol Buffers, which name different ones. -->
+      <!-- gRPC and Protocol Buffers depend on different versions. -->
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
@@ -390,7 +405,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>
-            <!-- A module of tests has nothing to pack. -->
+            <!-- Modules that contain only tests have no jar. -->
             <skipIfEmpty>true</skipIfEmpty>
             <archive>
               <manifest>
@@ -405,7 +420,7 @@
           <version>3.14.1</version>
           <configuration>
             <fork>true</fork>
-            <!-- Each of the forked compilers is gone before optimizing itself would have paid. -->
+            <!-- A forked javac exits before the optimizing JIT compiler would pay off. -->
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
@@ -455,11 +470,8 @@
           <version>3.5.4</version>
           <configuration>
             <properties>
-              <!-- A test that waits for ever fails, even where nothing can interrupt it. -->
               <configurationParameters>
-                junit.jupiter.execution.timeout.default = ${test.timeout}
-                junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
-                junit.jupiter.execution.timeout.threaddump.enabled = true
+                ${junit.timeouts}
                 junit.jupiter.execution.parallel.enabled = true
                 junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
                 junit.jupiter.execution.parallel.config.dynamic.factor = ${test.classes.per.core}
@@ -470,9 +482,88 @@
             </properties>
           </configuration>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <!--
+        Integration tests (*IT) use sockets, processes or a browser. They run after the unit tests,
+        one class after the other. See docs/decisions/0039-test-tiers.md.
+      -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <version>3.5.4</version>
+        <configuration>
+          <useModulePath>false</useModulePath>
+          <properties>
+            <configurationParameters>${junit.timeouts}</configurationParameters>
+          </properties>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Sources and javadoc are built for `install` and `deploy`, so that `verify` stays fast. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.3.1</version>
+        <executions>
+          <execution>
+            <phase>install</phase>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.12.0</version>
+        <configuration>
+          <doclint>none</doclint>
+          <quiet>true</quiet>
+          <notimestamp>true</notimestamp>
+          <detectOfflineLinks>false</detectOfflineLinks>
+          <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>install</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>3.1.4</version>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>install-after-sources-and-javadoc</id>
+            <goals>
+              <goal>install</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
@@ -485,7 +576,7 @@
             </goals>
             <configuration>
               <version>[25,26)</version>
-              <!-- Always name it, so that forked tools are found even when Maven runs on it. -->
+              <!-- Always select a toolchain, so that forked tools are found even if Maven runs on it. -->
               <useJdk>Never</useJdk>
             </configuration>
           </execution>
@@ -496,7 +587,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>mend it with: mvn -N validate -Dformat=write</id>
+            <id>fix it with: mvn -N validate -Dformat=write</id>
             <phase>validate</phase>
             <!-- Once, for the whole tree. -->
             <inherited>false</inherited>
@@ -535,6 +626,19 @@
   </build>
 
   <profiles>
+    <!-- These modules need the compiled tests of the others. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <modules>
+        <module>tests/integration</module>
+        <module>tests/report</module>
+      </modules>
+    </profile>
     <profile>
       <id>macos</id>
       <activation>
@@ -547,8 +651,8 @@
       </properties>
     </profile>
     <!--
-      The jar tool reads the module descriptor, and that of an older Java, which maven-jar-plugin
-      would call, refuses one of Java 25. So the right one adds it.
+      maven-jar-plugin uses the jar tool of the Java that runs Maven, which may be too old to read a
+      Java 25 module descriptor. The toolchain's jar tool adds the descriptor instead.
     -->
     <profile>
       <id>modular-jar</id>
@@ -596,48 +700,9 @@
         </plugins>
       </build>
     </profile>
-    <!-- Adds the jars with sources and documentation that repositories ask for. -->
-    <profile>
-      <id>release</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <configuration>
-              <doclint>none</doclint>
-              <quiet>true</quiet>
-              <notimestamp>true</notimestamp>
-            </configuration>
-            <executions>
-              <execution>
-                <id>javadoc</id>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!--
-      Into a folder of its own: what was compiled without checks must not look up to date to a build
-      with them.
+      A separate output directory, so that classes compiled without checks do not look up to date to
+      a build with checks.
     -->
     <profile>
       <id>without-checks</id>

@@ -11,6 +11,10 @@
   <artifactId>balsa-benchmarks</artifactId>
   <description>Benchmarks, and comparisons with other systems.</description>
 
+  <properties>
+    <unpublished>true</unpublished>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -12,12 +12,12 @@
   <description>The typed Java client.</description>
 
   <properties>
-    <!-- Its users may have an older Java than the server. Only its tests start servers. -->
+    <!-- tests/integration runs them, so that dependent modules need not wait. -->
+    <skipITs>true</skipITs>
+    <!-- Applications may run on an older Java than the server. Only the tests start members. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
     <test.classes>concurrent</test.classes>
-    <!-- The tests mostly wait for elections and timeouts. -->
-    <test.classes.per.core>2</test.classes.per.core>
   </properties>
 
   <dependencies>
@@ -164,7 +164,7 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!-- The tests start servers, which are no modules. -->
+              <!-- The tests start members, and the server is not a Java module. -->
               <useModulePath>false</useModulePath>
             </configuration>
           </execution>
@@ -194,6 +194,17 @@
               <excludeArtifactIds>netty-transport-native-epoll</excludeArtifactIds>
               <outputFile>${project.build.testOutputDirectory}/libraries.txt</outputFile>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

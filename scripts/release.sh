@@ -28,7 +28,7 @@ if [ "${1:-$version}" != "$version" ]; then
   exit 2
 fi
 
-mvn -B -ntp -q deploy -Ppackages -Dmaven.test.skip -Dmaven.install.skip \
+mvn -B -ntp -q deploy -Ppackages -Dmaven.test.skip -Dmaven.install.skip=true \
   -pl '!tests/static-analysis' -DaltDeploymentRepository="release::file://$clone/target/maven"
 
 out=$tree/target/release

@@ -13,6 +13,10 @@
   <packaging>pom</packaging>
   <description>The tarball and, with -Ppackages, the Debian package.</description>
 
+  <properties>
+    <unpublished>true</unpublished>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
@@ -118,6 +122,27 @@
                   <descriptors>
                     <descriptor>java.xml</descriptor>
                   </descriptors>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <skipNotDeployed>false</skipNotDeployed>
+                  <skipAttach>true</skipAttach>
+                  <outputFormat>json</outputFormat>
+                  <outputName>${project.build.finalName}.cdx</outputName>
                 </configuration>
               </execution>
             </executions>

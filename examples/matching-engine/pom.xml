@@ -12,6 +12,10 @@
   <artifactId>balsa-matching-engine</artifactId>
   <description>Example: an exchange's order book as a replicated state machine.</description>
 
+  <properties>
+    <unpublished>true</unpublished>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -12,6 +12,10 @@
   <artifactId>balsa-replicated-counter</artifactId>
   <description>Example: the tutorial of docs/embed/guide.md, in under 100 lines.</description>
 
+  <properties>
+    <unpublished>true</unpublished>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -13,7 +13,7 @@
   <description>Client, locks, elections, health and settings for Spring Boot.</description>
 
   <properties>
-    <!-- Its users may have an older Java than the server. Only its tests start servers. -->
+    <!-- Applications may run on an older Java than the server. Only the tests start members. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
   </properties>

@@ -13,13 +13,11 @@
   <description>A cluster manager for Vert.x.</description>
 
   <properties>
-    <!-- Its users may have an older Java than the server. Only its tests start servers. -->
+    <!-- Applications may run on an older Java than the server. Only the tests start members. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
     <!-- Classes of Vert.x have annotations that are not in its jars. -->
     <lint>all,-processing,-missing-explicit-ctor,-path,-classfile</lint>
-    <!-- Takes longest, and tests Vert.x more than Balsa; -Dslow.tests=none runs it, too. -->
-    <slow.tests>ManyNodesOfVertxTest</slow.tests>
   </properties>
 
   <dependencies>
@@ -63,10 +61,11 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <excludes>
-            <exclude>**/${slow.tests}.java</exclude>
+            <!-- Vert.x's own test suites run in scripts/nightly.sh. -->
+            <exclude>**/*OfVertx*</exclude>
           </excludes>
         </configuration>
       </plugin>

@@ -17,7 +17,7 @@
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-log</artifactId>
     </dependency>
-    <!-- Who uses this module adds the jar for the system that it runs on. -->
+    <!-- Applications add the jar for their platform. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>

@@ -14,6 +14,8 @@
 
   <properties>
     <test.classes>concurrent</test.classes>
+    <!-- Many tests mostly wait for timeouts. -->
+    <test.classes.per.core>3</test.classes.per.core>
   </properties>
 
   <dependencies>

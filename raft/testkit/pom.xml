@@ -38,7 +38,7 @@
       <version>${assertj.version}</version>
       <scope>compile</scope>
     </dependency>
-    <!-- Makes certificates, for those who ask for them by name. -->
+    <!-- Generates test certificates. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>

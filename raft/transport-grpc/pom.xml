@@ -13,6 +13,8 @@
   <description>Carries messages between members over gRPC.</description>
 
   <properties>
+    <!-- tests/integration runs them, so that dependent modules need not wait. -->
+    <skipITs>true</skipITs>
     <!-- gRPC and protobuf are automatic modules. -->
     <lint>all,-processing,-missing-explicit-ctor,-requires-automatic</lint>
     <test.native.access>ALL-UNNAMED,io.netty.common</test.native.access>
@@ -108,4 +110,20 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -13,6 +13,8 @@
   <description>Carries messages between members over sockets; includes the TCP protocol.</description>
 
   <properties>
+    <!-- tests/integration runs them, so that dependent modules need not wait. -->
+    <skipITs>true</skipITs>
     <!-- Protobuf is an automatic module, and its generated code warns. -->
     <lint>all,-processing,-missing-explicit-ctor,-requires-automatic,-requires-transitive-automatic</lint>
     <test.native.access>ALL-UNNAMED,io.netty.common</test.native.access>
@@ -107,6 +109,17 @@
           <!-- Each protocol has its own marshaller. -->
           <binaryMavenPlugins combine.self="override" />
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -13,9 +13,9 @@
   <description>Configuration, client APIs and the wiring of a member.</description>
 
   <properties>
+    <!-- tests/integration runs them, so that dependent modules need not wait. -->
+    <skipITs>true</skipITs>
     <test.classes>concurrent</test.classes>
-    <!-- They wait for elections and time limits most of the time. -->
-    <test.classes.per.core>2</test.classes.per.core>
   </properties>
 
   <dependencies>
@@ -139,7 +139,7 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
-    <!-- What the web console is made of: files for the browser. -->
+    <!-- The web console's JavaScript libraries. -->
     <dependency>
       <groupId>org.mvnpm</groupId>
       <artifactId>htm</artifactId>
@@ -183,7 +183,7 @@
       <artifactId>opentelemetry-sdk-testing</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Who keeps the log in RocksDB adds the jar for that system. -->
+    <!-- Optional at run time. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
@@ -196,4 +196,20 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -13,9 +13,9 @@
   <description>The command line: balsa.</description>
 
   <properties>
+    <!-- tests/integration runs them, so that dependent modules need not wait. -->
+    <skipITs>true</skipITs>
     <test.classes>concurrent</test.classes>
-    <!-- The tests mostly wait for elections and timeouts. -->
-    <test.classes.per.core>2</test.classes.per.core>
   </properties>
 
   <dependencies>
@@ -141,6 +141,17 @@
               <includeArtifactIds>rocksdbjni</includeArtifactIds>
               <outputDirectory>${project.build.directory}/optional</outputDirectory>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

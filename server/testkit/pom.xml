@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-server-testkit</artifactId>
-  <description>Real members for the tests of those who use them.</description>
+  <description>Starts real members in tests.</description>
 
   <dependencies>
     <dependency>

@@ -10,9 +10,13 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-architecture</artifactId>
-  <description>The rules that a tool can hold, as tests over everything.</description>
+  <description>Architecture and style rules, as tests over the whole tree.</description>
 
-  <!-- Every module that has classes of its own to look at. -->
+  <properties>
+    <unpublished>true</unpublished>
+  </properties>
+
+  <!-- Every module whose classes are checked. -->
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -10,16 +10,10 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-scenarios</artifactId>
-  <description>What clusters of real processes go through, as tests.</description>
+  <description>End-to-end tests with real processes.</description>
 
   <properties>
-    <test.classes>concurrent</test.classes>
-    <scenario.rounds>1</scenario.rounds>
-    <scenario.transport>grpc</scenario.transport>
-    <chaos.seconds>30</chaos.seconds>
-    <chaos.members>3</chaos.members>
-    <chaos.seed>1</chaos.seed>
-    <chaos.storage>default</chaos.storage>
+    <unpublished>true</unpublished>
   </properties>
 
   <dependencies>
@@ -55,25 +49,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- How often each scenario is gone through, and what its members talk over. -->
-            <scenario.rounds>${scenario.rounds}</scenario.rounds>
-            <scenario.transport>${scenario.transport}</scenario.transport>
-            <!-- How long things go wrong for how many members, and the seed that says what. -->
-            <chaos.members>${chaos.members}</chaos.members>
-            <chaos.seconds>${chaos.seconds}</chaos.seconds>
-            <chaos.seed>${chaos.seed}</chaos.seed>
-            <chaos.storage>${chaos.storage}</chaos.storage>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -10,13 +10,13 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-verification</artifactId>
-  <description>What the protocol itself has to pass: simulated faults, every state of small groups, planted bugs.</description>
+  <description>Simulation, exhaustive state exploration and mutation testing of the protocol.</description>
 
   <properties>
+    <unpublished>true</unpublished>
     <test.classes>concurrent</test.classes>
     <!-- Exhaustive checks run for minutes. -->
     <test.jvm>-XX:+UseSerialGC</test.jvm>
-    <excludedGroups>soak,mutants</excludedGroups>
   </properties>
 
   <dependencies>
@@ -52,7 +52,7 @@
       <id>mutants</id>
       <properties>
         <groups>mutants</groups>
-        <!-- Shows each as it goes. -->
+        <!-- Prints each mutant as it is tested. -->
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <excludedGroups>soak</excludedGroups>
       </properties>

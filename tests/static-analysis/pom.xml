@@ -11,7 +11,13 @@
   </parent>
   <artifactId>balsa-checks</artifactId>
   <packaging>pom</packaging>
-  <description>Error Prone and NullAway look at the sources of all modules in one run.</description>
+  <description>Runs Error Prone and NullAway over all modules in one compilation.</description>
+
+  <properties>
+    <unpublished>true</unpublished>
+    <!-- "*" adds the tests, as scripts/nightly.sh does. -->
+    <analyzed.sources>main</analyzed.sources>
+  </properties>
 
   <!--
     All libraries that the modules and their tests call. Not the modules themselves, so that the
@@ -222,8 +228,8 @@
               </compileSourceRoots>
               <includes>
                 <include>io/balsa/**/*.java</include>
-                <include>*/src/*/java/**/*.java</include>
-                <include>*/*/src/*/java/**/*.java</include>
+                <include>*/src/${analyzed.sources}/java/**/*.java</include>
+                <include>*/*/src/${analyzed.sources}/java/**/*.java</include>
               </includes>
               <excludes>
                 <exclude>**/module-info.java</exclude>

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 class ClosedWorldTest {
     private static final Path METADATA =
             Path.of(
-                    "src/main/resources/META-INF/native-image",
+                    System.getProperty("balsa.root"),
+                    "client/src/main/resources/META-INF/native-image",
                     "io.balsa/balsa-client-libraries/reflect-config.json");
 
     @RegisterExtension final LiveCluster cluster = new LiveCluster();

@@ -22,7 +22,7 @@ class ConsoleRoutesTest {
     @Test
     void servesEveryFileOfThePageAndNothingElse() throws Exception {
         var server = members.alone();
-        var directory = Path.of("src/main/resources/io/balsa/server/console");
+        var directory = Path.of("../../server/app/src/main/resources/io/balsa/server/console");
 
         try (var files = Files.list(directory)) {
             assertThat(files.map(file -> file.getFileName().toString()))

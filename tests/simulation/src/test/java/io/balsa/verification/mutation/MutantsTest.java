@@ -52,6 +52,7 @@ class MutantsTest {
     }
 
     @Test
+    @Tag("nightly")
     void killsAFew(@TempDir Path directory) throws Exception {
         var mutants = Mutants.all();
         var chosen = new ArrayList<Integer>();

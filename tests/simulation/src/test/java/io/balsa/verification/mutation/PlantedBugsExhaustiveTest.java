@@ -6,6 +6,7 @@ import io.balsa.verification.exhaustive.BoundedChecks;
 import io.balsa.verification.exhaustive.Bounds.Requests;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -13,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Tests the exhaustive check: it must find each planted bug.
+@Tag("nightly")
 class PlantedBugsExhaustiveTest {
     /// A bug, the requests that reveal it, and the rule that it breaks first.
     record Case(PlantedBug bug, Requests requests, String rule) {}

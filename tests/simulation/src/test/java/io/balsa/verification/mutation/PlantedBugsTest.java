@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 /// each bug, and prints in how many each was found, and by which property; `-Dsim.bug=quorum` tries
 /// only the bugs with that word in their name.
 @Order(1) // The longest test: if it started last, it would end up running alone.
+@Tag("nightly")
 class PlantedBugsTest {
     /// Each bug must be found within this many seeds, which is fewer than every build runs.
     private static final int SEEDS_MAX = 200;
