@@ -1,5 +1,5 @@
-//! Three members that do as little as possible beside Raft: logs in memory, messages as function
-//! calls, and a state machine without a state.
+//! Three members that do as little as possible besides Raft: in-memory logs, messages as function
+//! calls, and a no-op state machine.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::error::Error;
@@ -91,7 +91,7 @@ struct Entries {
 }
 
 impl Entries {
-    /// How many of the entries that are kept have a smaller index.
+    /// The number of retained entries with a smaller index.
     fn before(&self, index: u64) -> usize {
         let first = self.kept.front().map_or(index, |entry| entry.log_id.index);
         (index.saturating_sub(first) as usize).min(self.kept.len())
@@ -180,7 +180,7 @@ impl RaftLogStorage<Types> for MemoryLog {
     }
 }
 
-/// Knows only what Raft asks for. Each of its snapshots is empty.
+/// Tracks only what Raft requires. Its snapshots are empty.
 #[derive(Clone, Default)]
 pub struct NoState {
     applied: Option<LogIdOf<Types>>,
@@ -307,9 +307,9 @@ impl RaftNetworkV2<Types> for Calls {
         S: Stream<Item = AppendEntriesRequest<Types>> + OptionalSend + Unpin + 'static,
     {
         Box::pin(async move {
-            let answers = self.target()?.stream_append(requests);
-            let answers = answers.map(|answer| answer.map_err(|reason| stopped(reason).into()));
-            Ok::<BoxStream<'s, _>, _>(Box::pin(answers))
+            let responses = self.target()?.stream_append(requests);
+            let responses = responses.map(|each| each.map_err(|reason| stopped(reason).into()));
+            Ok::<BoxStream<'s, _>, _>(Box::pin(responses))
         })
     }
 

@@ -1,6 +1,5 @@
-//! OpenRaft's side of `benchmarks/compare-with-openraft.sh`. Speaks like a process of
-//! `LibraryComparison`: each line of its input asks for one turn, and it prints the figures of that
-//! turn. Ends when its input ends.
+//! OpenRaft's side of `benchmarks/run openraft`. Speaks the line protocol of `LibraryComparison`:
+//! each input line requests one turn, whose results it prints. Exits at the end of its input.
 
 mod group;
 
@@ -17,7 +16,7 @@ fn main() -> Result<(), Failure> {
     let callers = Runtime::new()?;
     println!(
         "OpenRaft 0.10, in-memory log, function calls, no-op state machine; nothing is durable; \
-         heartbeats of 100 ms, elections after 3 to 6 s"
+         100 ms heartbeats, 3 to 6 s election timeout"
     );
     let leader = members.block_on(group::start(config()))?;
     println!("ready");
@@ -28,14 +27,14 @@ fn main() -> Result<(), Failure> {
             return Err(format!("no number of clients and time: {line}").into());
         };
         let (clients, time) = (clients?, Duration::from_nanos(nanos?));
-        // On the members' threads, one client gets its answers sooner, and many get fewer.
+        // On the members' threads, one client has lower latency, but many have less throughput.
         let runtime = if clients == 1 { &members } else { &callers };
         println!("{}", runtime.block_on(turn(&leader, clients, time))?);
     }
     Ok(())
 }
 
-/// Balsa's times, and the sizes of OpenRaft's own benchmark.
+/// Balsa's timeouts, and the batch sizes of OpenRaft's own benchmark.
 fn config() -> Config {
     Config {
         heartbeat_interval: 100,
@@ -47,23 +46,22 @@ fn config() -> Config {
     }
 }
 
-/// Keeps one proposal of each client in progress. Returns what `Measurement` reads: the proposals
-/// per second, the median and the 99th percentile of their times, and the processor time of each in
-/// µs; then that allocations are unknown, and no syncs.
+/// Keeps one proposal per client in flight. Returns the line that `Measurement` parses: proposals/s,
+/// p50 and p99 latency and CPU time per proposal in µs, allocation (unknown) and fsyncs (none).
 async fn turn(leader: &Member, clients: u64, time: Duration) -> Result<String, Failure> {
-    let cpu_before = processor_time()?;
+    let cpu_before = cpu_time()?;
     let begin = Instant::now();
     let callers: Vec<_> = (0..clients)
         .map(|_| tokio::spawn(propose_until(leader.clone(), begin + time)))
         .collect();
-    let mut answered = Vec::new();
+    let mut latencies = Vec::new();
     for caller in callers {
-        answered.push(caller.await??);
+        latencies.push(caller.await??);
     }
     let seconds = begin.elapsed().as_secs_f64();
-    let cpu = processor_time()? - cpu_before;
+    let cpu = cpu_time()? - cpu_before;
 
-    let mut nanos = answered.concat();
+    let mut nanos = latencies.concat();
     let count = nanos.len();
     let mut micros_at = |percent: usize| {
         let (_, nanos, _) = nanos.select_nth_unstable(count * percent / 100);
@@ -84,13 +82,13 @@ async fn propose_until(leader: Member, deadline: Instant) -> Result<Vec<u64>, Fa
     let mut sent = Instant::now();
     while sent < deadline {
         leader.client_write(Empty).await?;
-        let answered = Instant::now();
-        nanos.push((answered - sent).as_nanos() as u64);
-        sent = answered;
+        let received = Instant::now();
+        nanos.push((received - sent).as_nanos() as u64);
+        sent = received;
     }
     Ok(nanos)
 }
 
-fn processor_time() -> Result<Duration, Failure> {
+fn cpu_time() -> Result<Duration, Failure> {
     Ok(clock_gettime(ClockId::ProcessCPUTime).try_into()?)
 }

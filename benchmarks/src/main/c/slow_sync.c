@@ -1,6 +1,6 @@
-// A disk that takes longer: preloaded into a process, it lets every call that returns only once
+// Simulates a slow disk: preloaded into a process, it makes every call that returns only once
 // data is durable (fsync, fdatasync, and writes to files opened with O_DSYNC) take at least
-// SYNC_MICROS microseconds. All systems of a comparison meet the same disk then, whichever way
+// SYNC_MICROS microseconds. All contenders then see the same disk, however
 // they write to it.
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -48,9 +48,9 @@ static int is_durable_at_once(int fd) {
             return real arguments;                                    \
         }                                                             \
         struct timespec begun = now();                                \
-        result answer = real arguments;                               \
+        result outcome = real arguments;                              \
         wait_since(begun);                                            \
-        return answer;                                                \
+        return outcome;                                               \
     }
 
 SLOW(int, fsync, (int fd), (fd), 1)

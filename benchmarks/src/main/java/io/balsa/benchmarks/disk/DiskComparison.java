@@ -31,7 +31,7 @@ public final class DiskComparison {
     }
 
     public static void main(String... arguments) throws IOException {
-        var directory = Path.of(option(arguments, "folder", "target"));
+        var directory = Path.of(option(arguments, "directory", "target"));
         var seconds = Double.parseDouble(option(arguments, "seconds", "2"));
         var rounds = Integer.parseInt(option(arguments, "rounds", "5"));
         var techniques = new ArrayList<Technique>(List.of(FileTechnique.values()));

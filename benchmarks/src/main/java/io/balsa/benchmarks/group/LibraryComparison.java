@@ -32,7 +32,7 @@ public final class LibraryComparison {
                     "rounds", "3",
                     "seconds", "3",
                     "warmup", "30",
-                    "folder", "target",
+                    "directory", "target",
                     "java", "-Xmx2g --enable-native-access=ALL-UNNAMED");
 
     private static final int WARM_UP_PASSES = 2;
@@ -48,7 +48,7 @@ public final class LibraryComparison {
 
     public static void main(String[] words) throws IOException {
         var comparison = new LibraryComparison(options(words));
-        var data = Files.createTempDirectory(Path.of(comparison.text("folder")), "groups-");
+        var data = Files.createTempDirectory(Path.of(comparison.text("directory")), "groups-");
         try {
             comparison.run(data);
         } finally {

@@ -48,9 +48,9 @@ public final class LargeStore {
             new LargeStore(new KvStore(new MemoryStore()), keys).run();
             return;
         }
-        var directory = Path.of(option(arguments, "folder", "target"));
+        var directory = Path.of(option(arguments, "directory", "target"));
         Files.createDirectories(directory);
-        var runDirectory = Files.createTempDirectory(directory, "pairs-");
+        var runDirectory = Files.createTempDirectory(directory, "store-");
         try (var engine = RocksStore.create(runDirectory, true)) {
             new LargeStore(new KvStore(engine), keys).run();
         }

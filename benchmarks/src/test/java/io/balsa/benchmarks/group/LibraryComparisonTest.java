@@ -70,7 +70,7 @@ class LibraryComparisonTest {
                             "rounds=1",
                             "seconds=0.2",
                             "warmup=0.2",
-                            "folder=" + directory);
+                            "directory=" + directory);
             LibraryComparison.main(
                     Stream.concat(common, Stream.of(options)).toArray(String[]::new));
         } finally {

@@ -35,7 +35,7 @@ public record BalsaInMemory(boolean isOneThread) implements Contender {
                 new ExecutorRuntime(
                         Executors.newSingleThreadScheduledExecutor(
                                 Thread.ofPlatform().daemon().factory()));
-        var resources =
+        var environment =
                 new InProcessMembers.Environment() {
                     @Override
                     public Transport transport(MemberId member) {
@@ -59,6 +59,6 @@ public record BalsaInMemory(boolean isOneThread) implements Contender {
                         return new BoundedMemoryLog();
                     }
                 };
-        return InProcessMembers.start(resources, () -> (_, _) -> true);
+        return InProcessMembers.start(environment, () -> (_, _) -> true);
     }
 }

@@ -61,18 +61,18 @@ final class InProcessMembers implements Contender.Group {
         }
     }
 
-    private final Environment resources;
+    private final Environment environment;
     private final List<RaftNode<Boolean>> nodes;
     private final RaftNode<Boolean> leader;
 
     private InProcessMembers(
-            Environment resources, List<RaftNode<Boolean>> nodes, RaftNode<Boolean> leader) {
-        this.resources = resources;
+            Environment environment, List<RaftNode<Boolean>> nodes, RaftNode<Boolean> leader) {
+        this.environment = environment;
         this.nodes = nodes;
         this.leader = leader;
     }
 
-    static InProcessMembers start(Environment resources, Supplier<StateMachine<Boolean>> machines)
+    static InProcessMembers start(Environment environment, Supplier<StateMachine<Boolean>> machines)
             throws IOException {
         var addresses = new TreeMap<MemberId, String>();
         for (var id = 1; id <= COUNT; id++) {
@@ -80,18 +80,18 @@ final class InProcessMembers implements Contender.Group {
         }
         var nodes = new ArrayList<RaftNode<Boolean>>();
         for (var member : addresses.keySet()) {
-            var environment =
+            var nodeEnvironment =
                     new RaftSetup.Environment(
-                            resources.runtime(member),
-                            resources.store(member),
-                            resources.transport(member),
+                            environment.runtime(member),
+                            environment.store(member),
+                            environment.transport(member),
                             new SplittableRandom(member.value()),
                             Observer.NONE);
             var first = nodes.isEmpty() ? Membership.ofVoters(addresses) : null;
-            var setup = RaftSetup.of(member, TIMING, first, environment, machines.get());
-            nodes.add(RaftNode.start(resources.isChecked() ? setup.checked() : setup));
+            var setup = RaftSetup.of(member, TIMING, first, nodeEnvironment, machines.get());
+            nodes.add(RaftNode.start(environment.isChecked() ? setup.checked() : setup));
         }
-        return new InProcessMembers(resources, nodes, leaderOf(nodes));
+        return new InProcessMembers(environment, nodes, leaderOf(nodes));
     }
 
     private static RaftNode<Boolean> leaderOf(List<RaftNode<Boolean>> nodes) {
@@ -112,7 +112,7 @@ final class InProcessMembers implements Contender.Group {
 
     @Override
     public long syncs() {
-        return resources.isDurable()
+        return environment.isDurable()
                 ? nodes.stream().mapToLong(node -> node.counters().diskWrites()).sum()
                 : 0;
     }
@@ -121,7 +121,7 @@ final class InProcessMembers implements Contender.Group {
     public void close() {
         nodes.forEach(RaftNode::close);
         for (var id = 1; id <= COUNT; id++) {
-            resources.transport(MemberId.of(id)).close();
+            environment.transport(MemberId.of(id)).close();
         }
     }
 }

@@ -50,7 +50,7 @@ final class BareLeader implements Contender.Group {
         thread.start();
         for (var number = 1; number <= followers.size(); number++) {
             var follower = number;
-            Thread.ofPlatform().daemon().name("hears-" + number).start(() -> readAcks(follower));
+            Thread.ofPlatform().daemon().name("acks-" + number).start(() -> readAcks(follower));
         }
         return this;
     }

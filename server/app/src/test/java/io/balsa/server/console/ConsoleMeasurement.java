@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// What the console costs: see `benchmarks/console.sh`, which starts a member for it.
+/// What the console costs: see `benchmarks/run console`, which starts a member for it.
 final class ConsoleMeasurement {
     private static final int ROUNDS = 15;
     private static final int MAX_ROUNDS = 30;

@@ -1,0 +1,34 @@
+# Bytes written to disk per put, compared with etcd
+#
+# One member of each system, including snapshots, merges and compactions. Every minute, 64 clients put values of 256
+# bytes among 100,000 keys. Both systems retain 100,000 revisions. Linux may count a whole large page for each small
+# write to the page cache, so also look at the increase in later minutes.
+
+option minutes 60 'length of the run'
+option puts 10000 'puts per minute'
+etcd_option
+
+# per_put PID PORT
+per_put() {
+  local revision
+  revision=$(http --data '{"key":"YQ=="}' "http://127.0.0.1:$2/v3/kv/range" | sed 's/.*"revision":"\([0-9]*\)".*/\1/')
+  awk -v puts=$((revision - 1)) '$1 == "write_bytes:" { printf "%d B/put over %d puts", $2 / puts, puts }' "/proc/$1/io"
+}
+
+main() {
+  local minute
+  size=1
+  build_balsa
+  build_etcd
+  start_etcd "$port" --auto-compaction-mode revision --auto-compaction-retention 100000
+  start_balsa "$second_port" history.retention_revisions=100000
+  await_ready "127.0.0.1:$port,127.0.0.1:$second_port"
+  SECONDS=0
+  for minute in $(seq "${opt[minutes]}"); do
+    # Every run uses the same keys, so vary their length to get ten sets.
+    short_bench put --requests "${opt[puts]}" --warmup 0s --rounds 1 --key-bytes $((16 + minute % 10)) \
+      --interleave "etcd=127.0.0.1:$port,balsa=127.0.0.1:$second_port" >/dev/null
+    sleep $((60 * minute > SECONDS ? 60 * minute - SECONDS : 0))
+    echo "minute $minute: etcd $(per_put "${members[0]}" "$port"), Balsa $(per_put "${members[1]}" "$second_port")"
+  done
+}

@@ -1,0 +1,286 @@
+# Set-up that the subcommands of benchmarks/run share: builds, clusters on loopback, measurements and cleanup.
+
+tree=${here%/*}
+balsa=$tree/balsa
+# The process IDs of all members, in the order they were started.
+members=()
+# Other background processes to stop on exit.
+background=()
+# The number of members in clusters started from now on.
+size=3
+# First client ports for two clusters. A member's peer port is its client port plus one.
+port=24000
+second_port=24020
+
+fail() {
+  printf 'benchmarks/run: %s\n' "$1" >&2
+  exit 1
+}
+
+# require COMMAND...
+require() {
+  local name
+  for name in "$@"; do
+    command -v "$name" >/dev/null || fail "'$subcommand' needs $name, which is not on the PATH"
+  done
+}
+
+set_up() {
+  # shellcheck source=scripts/jdk.sh
+  . "$tree/scripts/jdk.sh"
+  jdk=$(find_jdk)
+  export LC_NUMERIC=C ETCDCTL_API=3
+  scratch=$(mktemp -d)
+  data=$scratch/members
+  mkdir "$data"
+  trap clean_up EXIT
+}
+
+clean_up() {
+  kill "${background[@]}" 2>/dev/null || true
+  stop_clusters
+  ! mountpoint -q "$data" || umount "$data"
+  rm -rf "$scratch"
+}
+
+# Builds
+
+# Builds the server if necessary, and sets `app` to its installation directory.
+build_balsa() {
+  local current
+  require curl
+  "$balsa" --version >/dev/null
+  read -r current <"$tree/target/app/current"
+  app=$tree/target/app/$current
+}
+
+# Builds the Java benchmarks, and sets `classpath`.
+build_benchmarks() {
+  require mvn
+  (cd "$tree" && mvn -q -B -ntp -pl benchmarks -am package -Dmaven.test.skip -DskipChecks) >&2
+  classpath=$here/target/unchecked/classes:$(<"$here/target/unchecked/classpath")
+}
+
+# java_benchmark CLASS ARGUMENT...: runs a class in io.balsa.benchmarks, with a heap of `heap`.
+java_benchmark() {
+  "$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Xmx${heap:-512m}" \
+    -Dio.netty.leakDetection.level=disabled -classpath "$classpath" "io.balsa.benchmarks.$1" "${@:2}"
+}
+
+etcd_option() {
+  option etcd '' 'etcd binary (default: the current release, built once from benchmarks/etcd with Go)'
+}
+
+# Sets `etcd` to the binary that --etcd selects.
+build_etcd() {
+  if [ -n "${opt[etcd]}" ]; then
+    etcd=$(command -v "${opt[etcd]}") || fail "--etcd: '${opt[etcd]}' is not an executable"
+    return
+  fi
+  etcd=$here/target/etcd
+  if [ ! -x "$etcd" ] || [ "$here/etcd/go.mod" -nt "$etcd" ]; then
+    require go
+    echo 'Building etcd (first time, a few minutes) …' >&2
+    (cd "$here/etcd" && go build -o "$etcd" .)
+  fi
+}
+
+etcd_version() { "$etcd" --version | sed -n 's/^etcd Version: /etcd /p'; }
+
+# Clusters
+
+# launch NAME COMMAND...: starts a member, and records its command for `restart_member`.
+launch() {
+  printf '%s\0' "$@" >"$data/command-${#members[@]}"
+  restart_member "${#members[@]}"
+}
+
+# restart_member INDEX: its output is appended to $data/NAME.log.
+restart_member() {
+  local words
+  mapfile -d '' words <"$data/command-$1"
+  "${words[@]:1}" >>"$data/${words[0]}.log" 2>&1 </dev/null &
+  members[$1]=$!
+}
+
+# stop_member INDEX SIGNAL
+stop_member() {
+  { kill "-$2" "${members[$1]}" && wait "${members[$1]}"; } 2>/dev/null || true
+  members[$1]=
+}
+
+# Kills all members and deletes their data.
+stop_clusters() {
+  local index
+  for index in "${!members[@]}"; do stop_member "$index" KILL; done
+  members=()
+  rm -rf "${data:?}"/*
+}
+
+# start_etcd PORT [FLAG...]: serves clients at PORT, PORT + 2 and so on.
+start_etcd() {
+  local first=$1 id client peer cluster=
+  for ((id = 1; id <= size; id++)); do
+    cluster+=${cluster:+,}e$id=http://127.0.0.1:$((first + 2 * id - 1))
+  done
+  for ((id = 1; id <= size; id++)); do
+    client=http://127.0.0.1:$((first + 2 * id - 2)) peer=http://127.0.0.1:$((first + 2 * id - 1))
+    launch "$first-$id" "$etcd" --name "e$id" --data-dir "$data/$first-$id" --logger zap \
+      --listen-client-urls "$client" --advertise-client-urls "$client" \
+      --listen-peer-urls "$peer" --initial-advertise-peer-urls "$peer" \
+      --initial-cluster "$cluster" --initial-cluster-token "benchmark-$$" "${@:2}"
+  done
+}
+
+# start_balsa PORT [WORD...]: the same ports. A word is a setting (KEY=VALUE), a JVM option (-X...), or the absolute
+# path of another build's launcher. `log_level` sets the log level.
+start_balsa() {
+  local first=$1 id other peers
+  for ((id = 1; id <= size; id++)); do
+    peers=
+    for ((other = 1; other <= size; other++)); do
+      [ "$other" = "$id" ] || peers+=${peers:+,}$other=127.0.0.1:$((first + 2 * other - 1))
+    done
+    if [ "$id" = 1 ]; then
+      start_balsa_member "$first" "$id" cluster.bootstrap=true ${peers:+"cluster.peers=$peers"} "${@:2}"
+    else
+      start_balsa_member "$first" "$id" cluster.bootstrap=false "cluster.peers=$peers" "${@:2}"
+    fi
+  done
+}
+
+# start_balsa_member PORT ID [WORD...]. Bypasses ./balsa, whose check for changed sources would count as startup time.
+start_balsa_member() {
+  local first=$1 id=$2 launcher=$app/bin/balsa jvm_options='' settings=() word
+  for word in "${@:3}"; do
+    case $word in
+      /*) launcher=$word ;;
+      -*) jvm_options+=" $word" ;;
+      *) settings+=(--set "$word") ;;
+    esac
+  done
+  launch "$first-$id" env "JAVA_HOME=$jdk" "BALSA_JAVA_OPTS=$jvm_options" "$launcher" serve --node-id "$id" \
+    --data-dir "$data/$first-$id" --log-level "${log_level:-error}" \
+    --listen-addr "127.0.0.1:$((first + 2 * id - 1))" --http-port "$((first + 2 * id - 2))" "${settings[@]}"
+}
+
+# start_cluster PORT SPEC: SPEC is `etcd`, `balsa`, or NAME=WORD... as for `start_balsa`.
+start_cluster() {
+  local words
+  read -r -a words <<<"${2#*=}"
+  case $2 in
+    etcd) start_etcd "$1" ;;
+    balsa) start_balsa "$1" ;;
+    *=*) start_balsa "$1" "${words[@]}" ;;
+    *) usage_error "unknown cluster '$2'" ;;
+  esac
+}
+
+# endpoints PORT: the client addresses of a cluster, as for --endpoints.
+endpoints() { seq -s , -f '127.0.0.1:%g' "$1" 2 $(($1 + 2 * size - 2)); }
+
+http() { curl --silent --noproxy '*' "$@"; }
+
+# await_ready ENDPOINTS [SECONDS]: waits until each member serves a linearizable read.
+await_ready() {
+  local endpoint end=$((SECONDS + ${2:-120}))
+  for endpoint in ${1//,/ }; do
+    # Probing the port takes less CPU from a starting member than curl does.
+    until (: <"/dev/tcp/${endpoint/://}") 2>/dev/null &&
+      http --fail --max-time 5 --output /dev/null --data '{"key":"YQ=="}' "http://$endpoint/v3/kv/range"; do
+      check_members
+      [ "$SECONDS" -lt "$end" ] || fail "timed out waiting for $endpoint"
+      sleep 0.05
+    done
+  done
+}
+
+# Fails if a member has exited.
+check_members() {
+  local pid
+  for pid in "${members[@]}"; do
+    [ -z "$pid" ] || kill -0 "$pid" 2>/dev/null || {
+      tail -n 20 "$data"/*.log >&2
+      fail 'a member has exited; see the logs above'
+    }
+  done
+}
+
+# Measurements
+
+# Runs the load generator.
+bench() { JAVA_HOME=$jdk "$app/bin/balsa" bench "$@" </dev/null; }
+
+# Like `bench`, with only the C1 compiler, so that a short run does not spend its time compiling the load generator.
+short_bench() { BALSA_JAVA_OPTS=-XX:TieredStopAtLevel=1 bench "$@"; }
+
+# fill ARGUMENT...: writes each key once.
+fill() { bench get --requests 1 --warmup 0s --timeout 60s "$@" >/dev/null; }
+
+# bench_result throughput|requests FILE: a number from the output of `bench`.
+bench_result() {
+  awk -v name="$1" '$1 == "throughput" { gsub("[(,]", ""); print name == "requests" ? $5 : $2 }' "$2"
+}
+
+millis() { printf '%s' "$((${EPOCHREALTIME/[.,]/} / 1000))"; }
+
+# The median of the numbers on standard input.
+median() { sort -g | awk '{ sorted[NR] = $1 } END { print sorted[int((NR + 1) / 2)] }'; }
+
+machine() { echo "$(nproc) cores, load average $(cut -d ' ' -f 1 /proc/loadavg)"; }
+
+# cpu_millis PID...: their total CPU time so far.
+cpu_millis() {
+  local pid
+  for pid in "$@"; do cat "/proc/$pid/stat"; done |
+    awk -v hertz="$(getconf CLK_TCK)" '{ sum += $14 + $15 } END { printf "%d", sum * 1000 / hertz }'
+}
+
+# memory_mib Rss|Pss PID...: their total memory. Pss counts shared pages once.
+memory_mib() {
+  local pid
+  for pid in "${@:2}"; do cat "/proc/$pid/smaps_rollup"; done |
+    awk -v field="$1:" '$1 == field { sum += $2 } END { printf "%d", sum / 1024 }'
+}
+
+# cost TITLE 'PID...' ARGUMENT...: runs `bench`, and prints one line with its result and these processes' CPU and memory.
+cost() {
+  local title=$1 pids before cpu requests
+  read -r -a pids <<<"$2"
+  before=$(cpu_millis "${pids[@]}")
+  bench "${@:3}" --warmup 0s >"$scratch/bench" || true
+  cpu=$(($(cpu_millis "${pids[@]}") - before))
+  requests=$(bench_result requests "$scratch/bench")
+  printf '%-24s %8s/s %7d µs CPU %6d MiB  %s\n' "$title" "$(bench_result throughput "$scratch/bench")" \
+    $((requests > 0 ? cpu * 1000 / requests : 0)) "$(memory_mib Pss "${pids[@]}")" \
+    "$(sed -n 's/^latency *//p; /^failed *none/d; /^failed/p' "$scratch/bench" | tr -s ' ' | paste -sd ';')"
+}
+
+# Raft groups in one process
+
+# library_options CONTENDERS CLIENTS ROUNDS SECONDS: declares the options of `compare_libraries`, with these defaults.
+library_options() {
+  option contenders "$1" 'implementations to compare'
+  option clients "$2" 'numbers of writes in flight'
+  option rounds "$3" 'rounds for each number of clients'
+  option seconds "$4" 'length of a round, per contender'
+  option warmup 30.0 'seconds of warm-up per contender'
+  option baseline '' "another built source tree, whose contenders are named NAME@baseline"
+}
+
+# compare_libraries ARGUMENT...: runs LibraryComparison with these additional arguments.
+compare_libraries() {
+  local name paths=() built=${opt[baseline]}/benchmarks/target/unchecked
+  for name in $(items contenders); do
+    [[ $name == *@baseline ]] || continue
+    [ -e "$built/classpath" ] || fail "$name needs --baseline, a source tree where this benchmark has been run"
+    paths+=("path.$name=$built/classes:$(<"$built/classpath")")
+  done
+  heap=256m java_benchmark group.LibraryComparison "contenders=${opt[contenders]//,/;}" "clients=${opt[clients]//,/;}" \
+    "rounds=${opt[rounds]}" "seconds=${opt[seconds]}" "warmup=${opt[warmup]}" "directory=$here/target" "${paths[@]}" "$@"
+}
+
+# compare_in_memory ARGUMENT...: the same with empty commands, as in OpenRaft's benchmark.
+compare_in_memory() {
+  compare_libraries value=0 'java=-Xms6g -Xmx6g --enable-native-access=ALL-UNNAMED' "$@"
+}
