@@ -7,7 +7,7 @@ option output '' 'SVG file to write (default: docs/images/etcd-comparison.svg)'
 option rounds 3 'starts, load rounds and leader failures per system; the chart shows their median'
 option seconds 2 'length of a load round, per system'
 option puts 80000 'puts per system before its memory under load is measured'
-option warmup 15 "additional seconds of puts for Balsa's JIT compiler"
+option warmup 15 "additional seconds of puts to warm up Balsa's JVMs, followed by a third as long of gets"
 etcd_option
 
 declare -A first_port=([etcd]=$port [balsa]=$second_port)
@@ -131,6 +131,8 @@ measure() {
     measure_memory "$system" loaded
   done
   run_puts balsa --clients 256 --duration "${opt[warmup]}s"
+  short_bench get --clients 256 --warmup 0s --duration "$((opt[warmup] / 3 + 1))s" --no-fill \
+    --endpoints "$(endpoints_of balsa)" >/dev/null
 
   progress 'throughput, latency and CPU'
   measure_load put put 256
@@ -159,7 +161,7 @@ rows() {
   row startup lower ' ms' 'Cluster startup time'
   row cold higher /s "Put throughput, first $cold_seconds s, 64 clients"
   row idle lower ' MiB' 'Memory per member (RSS), idle'
-  row loaded lower ' MiB' "Memory per member (RSS), after load"
+  row loaded lower ' MiB' "Memory per member (RSS), after ${opt[puts]} puts"
 }
 
 main() {
