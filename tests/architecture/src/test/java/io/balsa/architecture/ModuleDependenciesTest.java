@@ -24,6 +24,8 @@ class ModuleDependenciesTest {
             List.of(
                     "tests/simulation",
                     "tests/scenarios",
+                    "tests/integration",
+                    "tests/report",
                     "benchmarks",
                     "tests/architecture",
                     "tests/static-analysis",
