@@ -14,7 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// Parses every `balsa` command in the code blocks of the documents, including those that cannot be
-/// run. `DocumentedCommandsTest` runs the others, which takes minutes.
+/// run. `DocumentedCommandsIT` runs the others, which takes minutes.
 class GuidesTest {
     private static final Path DOCUMENTS = Path.of("../../docs");
     private static final Pattern SHELL_BLOCK = Pattern.compile("(?s)```(?:sh|console)\n(.*?)```");

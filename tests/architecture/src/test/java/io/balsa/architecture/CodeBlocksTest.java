@@ -12,7 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// Checks that every code block in README.md and `docs` is tested, or says why it cannot be.
-/// docs/README.md describes the markers. `DocumentedCommandsTest` runs the commands.
+/// docs/README.md describes the markers. `DocumentedCommandsIT` runs the commands.
 class CodeBlocksTest {
     private static final Pattern FENCED =
             Pattern.compile("(?ms)^(?: *<!-- (?!setup: )([^\n]*) -->\n)? *```(\\w*)\n(.*?)^ *```$");

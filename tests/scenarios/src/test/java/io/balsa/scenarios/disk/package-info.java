@@ -1,5 +1,5 @@
 /// Members on real file systems that hang, fill up or become read-only. These tests need root on
-/// Linux and loop devices. Start with [FaultyDiskTest].
+/// Linux and loop devices. Start with [FaultyDiskIT].
 @NullMarked
 package io.balsa.scenarios.disk;
 

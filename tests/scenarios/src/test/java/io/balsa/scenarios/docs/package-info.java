@@ -1,6 +1,6 @@
 /// Runs the commands and programs in README.md and `docs` against real members.
 ///
-/// Start with [DocumentedCommandsTest]. docs/README.md explains how a page marks its code blocks;
+/// Start with [DocumentedCommandsIT]. docs/README.md explains how a page marks its code blocks;
 /// `CodeBlocksTest` in `tests/architecture` checks that no block is left out.
 @NullMarked
 package io.balsa.scenarios.docs;

@@ -3,7 +3,7 @@
 ///
 /// Start with [Scenario], which runs the phases. [Attack] lists what the hostile user does, in a
 /// process of its own ([Attacker]); [HonestUser] records latencies and violations. Everything goes
-/// through the client port. [HostilePeerTest] attacks the peer port.
+/// through the client port. [HostilePeerIT] attacks the peer port.
 @NullMarked
 package io.balsa.scenarios.hostile;
 

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletionException;
 import java.util.zip.CRC32C;
 
 /// An application that misuses its embedded member. It reads one command per line, and prints the
-/// result. [CarelessApplicationTest] runs three of them.
+/// result. [CarelessApplicationIT] runs three of them.
 final class CarelessMember {
     private static final int COMMAND_BYTES = 8;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -1,4 +1,4 @@
-/// Applications that embed the Raft library and misuse it. Start with [CarelessApplicationTest].
+/// Applications that embed the Raft library and misuse it. Start with [CarelessApplicationIT].
 @NullMarked
 package io.balsa.scenarios.library;
 

@@ -1,0 +1,239 @@
+package io.balsa.client.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.CallFailure;
+import io.balsa.client.ClientOptions;
+import io.balsa.client.FailureReason;
+import io.balsa.client.KeyRange;
+import io.balsa.client.LeaseState;
+import io.balsa.client.Operation;
+import io.balsa.client.Transaction;
+import io.balsa.raft.testkit.network.FaultProxy;
+import io.balsa.server.Server;
+import io.balsa.testkit.TestCluster;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.BufferedReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// No process believes that it holds a lock that another has acquired, whatever happens to it, its
+/// connection or the members. And no waiter is blocked by a holder that is gone.
+class LockFaultsIT {
+    /// Silences Logback's status messages about its configuration.
+    private static final String QUIET =
+            "-Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener";
+
+    private static final Duration SHORT = Duration.ofSeconds(4);
+    private static final Duration LONG = Duration.ofMinutes(10);
+
+    @RegisterExtension final TestCluster cluster = new TestCluster();
+
+    private BalsaClient client(String... endpoints) {
+        return cluster.keep(
+                BalsaClient.of(ClientOptions.of(endpoints).withTimeout(TestCluster.TIMEOUT)));
+    }
+
+    private FaultProxy proxy(Server server) {
+        var proxy = cluster.keep(new FaultProxy());
+        proxy.forwardTo(server.clientAddress().port());
+        return proxy;
+    }
+
+    private static <T> T get(CompletableFuture<T> future) throws Exception {
+        return future.get(60, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void aDisconnectedHolderSeesTheLossBeforeTheNextOneHasTheLock() throws Exception {
+        var server = cluster.alone();
+        var proxy = proxy(server);
+        var cutOff = client("127.0.0.1:" + proxy.port());
+        var other = client(TestCluster.endpoint(server));
+        var old = get(cutOff.recipes().withTtl(SHORT).lock("a").acquireAsync());
+        var next = other.recipes().withTtl(LONG).lock("a").acquireAsync();
+        var stateThen = next.thenApply(held -> old.state());
+
+        proxy.cut();
+
+        assertThat(get(stateThen)).isEqualTo(LeaseState.LOST);
+        assertThat(get(next).fencingToken()).isGreaterThan(old.fencingToken());
+        proxy.heal();
+        var late = Transaction.when(old.stillHeld()).then(Operation.put("b", "late"));
+        assertThat(cutOff.keys().commit(late).succeeded()).isFalse();
+        old.close();
+        assertThat(get(next).state()).isEqualTo(LeaseState.HELD);
+        assertThat(other.recipes().lock("a").tryAcquire(Duration.ZERO)).isEmpty();
+    }
+
+    @Test
+    void aLostReleaseDelaysTheNextHolderByAtMostTheTtl() throws Exception {
+        var server = cluster.alone();
+        var proxy = proxy(server);
+        var cutOff =
+                cluster.keep(
+                        BalsaClient.of(
+                                ClientOptions.of("127.0.0.1:" + proxy.port())
+                                        .withTimeout(Duration.ofSeconds(5))));
+        var held = get(cutOff.recipes().withTtl(SHORT).lock("a").acquireAsync());
+        var next = client(TestCluster.endpoint(server)).recipes().lock("a").acquireAsync();
+
+        proxy.cut();
+        held.close();
+
+        assertThat(get(next).state()).isEqualTo(LeaseState.HELD);
+    }
+
+    @Test
+    void anInterruptedWaiterLeavesNoKeyBehind() throws Exception {
+        var client = client(TestCluster.endpoint(cluster.alone()));
+        var lock = client.recipes().withTtl(LONG).lock("a");
+        var first = get(lock.acquireAsync());
+        var failure = new AtomicReference<CallFailure>();
+        var waiting =
+                new Thread(
+                        () -> failure.set(catchThrowableOfType(CallFailure.class, lock::acquire)));
+        waiting.start();
+        TestCluster.await(() -> queue(client) == 2);
+
+        waiting.interrupt();
+        waiting.join();
+
+        assertThat(failure.get().reason()).isEqualTo(FailureReason.CLOSED);
+        TestCluster.await(() -> queue(client) == 1);
+        first.close();
+        assertThat(lock.tryAcquire(Duration.ZERO)).isPresent();
+    }
+
+    private static long queue(BalsaClient client) {
+        return client.keys().range(KeyRange.startingWith("a/")).count();
+    }
+
+    @Test
+    void aHolderWithARevokedLeaseDoesNotReleaseItsSuccessor() throws Exception {
+        var client = client(TestCluster.endpoint(cluster.alone()));
+        var lock = client.recipes().withTtl(SHORT).lock("a");
+        var first = get(lock.acquireAsync());
+        var second = lock.acquireAsync();
+        var lease = client.keys().get(first.key()).orElseThrow().lease();
+
+        client.leases().revoke(lease);
+
+        assertThat(get(second).state()).isEqualTo(LeaseState.HELD);
+        TestCluster.await(() -> first.state() == LeaseState.LOST);
+        first.close();
+        assertThat(client.keys().get(get(second).key())).isPresent();
+    }
+
+    @Test
+    void theQueueSurvivesAMemberFailure() throws Exception {
+        var servers = cluster.three();
+        var endpoints = TestCluster.endpoints(servers).split(",");
+        var holder = client(endpoints);
+        var waiting = client(endpoints);
+        var first = get(holder.recipes().withTtl(LONG).lock("a").acquireAsync());
+        var second = waiting.recipes().withTtl(LONG).lock("a").acquireAsync();
+        TestCluster.await(() -> queue(holder) == 2);
+        var third = holder.recipes().withTtl(LONG).lock("a").acquireAsync();
+        TestCluster.await(() -> queue(holder) == 3);
+
+        servers.getFirst().close();
+        assertThat(queue(holder)).isEqualTo(3);
+        first.close();
+
+        assertThat(get(second).fencingToken()).isGreaterThan(first.fencingToken());
+        assertThat(third).isNotDone();
+    }
+
+    @Test
+    void aCandidateWhoComesBackLeadsOnlyAfterTheOthers() throws Exception {
+        var server = cluster.alone();
+        var proxy = proxy(server);
+        var cutOff = client("127.0.0.1:" + proxy.port());
+        var other = client(TestCluster.endpoint(server));
+        try (var first = run(cutOff, "first")) {
+            TestCluster.await(first::isLeading);
+            try (var second = run(other, "second")) {
+                proxy.cut();
+                TestCluster.await(second::isLeading);
+                assertThat(first.isLeading()).isFalse();
+                proxy.heal();
+                TestCluster.await(
+                        () -> other.keys().range(KeyRange.startingWith("e/")).count() == 2);
+                assertThat(first.isLeading()).isFalse();
+                assertThat(other.recipes().election("e").leader().orElseThrow().text())
+                        .isEqualTo("second");
+            }
+            TestCluster.await(first::isLeading);
+        }
+        assertThat(other.recipes().election("e").leader()).isEmpty();
+    }
+
+    private static Candidacy run(BalsaClient client, String name) {
+        return client.recipes()
+                .withTtl(SHORT)
+                .election("e")
+                .run(
+                        name,
+                        leadership -> {
+                            try {
+                                new CountDownLatch(1).await();
+                            } catch (InterruptedException over) {
+                                // Leadership is lost, or the candidacy was closed.
+                            }
+                        });
+    }
+
+    /// The clock of a paused process keeps running, so it sees the loss as soon as it resumes.
+    @Test
+    void aProcessThatWasPausedDoesNotWriteWhatTheNextHolderProtects() throws Exception {
+        var endpoint = TestCluster.endpoint(cluster.alone());
+        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var process =
+                new ProcessBuilder(
+                                java,
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                "-XX:TieredStopAtLevel=1",
+                                QUIET,
+                                PausedHolder.class.getName(),
+                                endpoint)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
+        cluster.keep(process::destroyForcibly);
+        var output = process.inputReader(StandardCharsets.UTF_8);
+        assertThat(output.readLine()).isEqualTo("HELD");
+
+        signal("STOP", process);
+        var client = client(endpoint);
+        var next = get(client.recipes().withTtl(LONG).lock("a").acquireAsync());
+        signal("CONT", process);
+
+        assertThat(resumeAndRead(process, output)).isEqualTo("LOST, written: false");
+        assertThat(next.state()).isEqualTo(LeaseState.HELD);
+        assertThat(client.keys().text("protected")).isEmpty();
+    }
+
+    private static String resumeAndRead(Process process, BufferedReader output) throws Exception {
+        try (var input = process.outputWriter(StandardCharsets.UTF_8)) {
+            input.write("go on\n");
+        }
+        return output.readLine();
+    }
+
+    private static void signal(String name, Process process) throws Exception {
+        var kill = List.of("kill", "-" + name, "" + process.pid());
+        assertThat(new ProcessBuilder(kill).start().waitFor()).isZero();
+    }
+}

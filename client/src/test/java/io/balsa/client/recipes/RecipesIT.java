@@ -1,0 +1,366 @@
+package io.balsa.client.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientOptions;
+import io.balsa.client.Endpoint;
+import io.balsa.client.KeyRange;
+import io.balsa.client.Operation;
+import io.balsa.client.ServerKind;
+import io.balsa.client.Transaction;
+import io.balsa.raft.testkit.network.FaultProxy;
+import io.balsa.testkit.TestCluster;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Every recipe, with Balsa and with etcd.
+@ParameterizedClass
+@EnumSource(ServerKind.class)
+class RecipesIT {
+    private static final Duration LONG = Duration.ofMinutes(10);
+
+    @RegisterExtension final TestCluster cluster = new TestCluster();
+
+    private final ServerKind kind;
+
+    RecipesIT(ServerKind kind) {
+        this.kind = kind;
+    }
+
+    private BalsaClient client() throws Exception {
+        return client(kind.start(cluster));
+    }
+
+    private BalsaClient client(String endpoint) {
+        return cluster.keep(
+                BalsaClient.of(ClientOptions.of(endpoint).withTimeout(TestCluster.TIMEOUT)));
+    }
+
+    private static <T> T get(CompletableFuture<T> future) throws Exception {
+        return future.get(60, TimeUnit.SECONDS);
+    }
+
+    private static void awaitKeys(BalsaClient client, String prefix, long count) {
+        TestCluster.await(
+                () -> client.keys().range(KeyRange.startingWith(prefix)).count() == count);
+    }
+
+    @Test
+    void aLockIsReentrant() throws Exception {
+        var lock = client().recipes().withTtl(LONG).lock("a");
+        var outer = lock.acquire();
+        try (var inner = lock.acquire()) {
+            assertThat(inner.fencingToken()).isEqualTo(outer.fencingToken());
+        }
+        var other = lock.acquireAsync();
+        assertThat(lock.tryAcquire(Duration.ZERO)).isPresent();
+        outer.close();
+        assertThat(other).isNotDone();
+        outer.close();
+        assertThat(get(other).fencingToken()).isGreaterThan(outer.fencingToken());
+    }
+
+    @Test
+    void anAsynchronousAcquireTimesOut() throws Exception {
+        var client = client();
+        var lock = client.recipes().withTtl(LONG).lock("a");
+        var held = get(lock.tryAcquireAsync(Duration.ZERO)).orElseThrow();
+        assertThat(get(lock.tryAcquireAsync(Duration.ofMillis(10)))).isEmpty();
+
+        held.close();
+        awaitKeys(client, "a/", 0);
+
+        assertThat(get(lock.tryAcquireAsync(Duration.ZERO))).isPresent();
+    }
+
+    @Test
+    void readersShareALockAndAWriterIsExclusive() throws Exception {
+        var client = client();
+        var recipes = client.recipes().withTtl(LONG);
+        var one = get(recipes.readLock("a").acquireAsync());
+        var two = get(recipes.readLock("a").acquireAsync());
+        var writer = recipes.writeLock("a").acquireAsync();
+        awaitKeys(client, "a/", 3);
+        assertThat(recipes.writeLock("a").tryAcquire(Duration.ZERO)).isEmpty();
+        var late = recipes.readLock("a").acquireAsync();
+
+        one.close();
+        assertThat(recipes.readLock("a").tryAcquire(Duration.ZERO)).isEmpty();
+        two.close();
+        var written = get(writer);
+        assertThat(late).isNotDone();
+        written.close();
+        get(late).close();
+
+        try (var own = recipes.writeLock("a").acquire();
+                var reading = recipes.readLock("a").acquire()) {
+            assertThat(reading).isSameAs(own);
+        }
+        try (var reading = recipes.readLock("a").acquire()) {
+            assertThat(reading.fencingToken()).isPositive();
+            assertThatThrownBy(recipes.writeLock("a")::acquire)
+                    .hasMessage("this thread holds a for reading: release that first");
+        }
+    }
+
+    /// Many concurrent acquisitions, in any order, do not deadlock.
+    @Test
+    void takesSeveralLocksTogether() throws Exception {
+        var recipes = client().recipes().withTtl(LONG);
+        var held = new AtomicInteger();
+        var most = new AtomicInteger();
+        var done = new ArrayList<CompletableFuture<Void>>();
+        for (var names : List.of("a b", "b c", "c a", "c b a", "b a")) {
+            for (var i = 0; i < 4; i++) {
+                done.add(
+                        recipes.locks((names + " x").split(" "))
+                                .acquireAsync()
+                                .thenCompose(lock -> {
+                                    most.accumulateAndGet(held.incrementAndGet(), Math::max);
+                                    held.decrementAndGet();
+                                    return lock.release();
+                                }));
+            }
+        }
+        for (var each : done) {
+            get(each);
+        }
+        assertThat(most).hasValue(1);
+    }
+
+    @Test
+    void aSemaphoreLimitsItsHolders() throws Exception {
+        var semaphore = client().recipes().withTtl(LONG).semaphore("a", 2);
+        var one = semaphore.acquire();
+        var two = semaphore.acquire();
+        var three = semaphore.acquireAsync();
+        assertThat(semaphore.tryAcquire(Duration.ZERO)).isEmpty();
+
+        one.close();
+        get(three);
+        assertThat(semaphore.tryAcquire(Duration.ZERO)).isEmpty();
+        two.close();
+        assertThat(semaphore.tryAcquire(Duration.ZERO)).isPresent();
+    }
+
+    @Test
+    void aBarrierBlocksUntilItIsReleased() throws Exception {
+        var barrier = client().recipes().barrier("a");
+        assertThat(barrier.await(TestCluster.TIMEOUT)).isTrue();
+        barrier.set();
+        assertThat(barrier.await(Duration.ofMillis(1))).isFalse();
+
+        var passed = CompletableFuture.supplyAsync(() -> barrier.await(TestCluster.TIMEOUT));
+        barrier.release();
+        assertThat(get(passed)).isTrue();
+    }
+
+    @Test
+    void aBarrierUnblocksWaitersEvenIfTheReleaseIsCompacted() throws Exception {
+        var endpoint = kind.start(cluster);
+        var owner = client(endpoint);
+        var barrier = owner.recipes().barrier("a");
+        barrier.set();
+        var isFirstRead = new AtomicBoolean(true);
+        var slow =
+                ClientOptions.of(endpoint)
+                        .withTimeout(TestCluster.TIMEOUT)
+                        .withObserver(attempt -> {
+                            if (attempt.failure().isEmpty() && isFirstRead.getAndSet(false)) {
+                                barrier.release();
+                                barrier.set();
+                                owner.keys().compact(owner.keys().put("b", "").origin().revision());
+                            }
+                        });
+        var waiter = cluster.keep(BalsaClient.of(slow));
+
+        assertThat(waiter.recipes().barrier("a").await(TestCluster.TIMEOUT)).isTrue();
+    }
+
+    @Test
+    void aCounterLosesNoConcurrentUpdate() throws Exception {
+        var counter = client().recipes().counter("a");
+        var all = new ArrayList<CompletableFuture<Void>>();
+        for (var i = 0; i < 4; i++) {
+            all.add(
+                    CompletableFuture.runAsync(() -> {
+                        for (var j = 0; j < 10; j++) {
+                            counter.add(2);
+                        }
+                    }));
+        }
+        for (var each : all) {
+            get(each);
+        }
+        assertThat(counter.get()).isEqualTo(80);
+        assertThat(counter.compareAndSet(80, 1)).isTrue();
+        assertThat(counter.compareAndSet(80, 2)).isFalse();
+        assertThatThrownBy(() -> counter.add(Long.MAX_VALUE))
+                .isInstanceOf(ArithmeticException.class);
+    }
+
+    @Test
+    void servicesAreFoundWhileTheyAreHealthy() throws Exception {
+        var client = client();
+        var registry = client.recipes().withTtl(Duration.ofSeconds(2)).registry("services");
+        var isHealthy = new AtomicBoolean(true);
+        var found = cluster.keep(registry.discover("web"));
+        assertThat(found.next()).isEmpty();
+        var one = cluster.keep(registry.register("web", "10.0.0.1:80", isHealthy::get));
+        var metadata = Map.of("zone", "b", "version", "2.1");
+        try (var two = registry.register("web", "10.0.0.2:80", metadata, () -> true)) {
+            TestCluster.await(() -> found.all().size() == 2);
+            assertThat(List.of(found.next().orElseThrow(), found.next().orElseThrow()))
+                    .containsExactlyInAnyOrder(one.instance(), two.instance());
+        }
+        TestCluster.await(() -> found.all().equals(List.of(one.instance())));
+
+        isHealthy.set(false);
+        TestCluster.await(() -> found.all().isEmpty());
+        isHealthy.set(true);
+        TestCluster.await(() -> found.all().equals(List.of(one.instance())));
+
+        // As after a long pause of the process.
+        var lease = client.keys().range(KeyRange.startingWith("services/")).first();
+        client.leases().revoke(lease.orElseThrow().lease());
+        awaitKeys(client, "services/", 1);
+        TestCluster.await(() -> found.all().equals(List.of(one.instance())));
+    }
+
+    private record Web(long port, Duration timeout) {
+        static Web of(Settings settings) {
+            return new Web(
+                    settings.number("port", 80),
+                    settings.duration("timeout", Duration.ofSeconds(1)));
+        }
+    }
+
+    @Test
+    void aConfigurationChangesAtomicallyAndOnlyToValidValues() throws Exception {
+        var client = client();
+        var keys = client.keys();
+        var web = cluster.keep(client.recipes().configuration("config/web/", Web::of));
+        var seen = new LinkedBlockingQueue<Web>();
+        web.onChange(seen::add);
+        assertThat(web.current()).isEqualTo(new Web(80, Duration.ofSeconds(1)));
+
+        keys.commit(
+                Transaction.of(
+                        Operation.put("config/web/port", "8080"),
+                        Operation.put("config/web/timeout", "PT5S")));
+        var changed = new Web(8080, Duration.ofSeconds(5));
+        assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo(changed);
+
+        keys.put("config/web/port", "http");
+        TestCluster.await(() -> web.error().isPresent());
+        assertThat(web.error().orElseThrow()).hasMessage("port is 'http', not a whole number");
+        assertThat(web.current()).isEqualTo(changed);
+        keys.put("config/web/port", "8080");
+        TestCluster.await(() -> web.error().isEmpty());
+        assertThat(seen).isEmpty();
+    }
+
+    @Test
+    void aCacheIsExactAtARevisionAlsoAfterACompactionThatItMissed() throws Exception {
+        var endpoint = kind.start(cluster);
+        var proxy = cluster.keep(new FaultProxy());
+        proxy.forwardTo(Endpoint.parse(endpoint).port());
+        var keys = client(endpoint).keys();
+        keys.put("a/1", "1");
+        keys.put("a/gone", "1");
+        var cache = cluster.keep(client("127.0.0.1:" + proxy.port()).recipes().cache("a/"));
+        assertThat(cache.get("a/1").orElseThrow().text()).isEqualTo("1");
+
+        var elsewhere = keys.put("b", "1").origin().revision();
+        assertThat(cache.await(elsewhere, TestCluster.TIMEOUT)).isTrue();
+        assertThat(cache.refresh(TestCluster.TIMEOUT)).isTrue();
+
+        proxy.cut();
+        keys.delete("a/gone");
+        keys.put("a/2", "2");
+        var last = keys.put("a/1", "3").origin().revision();
+        keys.compact(last);
+        proxy.heal();
+
+        if (kind == ServerKind.ETCD) { // Old etcd versions report progress ahead of their changes.
+            TestCluster.await(() -> cache.get("a/2").isPresent());
+        }
+        assertThat(cache.await(last, TestCluster.TIMEOUT)).isTrue();
+        var state = cache.state();
+        assertThat(state.revision()).isGreaterThanOrEqualTo(last);
+        assertThat(List.copyOf(state.keyValues().values()))
+                .isEqualTo(keys.range(KeyRange.startingWith("a/")).keyValues());
+        assertThat(state.keyValues()).hasSize(2);
+    }
+
+    @Test
+    void aNewCacheListenerSeesTheLatestStateLast() throws Exception {
+        var client = client();
+        var cache = cluster.keep(client.recipes().cache("a/"));
+        var sizes = new CopyOnWriteArrayList<Integer>();
+
+        cache.onChange(state -> {
+            if (state.keyValues().isEmpty()) {
+                client.keys().put("a/1", "");
+                assertThat(cache.refresh(TestCluster.TIMEOUT)).isTrue();
+            }
+            sizes.add(state.keyValues().size());
+        });
+
+        TestCluster.await(() -> sizes.size() == 2);
+        assertThat(sizes).containsExactly(0, 1);
+    }
+
+    @Test
+    void aFencedFileRejectsAStaleToken(@TempDir Path directory) throws Exception {
+        var recipes = client().recipes();
+        var file = new FencedFile(directory.resolve("report"));
+        var first = recipes.lock("a").acquire();
+        file.write(first, new byte[] {'1'});
+        first.close();
+        var second = recipes.lock("a").acquire();
+        file.write(second, new byte[] {'2'});
+        file.write(second, new byte[] {'3'});
+
+        assertThatThrownBy(() -> file.write(first, new byte[] {'4'}))
+                .isInstanceOf(StaleTokenException.class)
+                .hasMessageContaining("fencing token 2 is stale, the latest holder has ");
+        assertThat(Files.readString(directory.resolve("report"))).isEqualTo("3");
+    }
+
+    @Test
+    void observesTheLeader() throws Exception {
+        var election = client().recipes().withTtl(LONG).election("e");
+        var seen = new LinkedBlockingQueue<String>();
+        cluster.keep(
+                election.observe(leader -> seen.add(leader.map(key -> key.text()).orElse("-"))));
+        assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo("-");
+
+        var first = election.campaign("one");
+        assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo("one");
+        assertThat(election.proclaim(first, "uno")).isTrue();
+        assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo("uno");
+        first.close();
+        assertThat(election.proclaim(first, "eins")).isFalse();
+        assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo("-");
+    }
+}

@@ -1,0 +1,145 @@
+package io.balsa.springboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.embedded.EmbeddedMember;
+import io.balsa.embedded.MemberOptions;
+import io.balsa.raft.testkit.contract.Polling;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.integration.leader.event.OnGrantedEvent;
+import org.springframework.integration.support.locks.LockRegistry;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+class BalsaAutoConfigurationIT {
+    private static EmbeddedMember member;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        member =
+                EmbeddedMember.start(
+                        MemberOptions.standalone(directory)
+                                .withClientPort("127.0.0.1:0")
+                                .with("raft.log_segment_bytes", "" + (4 << 20)));
+    }
+
+    @AfterAll
+    static void stop() {
+        member.close();
+    }
+
+    private static ApplicationContextRunner application() {
+        return new ApplicationContextRunner()
+                .withConfiguration(
+                        AutoConfigurations.of(
+                                BalsaAutoConfiguration.class, BalsaHealthAutoConfiguration.class))
+                .withPropertyValues("balsa.endpoints=" + member.endpoint().orElseThrow());
+    }
+
+    private static Health health(AssertableApplicationContext application) {
+        return requireNonNull(application.getBean(HealthIndicator.class).health());
+    }
+
+    @Test
+    void providesAClientAndLocks() {
+        application()
+                .run(context -> {
+                    context.getBean(BalsaClient.class).keys().put("a", "1");
+                    assertThat(member.client().keys().text("a")).contains("1");
+
+                    var locks = (LockRegistry<?>) context.getBean(LockRegistry.class);
+                    var lock = locks.obtain("orders");
+                    assertThat(lock.tryLock()).isTrue();
+                    assertThat(
+                                    member.client()
+                                            .recipes()
+                                            .lock("locks/orders")
+                                            .tryAcquire(Duration.ZERO))
+                            .isEmpty();
+                    lock.unlock();
+                });
+    }
+
+    @Test
+    void reportsTheHealthOfTheCluster() {
+        application()
+                .run(context -> {
+                    // The first call loads classes, which takes longer than the health check's
+                    // timeout.
+                    context.getBean(BalsaClient.class).keys().get("first");
+                    var health = health(context);
+                    assertThat(health.getStatus()).isEqualTo(Status.UP);
+                    assertThat(health.getDetails()).containsKey("revision");
+                });
+        application()
+                .withPropertyValues("balsa.endpoints=127.0.0.1:1")
+                .run(context -> {
+                    var health = health(context);
+                    assertThat(health.getStatus()).isEqualTo(Status.DOWN);
+                });
+        application()
+                .withPropertyValues("management.health.balsa.enabled=false")
+                .run(context -> assertThat(context).doesNotHaveBean(HealthIndicator.class));
+    }
+
+    /// An application that records when it becomes the leader.
+    @Configuration
+    static class Reports {
+        private final List<String> roles = new CopyOnWriteArrayList<>();
+
+        @EventListener
+        void onGranted(OnGrantedEvent event) {
+            roles.add(event.getRole());
+        }
+    }
+
+    @Test
+    void publishesALeadershipEvent() {
+        application()
+                .withUserConfiguration(Reports.class)
+                .withPropertyValues("balsa.leader.role=reports")
+                .run(context -> {
+                    var roles = context.getBean(Reports.class).roles;
+                    Polling.until(
+                            "the application is the leader",
+                            () -> roles.equals(List.of("reports")));
+                });
+    }
+
+    /// An application with an embedded member.
+    @Configuration
+    static class WithMember {
+        @Bean(destroyMethod = "")
+        BalsaClient client() {
+            return member.client();
+        }
+    }
+
+    @Test
+    void usesTheApplicationsOwnClient() {
+        application()
+                .withUserConfiguration(WithMember.class)
+                .run(context ->
+                        assertThat(context).getBean(BalsaClient.class).isSameAs(member.client()));
+        assertThat(member.client().keys().text("b")).isEmpty();
+    }
+}

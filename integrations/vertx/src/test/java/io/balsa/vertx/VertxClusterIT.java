@@ -1,0 +1,61 @@
+package io.balsa.vertx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.client.KeyRange;
+import io.balsa.embedded.EmbeddedMember;
+import io.balsa.embedded.MemberOptions;
+import io.balsa.raft.testkit.contract.Polling;
+import io.vertx.core.Vertx;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// What Vert.x's own tests leave out.
+class VertxClusterIT {
+    private static final String CLUSTER = "shop/";
+
+    private static Vertx join(EmbeddedMember member) throws Exception {
+        var manager = new VertxCluster(member.client(), CLUSTER, Duration.ofSeconds(3));
+        return Vertx.builder()
+                .withClusterManager(manager)
+                .buildClustered()
+                .toCompletionStage()
+                .toCompletableFuture()
+                .get(60, SECONDS);
+    }
+
+    @Test
+    void aNodeRegistersAgainAfterLosingItsLease(@TempDir Path directory) throws Exception {
+        var options =
+                MemberOptions.standalone(directory).with("raft.log_segment_bytes", "" + (4 << 20));
+        try (var member = EmbeddedMember.start(options)) {
+            var keys = member.client().keys();
+            var here = join(member);
+            var there = join(member);
+            var received = new AtomicInteger();
+            there.eventBus().consumer("orders", order -> received.incrementAndGet());
+            var subscriptions = KeyRange.startingWith(CLUSTER + "subscriptions/orders/");
+            Polling.until("it listens", () -> keys.range(subscriptions).count() == 1);
+
+            var lease = keys.range(subscriptions).keyValues().get(0).lease();
+            member.client().leases().revoke(lease);
+            assertThat(keys.range(subscriptions).keyValues())
+                    .noneMatch(keyValue -> keyValue.lease() == lease);
+
+            Polling.until("it is back", () -> keys.range(subscriptions).count() == 1);
+            here.eventBus().send("orders", "Ada");
+            Polling.until("the message arrives", () -> received.get() == 1);
+            for (var node : new Vertx[] {here, there}) {
+                node.close().toCompletionStage().toCompletableFuture().get(60, SECONDS);
+            }
+            assertThat(keys.range(KeyRange.startingWith(CLUSTER)).count()).isZero();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.balsa.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.raft.testkit.certificate.TestAuthority;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+
+import javax.net.ssl.SSLSocket;
+
+/// Checks what both sides report when a handshake fails.
+class HandshakeIT {
+    private static final String FINE = "fine";
+
+    private final TestAuthority ours = TestAuthority.named("ours");
+    private final TestAuthority theirs = TestAuthority.named("theirs");
+
+    @TempDir private Path directory = Path.of("");
+
+    /// The reports of the listening and the connecting side.
+    private record Verdict(String listening, String dialling) {}
+
+    @Test
+    void bothSidesTrustTheirOwnAuthority() throws Exception {
+        assertThat(meet(of("one", ours, ours), of("two", ours, ours)))
+                .isEqualTo(new Verdict(FINE, FINE));
+    }
+
+    @Test
+    void explainsAMissingCertificate() throws Exception {
+        assertThat(meet(of("one", ours, ours), of("two", null, ours)))
+                .isEqualTo(
+                        new Verdict(
+                                "it presented no certificate",
+                                "it requires a client certificate, and none was presented"));
+    }
+
+    @Test
+    void explainsAnUntrustedCertificate() throws Exception {
+        assertThat(meet(of("one", ours, ours), of("two", theirs, ours)))
+                .isEqualTo(
+                        new Verdict(
+                                "its certificate is not signed by a trusted CA",
+                                "it rejected the presented certificate (certificate_unknown)"));
+        assertThat(meet(of("one", theirs, ours), of("two", ours, ours)).dialling)
+                .isEqualTo("its certificate is not signed by a trusted CA");
+    }
+
+    private TlsFiles of(String name, @Nullable TestAuthority signer, TestAuthority believed)
+            throws IOException {
+        var trusted = believed.write(directory.resolve(name + "-ca.pem"));
+        if (signer == null) {
+            return new TlsFiles(null, trusted);
+        }
+        var issued = signer.issue(name).write(directory, name);
+        return new TlsFiles(
+                new TlsFiles.CertificateAndKey(issued.certificate(), issued.key()), trusted);
+    }
+
+    /// The connection below TLS stays open until both sides have reported. Closing it earlier could
+    /// reset it, and the other side might not read the alert.
+    private static Verdict meet(TlsFiles listening, TlsFiles dialling) throws Exception {
+        try (var one = Credentials.unwatched("one", listening, Clock.systemUTC());
+                var two = Credentials.unwatched("two", dialling, Clock.systemUTC());
+                var door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var dialled = new Socket(door.getInetAddress(), door.getLocalPort());
+                var accepted = door.accept()) {
+            var listened = CompletableFuture.supplyAsync(() -> listen(one, accepted));
+            var said = dial(two, dialled);
+            return new Verdict(listened.join(), said);
+        }
+    }
+
+    /// Sends first.
+    private static String listen(Credentials credentials, Socket accepted) {
+        return verdict(() -> {
+            var socket =
+                    (SSLSocket)
+                            credentials
+                                    .context()
+                                    .getSocketFactory()
+                                    .createSocket(accepted, null, false);
+            socket.setNeedClientAuth(true);
+            socket.startHandshake();
+            socket.getOutputStream().write(1);
+            return socket.getInputStream().read();
+        });
+    }
+
+    /// Reads first. With TLS 1.3 its own handshake ends before the other side has checked its
+    /// certificate, so it learns the result from this read.
+    private static String dial(Credentials credentials, Socket dialled) {
+        return verdict(() -> {
+            var socket =
+                    (SSLSocket)
+                            credentials
+                                    .context()
+                                    .getSocketFactory()
+                                    .createSocket(
+                                            dialled,
+                                            dialled.getInetAddress().getHostAddress(),
+                                            dialled.getPort(),
+                                            false);
+            socket.startHandshake();
+            var heard = socket.getInputStream().read();
+            socket.getOutputStream().write(1);
+            return heard;
+        });
+    }
+
+    private static String verdict(Callable<Integer> talk) {
+        try {
+            return talk.call() == 1 ? FINE : "hung up";
+        } catch (IOException failure) {
+            return TlsFailures.explain(failure).orElse("not TLS: " + failure);
+        } catch (Exception failure) {
+            throw new IllegalStateException(failure);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.balsa.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.server.startup.StartException;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.KeyValue;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.RangeRequest;
+import io.grpc.StatusRuntimeException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/// Flips a byte of a stopped member's files, and starts it again.
+class CorruptDataIT {
+    private static final ByteString VALUE = ByteString.copyFrom(new byte[20_000]);
+    private static final int KEYS = 80;
+
+    @RegisterExtension final TestMembers members = new TestMembers();
+
+    /// @param kind the directory of the file
+    /// @param suffix the suffix of its name
+    @ParameterizedTest
+    @CsvSource({
+        "segmented, memory, log, .log",
+        "segmented, memory, snapshots, .snapshot",
+        "rocksdb, memory, snapshots, .delta",
+        "rocksdb, rocksdb, log-rocksdb/database, .log"
+    })
+    void peersRepairCorruptData(String log, String engine, String kind, String suffix)
+            throws Exception {
+        var settings = members.settingsOfThree();
+        settings.forEach(CorruptDataIT::takeSnapshotsOften);
+        settings.forEach(
+                member -> member.putAll(Map.of("storage.log", log, "storage.engine", engine)));
+        var servers = members.startAll(settings);
+        var leader = TestMembers.leader(servers);
+        put(leader, "before");
+        var corrupt = servers.indexOf(leader) == 0 ? 1 : 0;
+        TestMembers.await(() ->
+                servers.get(corrupt).state().appliedIndex() > KEYS
+                        && hasSnapshot(settings, corrupt));
+        servers.get(corrupt).close();
+        var data = Path.of(settings.get(corrupt).get("node.data_dir"));
+        if (suffix.equals(".delta")) {
+            addDelta(data.resolve(kind));
+        }
+        flipAByte(data.resolve(kind), suffix, 300_000);
+        put(leader, "after");
+
+        var repaired = members.start(settings.get(corrupt));
+
+        TestMembers.await(() -> repaired.state().logTrust() == LogTrust.PROVEN);
+        TestMembers.await(() -> repaired.state().appliedIndex() >= leader.state().commitIndex());
+        assertThat(keysAt(repaired)).hasSize(2 * KEYS).isEqualTo(keysAt(leader));
+    }
+
+    /// Ensures that there is a delta. Its content is irrelevant, because it will be corrupted.
+    private static void addDelta(Path directory) throws IOException {
+        try (var snapshots = DiskSnapshots.open(FileDisk.open(directory))) {
+            var base = requireNonNull(snapshots.newest());
+            var last = new EntryId(base.last().term(), base.last().index() + 1);
+            try (var draft = snapshots.extend(new SnapshotMetadata(last, base.membership()))) {
+                draft.stream().write(new byte[400_000]);
+                draft.finish();
+            }
+        }
+    }
+
+    /// Two of three members are corrupt in different ways. The third is intact and has all data.
+    @Test
+    void theOnlyIntactMemberRepairsAllOthers() throws Exception {
+        var settings = members.settingsOfThree();
+        settings.forEach(member -> member.put("raft.log_segment_bytes", "1048576"));
+        var servers = members.startAll(settings);
+        put(TestMembers.leader(servers), "key");
+        TestMembers.await(() ->
+                servers.stream().map(it -> it.state().appliedIndex()).distinct().count() == 1);
+        servers.forEach(Server::close);
+        flipAByte(Path.of(settings.get(0).get("node.data_dir"), "log"), ".log", 300_000);
+        flipAByte(Path.of(settings.get(1).get("node.data_dir"), "log"), ".log", 500_000);
+
+        var first = members.start(settings.get(0));
+        var kv = KVGrpc.newBlockingStub(members.channel(first)).withDeadlineAfter(1, SECONDS);
+        assertThatThrownBy(
+                        () -> kv.range(allKeys()), "an empty store is no old state of the cluster")
+                .isInstanceOf(StatusRuntimeException.class);
+        var again = List.of(first, members.start(settings.get(1)), members.start(settings.get(2)));
+
+        assertThat(TestMembers.leader(again)).isSameAs(again.get(2));
+        for (var server : again) {
+            TestMembers.await(() -> server.state().logTrust() == LogTrust.PROVEN);
+            assertThat(keysAt(server)).hasSize(KEYS);
+        }
+    }
+
+    private List<KeyValue> keysAt(Server server) {
+        return KVGrpc.newBlockingStub(members.channel(server)).range(allKeys()).getKvsList();
+    }
+
+    private static RangeRequest allKeys() {
+        return RangeRequest.newBuilder()
+                .setKey(zero())
+                .setRangeEnd(zero())
+                .setSerializable(true)
+                .setKeysOnly(true)
+                .build();
+    }
+
+    private static void takeSnapshotsOften(Map<String, String> settings) {
+        settings.put("snapshot.entries_max", "50");
+        settings.put("raft.log_retention_entries", "0");
+        settings.put("raft.log_segment_bytes", "1048576");
+    }
+
+    private static boolean hasSnapshot(List<Map<String, String>> settings, int member) {
+        var directory = Path.of(settings.get(member).get("node.data_dir"), "snapshots");
+        return directory.toFile().list((_, name) -> name.endsWith(".snapshot")).length > 0;
+    }
+
+    private void put(Server server, String prefix) {
+        var keys = KVGrpc.newBlockingStub(members.channel(server));
+        for (var number = 0; number < KEYS; number++) {
+            var key = ByteString.copyFromUtf8(prefix + number);
+            keys.put(PutRequest.newBuilder().setKey(key).setValue(VALUE).build());
+        }
+    }
+
+    private static ByteString zero() {
+        return ByteString.copyFrom(new byte[1]);
+    }
+
+    /// In the first file that has data there.
+    private static void flipAByte(Path directory, String suffix, long place) throws IOException {
+        try (var files = Files.list(directory)) {
+            var file =
+                    files.filter(path -> path.toString().endsWith(suffix))
+                            .filter(path -> path.toFile().length() > place)
+                            .sorted()
+                            .findFirst()
+                            .orElseThrow();
+            try (var bytes = new RandomAccessFile(file.toFile(), "rw")) {
+                bytes.seek(place);
+                var old = bytes.read();
+                bytes.seek(place);
+                bytes.write(old ^ 1);
+            }
+        }
+    }
+
+    @Test
+    void aMemberWithoutOthersDoesNotStart() throws Exception {
+        var settings = TestMembers.settings(members.directory());
+        var server = members.start(settings);
+        TestMembers.awaitLeader(server);
+        put(server, "a");
+        server.close();
+        flipAByte(Path.of(settings.get("node.data_dir"), "log"), ".log", 300_000);
+
+        assertThatThrownBy(() -> members.start(settings))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("offset")
+                .hasMessageContaining("Nothing was changed");
+    }
+}

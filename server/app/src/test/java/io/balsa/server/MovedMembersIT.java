@@ -1,0 +1,212 @@
+package io.balsa.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.joining;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.wire.etcd.ClusterGrpc;
+import io.balsa.wire.etcd.MemberListRequest;
+import io.balsa.wire.etcd.MemberUpdateRequest;
+import io.balsa.wire.v1.AddLearnerRequest;
+import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.balsa.wire.v1.MemberAddress;
+import io.balsa.wire.v1.MoveRequest;
+import io.balsa.wire.v1.RemoveRequest;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/// Checks members that move to other addresses, and new members that replace lost ones.
+class MovedMembersIT {
+    @RegisterExtension final TestMembers members = new TestMembers();
+
+    @Test
+    void aVoterIsReachedAtItsNewAddressAfterAMove() throws Exception {
+        var settings = members.settingsOfThree();
+        var servers = members.startAll(settings);
+        servers.getLast().close();
+        var moved = members.start(moved(settings.getLast()));
+
+        var move = MoveRequest.newBuilder().addMembers(address(3, moved)).build();
+        retryOnLeader(servers.subList(0, 2), leader -> leader.move(move));
+
+        TestMembers.await(() -> moved.state().leader() != null);
+        TestMembers.await(() ->
+                moved.state()
+                        .membership()
+                        .addresses()
+                        .containsValue(moved.peerAddress().toString()));
+    }
+
+    @Test
+    void aMemberIsMovedThroughTheEtcdApi() throws Exception {
+        var leader = members.alone(Map.of("node.listen_addr", "127.0.0.1:" + FreePorts.one()));
+        var learner = AddLearnerRequest.newBuilder().setMember(address(2, "127.0.0.1:1"));
+        admin(leader).addLearner(learner.build());
+        var cluster = ClusterGrpc.newBlockingStub(members.channel(leader));
+
+        var response = cluster.memberUpdate(update(2, "http://127.0.0.1:2"));
+
+        assertThat(response.getMembers(1).getPeerURLsList()).containsExactly("http://127.0.0.1:2");
+        assertThat(leader.state().membership().addresses())
+                .containsEntry(MemberId.of(2), "127.0.0.1:2");
+        assertThatThrownBy(() -> cluster.memberUpdate(update(3, "http://127.0.0.1:3")))
+                .hasMessage("NOT_FOUND: etcdserver: member not found");
+        assertThatThrownBy(() -> cluster.memberUpdate(update(2, "127.0.0.1:3")))
+                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: given member URLs are");
+        assertThatThrownBy(() -> cluster.memberUpdate(update(2, "http://" + leader.peerAddress())))
+                .hasMessage("FAILED_PRECONDITION: etcdserver: Peer URLs already exists");
+    }
+
+    private static MemberUpdateRequest update(long id, String url) {
+        return MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(url).build();
+    }
+
+    @Test
+    void membersThatHaveAllMovedFindEachOtherByTheirConfigurations() throws Exception {
+        var settings = members.settingsOfThree();
+        members.startAll(settings).forEach(Server::close);
+        var moved = new ArrayList<Map<String, String>>();
+        for (var each : settings) {
+            moved.add(moved(each));
+        }
+        for (var each : moved) {
+            each.put("cluster.peers", others(each, moved));
+        }
+
+        var servers = members.startAll(moved);
+        var correction = MoveRequest.newBuilder();
+        for (var id = 1; id <= 3; id++) {
+            correction.addMembers(address(id, servers.get(id - 1)));
+        }
+        retryOnLeader(servers, leader -> leader.move(correction.build()));
+
+        for (var server : servers) {
+            TestMembers.await(() ->
+                    server.state()
+                            .membership()
+                            .addresses()
+                            .containsValue(servers.getFirst().peerAddress().toString()));
+        }
+    }
+
+    @Test
+    void aNewMemberTakesThePlaceOfALostOne() throws Exception {
+        var settings = members.settingsOfThree();
+        var servers = members.startAll(settings);
+        var lost = servers.getLast().peerAddress();
+        servers.getLast().close();
+        var rest = servers.subList(0, 2);
+        var add =
+                AddLearnerRequest.newBuilder()
+                        .setMember(address(4, servers.getLast()))
+                        .setAutoPromote(true)
+                        .build();
+        assertThatThrownBy(() -> retryOnLeader(rest, leader -> leader.addLearner(add)))
+                .hasMessageContaining("member 3 already has the address " + lost);
+
+        var remove = RemoveRequest.newBuilder().addMembers(3).build();
+        retryOnLeader(rest, leader -> leader.remove(remove));
+        var joining = new HashMap<>(settings.getLast());
+        joining.put("node.node_id", "4");
+        joining.put("node.data_dir", members.directory().toString());
+        joining.put("cluster.join", "true");
+        joining.merge("cluster.peers", "3=" + lost, (others, old) -> others + "," + old);
+        var _ = members.start(joining);
+        retryOnLeader(rest, leader -> leader.addLearner(add));
+
+        TestMembers.await(() -> rest.getFirst().state().membership().isVoter(MemberId.of(4)));
+    }
+
+    @Test
+    void aMovedLearnerIsStillPromoted() throws Exception {
+        var leader = members.alone();
+        var learner = AddLearnerRequest.newBuilder().setMember(address(2, "127.0.0.1:1"));
+        admin(leader).addLearner(learner.build());
+
+        learner.setMember(address(2, "127.0.0.1:2")).setAutoPromote(true);
+        var membership = admin(leader).addLearner(learner.build()).getMembership();
+
+        assertThat(membership.getMembers(1).getPromotable()).isTrue();
+        assertThat(membership.getMembers(1).getAddress().getPeerAddress()).isEqualTo("127.0.0.1:2");
+    }
+
+    @Test
+    void everyMemberKnowsWhereClientsReachTheOthers() throws Exception {
+        var settings = members.settingsOfThree();
+        var expected = new ArrayList<String>();
+        for (var port : FreePorts.choose(3)) {
+            settings.get(expected.size()).put("http.listen_addr", "127.0.0.1:" + port);
+            expected.add("http://127.0.0.1:" + port);
+        }
+
+        for (var server : members.startAll(settings)) {
+            var cluster = ClusterGrpc.newBlockingStub(members.channel(server));
+            TestMembers.await(() ->
+                    cluster
+                            .memberList(MemberListRequest.getDefaultInstance())
+                            .getMembersList()
+                            .stream()
+                            .flatMap(member -> member.getClientURLsList().stream())
+                            .toList()
+                            .equals(expected));
+        }
+    }
+
+    /// The same member at another address.
+    private static Map<String, String> moved(Map<String, String> settings) throws IOException {
+        var moved = new HashMap<>(settings);
+        moved.put("node.listen_addr", "127.0.0.1:" + FreePorts.one());
+        return moved;
+    }
+
+    private static String others(Map<String, String> self, List<Map<String, String>> all) {
+        return all.stream()
+                .filter(each -> !each.equals(self))
+                .map(each -> each.get("node.node_id") + "=" + each.get("node.listen_addr"))
+                .collect(joining(","));
+    }
+
+    private static MemberAddress address(long id, Server server) {
+        return address(id, Objects.toString(server.peerAddress()));
+    }
+
+    private static MemberAddress address(long id, String address) {
+        return MemberAddress.newBuilder().setId(id).setPeerAddress(address).build();
+    }
+
+    /// Calls the leader, and retries if leadership changes, which happens on a busy machine.
+    private void retryOnLeader(List<Server> servers, Consumer<AdminServiceBlockingStub> change) {
+        TestMembers.await(() -> {
+            try {
+                change.accept(admin(TestMembers.leader(servers)));
+                return true;
+            } catch (StatusRuntimeException failure) {
+                if (failure.getStatus().getCode() != Status.Code.UNAVAILABLE) {
+                    throw failure;
+                }
+                return false;
+            }
+        });
+    }
+
+    private AdminServiceBlockingStub admin(Server server) {
+        return AdminServiceGrpc.newBlockingStub(members.channel(server))
+                .withDeadlineAfter(60, SECONDS);
+    }
+}

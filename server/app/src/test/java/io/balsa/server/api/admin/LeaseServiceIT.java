@@ -1,0 +1,163 @@
+package io.balsa.server.api.admin;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.balsa.server.Server;
+import io.balsa.server.TestMembers;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.LeaseLeasesRequest;
+import io.balsa.wire.etcd.LeaseRevokeRequest;
+import io.balsa.wire.etcd.LeaseStatus;
+import io.balsa.wire.v1.ErrorDetail.Reason;
+import io.balsa.wire.v1.ExecuteRequest;
+import io.balsa.wire.v1.ExecuteResponse;
+import io.balsa.wire.v1.Get;
+import io.balsa.wire.v1.GrantLeaseRequest;
+import io.balsa.wire.v1.GrantLeaseResponse;
+import io.balsa.wire.v1.KVServiceGrpc;
+import io.balsa.wire.v1.Lease;
+import io.balsa.wire.v1.LeaseServiceGrpc;
+import io.balsa.wire.v1.LeaseServiceGrpc.LeaseServiceBlockingV2Stub;
+import io.balsa.wire.v1.LeaseStatusRequest;
+import io.balsa.wire.v1.Put;
+import io.grpc.Status;
+import io.grpc.StatusException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+class LeaseServiceIT {
+    @RegisterExtension final TestMembers members = new TestMembers();
+
+    @Test
+    void grantsAndShowsLeasesInMilliseconds() throws Exception {
+        var server = members.alone();
+        var granted = grant(server, 123_456, 0);
+        var _ = grant(server, 99_999, -7);
+        put(server, Put.newBuilder().setLease(-7));
+
+        var lease = status(server, -7);
+        assertThat(granted.getId()).isPositive();
+        assertThat(granted.getTtlMillis()).isEqualTo(123_456);
+        assertThat(lease.getTtlMillis()).isEqualTo(99_999);
+        assertThat(lease.getRemainingMillis()).isBetween(1L, 99_999L);
+        assertThat(lease.getKeysList()).containsExactly(copyFromUtf8("k"));
+        assertThat(
+                        etcd(server)
+                                .leaseLeases(LeaseLeasesRequest.getDefaultInstance())
+                                .getLeasesList())
+                .extracting(LeaseStatus::getID)
+                .containsExactly(-7L, granted.getId());
+    }
+
+    @Test
+    void deletesTheKeysOfALeaseThatIsRevokedOrNotRenewed() throws Exception {
+        var server = members.alone(TestMembers.LONGER_LEASES);
+        var _ = grant(server, 100_000, 7);
+        put(server, Put.newBuilder().setLease(7));
+        var _ = etcd(server).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(7).build());
+        assertThat(leaseOfKey(server)).isEqualTo(-1);
+
+        var granted = grant(server, 1, 8);
+        put(server, Put.newBuilder().setLease(8));
+        assertThat(granted.getTtlMillis()).isGreaterThan(1);
+        TestMembers.await(() -> leaseOfKey(server) == -1);
+        assertThat(status(server, 8)).isEqualTo(Lease.getDefaultInstance());
+    }
+
+    @Test
+    void keepsChangesAndRemovesTheLeaseOfAKey() throws Exception {
+        var server = members.alone();
+        var _ = grant(server, 100_000, 7);
+        put(server, Put.newBuilder().setLease(7));
+        assertThat(leaseOfKey(server)).isEqualTo(7);
+        put(server, Put.newBuilder().setKeepLease(true));
+        assertThat(leaseOfKey(server)).isEqualTo(7);
+        put(server, Put.newBuilder());
+        assertThat(leaseOfKey(server)).isZero();
+    }
+
+    @Test
+    void rejectsInvalidRequests() throws Exception {
+        var server = members.alone();
+        var _ = grant(server, 100_000, 7);
+
+        rejects(() -> grant(server, 0, 0), Status.Code.INVALID_ARGUMENT, Reason.REASON_INVALID);
+        rejects(() -> grant(server, -1, 0), Status.Code.OUT_OF_RANGE, Reason.REASON_INVALID);
+        rejects(
+                () -> grant(server, 100_000, 7),
+                Status.Code.FAILED_PRECONDITION,
+                Reason.REASON_INVALID);
+        rejects(
+                () -> etcd(server).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(8).build()),
+                Status.Code.NOT_FOUND,
+                Reason.REASON_NOT_FOUND);
+        rejects(
+                () -> put(server, Put.newBuilder().setLease(8)),
+                Status.Code.FAILED_PRECONDITION,
+                Reason.REASON_NOT_FOUND);
+        rejects(
+                () -> put(server, Put.newBuilder().setLease(7).setKeepLease(true)),
+                Status.Code.INVALID_ARGUMENT,
+                Reason.REASON_INVALID);
+    }
+
+    private interface Request {
+        void send() throws Exception;
+    }
+
+    private static void rejects(Request request, Status.Code code, Reason reason) {
+        var failure = catchThrowableOfType(Exception.class, request::send);
+        assertThat(Status.fromThrowable(failure).getCode()).isEqualTo(code);
+        var trailers = Objects.requireNonNull(Status.trailersFromThrowable(failure));
+        var detail = Objects.requireNonNull(trailers.get(V1Errors.DETAIL));
+        assertThat(detail.getReason()).isEqualTo(reason);
+        assertThat(detail.getMayHaveHappened()).isFalse();
+    }
+
+    private GrantLeaseResponse grant(Server server, long ttlMillis, long id)
+            throws StatusException {
+        return leases(server)
+                .grant(GrantLeaseRequest.newBuilder().setTtlMillis(ttlMillis).setId(id).build());
+    }
+
+    private Lease status(Server server, long id) throws StatusException {
+        return leases(server)
+                .status(LeaseStatusRequest.newBuilder().setId(id).setKeys(true).build())
+                .getLease();
+    }
+
+    private LeaseServiceBlockingV2Stub leases(Server server) {
+        return LeaseServiceGrpc.newBlockingV2Stub(members.channel(server))
+                .withDeadlineAfter(60, TimeUnit.SECONDS);
+    }
+
+    private LeaseGrpc.LeaseBlockingV2Stub etcd(Server server) {
+        return LeaseGrpc.newBlockingV2Stub(members.channel(server))
+                .withDeadlineAfter(60, TimeUnit.SECONDS);
+    }
+
+    private void put(Server server, Put.Builder put) {
+        put.setKey(copyFromUtf8("k"));
+        var _ = execute(server, ExecuteRequest.newBuilder().setPut(put));
+    }
+
+    /// The lease of the key, 0 if it has none; -1 if the key does not exist.
+    private long leaseOfKey(Server server) {
+        var get = Get.newBuilder().setKey(copyFromUtf8("k"));
+        var got = execute(server, ExecuteRequest.newBuilder().setGet(get)).getGet();
+        return got.hasKv() ? got.getKv().getLease() : -1;
+    }
+
+    private ExecuteResponse execute(Server server, ExecuteRequest.Builder request) {
+        return KVServiceGrpc.newBlockingStub(members.channel(server))
+                .withDeadlineAfter(60, TimeUnit.SECONDS)
+                .execute(request.build());
+    }
+}

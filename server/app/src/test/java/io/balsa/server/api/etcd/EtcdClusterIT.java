@@ -1,0 +1,191 @@
+package io.balsa.server.api.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.server.Server;
+import io.balsa.server.TestMembers;
+import io.balsa.wire.etcd.ClusterGrpc;
+import io.balsa.wire.etcd.ClusterGrpc.ClusterBlockingStub;
+import io.balsa.wire.etcd.Member;
+import io.balsa.wire.etcd.MemberAddRequest;
+import io.balsa.wire.etcd.MemberListRequest;
+import io.balsa.wire.etcd.MemberPromoteRequest;
+import io.balsa.wire.etcd.MemberRemoveRequest;
+import io.balsa.wire.etcd.MemberUpdateRequest;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+class EtcdClusterIT {
+    /// Longer than any election timeout of these members.
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    @RegisterExtension final TestMembers members = new TestMembers();
+
+    private ClusterBlockingStub cluster(Server server) {
+        return ClusterGrpc.newBlockingStub(members.channel(server))
+                .withDeadlineAfter(60, TimeUnit.SECONDS);
+    }
+
+    private static Server follower(List<Server> servers) {
+        var leader = TestMembers.leader(servers);
+        return servers.stream().filter(server -> server != leader).findFirst().orElseThrow();
+    }
+
+    @Test
+    void addsAMemberThatThenStartsAndVotes() throws Exception {
+        var servers = members.three();
+        var cluster = cluster(follower(servers));
+        var address = "127.0.0.1:" + FreePorts.one();
+
+        var added = cluster.memberAdd(add("http://" + address).build());
+        assertThat(added.getMember().getID()).isEqualTo(4);
+        assertThat(added.getMember().getName()).isEmpty();
+        assertThat(added.getMember().getPeerURLsList()).containsExactly("http://" + address);
+        assertThat(added.getMembersList()).hasSize(4).contains(added.getMember());
+
+        var joined = members.start(members.joining(4, address, servers));
+        TestMembers.await(() -> joined.state().membership().isVoter(MemberId.of(4)));
+        var listed = cluster.memberList(linearizable()).getMembers(3);
+        assertThat(listed.getIsLearner()).isFalse();
+        assertThat(listed.getName()).isEqualTo("member-4");
+    }
+
+    @Test
+    void promotesALearnerOnceItIsInSync() throws Exception {
+        var servers = members.three();
+        var cluster = cluster(follower(servers));
+        var address = "127.0.0.1:" + FreePorts.one();
+        var learner = add("http://" + address).setIsLearner(true).build();
+        var id = cluster.memberAdd(learner).getMember().getID();
+        var promote = MemberPromoteRequest.newBuilder().setID(id).build();
+
+        assertThatThrownBy(() -> cluster.memberPromote(promote))
+                .hasMessage(
+                        "FAILED_PRECONDITION: etcdserver: can only promote a learner member which"
+                                + " is in sync with leader");
+
+        members.start(members.joining(id, address, servers));
+        TestMembers.await(() -> succeeds(() -> cluster.memberPromote(promote)));
+        assertThatThrownBy(() -> cluster.memberPromote(promote))
+                .hasMessage("FAILED_PRECONDITION: etcdserver: can only promote a learner member");
+        assertThat(cluster.memberList(linearizable()).getMembersList())
+                .noneMatch(Member::getIsLearner);
+    }
+
+    /// Retries until the learner is in sync, as provisioning tools do.
+    private static boolean succeeds(Runnable call) {
+        try {
+            call.run();
+            return true;
+        } catch (StatusRuntimeException rejected) {
+            if (rejected.getStatus().getCode() != Status.Code.FAILED_PRECONDITION) {
+                throw rejected;
+            }
+            return false;
+        }
+    }
+
+    @Test
+    void movesAndRemovesMembers() throws Exception {
+        var servers = members.three();
+        var cluster = cluster(follower(servers));
+        var id = cluster.memberAdd(add("http://127.0.0.1:1").build()).getMember().getID();
+
+        var moved = cluster.memberUpdate(update(id, "http://127.0.0.1:2"));
+        assertThat(moved.getMembers(3).getPeerURLsList()).containsExactly("http://127.0.0.1:2");
+
+        var remove = MemberRemoveRequest.newBuilder().setID(id).build();
+        assertThat(cluster.memberRemove(remove).getMembersList()).hasSize(3);
+        assertThatThrownBy(() -> cluster.memberRemove(remove))
+                .hasMessage("NOT_FOUND: etcdserver: member not found");
+        assertThat(cluster.memberAdd(add("http://127.0.0.1:1").build()).getMember().getID())
+                .isEqualTo(id + 1);
+    }
+
+    @Test
+    void removesTheLeaderThroughAFollower() throws Exception {
+        var servers = members.three();
+        var leader = TestMembers.leader(servers);
+        var remove =
+                MemberRemoveRequest.newBuilder().setID(leader.state().member().value()).build();
+
+        var reply = cluster(follower(servers)).memberRemove(remove);
+
+        assertThat(reply.getMembersList()).hasSize(2);
+    }
+
+    /// The other two members would be no majority of two voters.
+    @Test
+    void removesNoMemberThatIsNeededForAMajority() throws Exception {
+        var servers = members.three();
+        var leader = TestMembers.leader(servers);
+        var others = servers.stream().filter(server -> server != leader).toList();
+        var id = others.getFirst().state().member().value();
+        others.getLast().close();
+        var cluster = cluster(others.getFirst());
+        var remove = MemberRemoveRequest.newBuilder().setID(id).build();
+        TestMembers.await(() -> !isHeard(leader, others.getLast()));
+
+        assertThatThrownBy(() -> cluster.memberRemove(remove))
+                .hasMessage(
+                        "FAILED_PRECONDITION: etcdserver: re-configuration failed due to not enough"
+                                + " started members");
+    }
+
+    private static boolean isHeard(Server leader, Server follower) {
+        var progress = leader.state().followers().get(follower.state().member());
+        return progress != null && progress.contactAgeNanos() < SILENCE_NANOS;
+    }
+
+    @Test
+    void rejectsWithEtcdsErrors() throws Exception {
+        var server = members.alone(Map.of("node.listen_addr", "127.0.0.1:" + FreePorts.one()));
+        var cluster = cluster(server);
+        var wrong = "INVALID_ARGUMENT: etcdserver: given member URLs are invalid";
+        var taken = "FAILED_PRECONDITION: etcdserver: Peer URLs already exists";
+        var unknown = "NOT_FOUND: etcdserver: member not found";
+
+        assertThatThrownBy(() -> cluster.memberAdd(add("127.0.0.1:2").build())).hasMessage(wrong);
+        assertThatThrownBy(() -> cluster.memberAdd(add("http://nowhere").build()))
+                .hasMessage(wrong);
+        assertThatThrownBy(() ->
+                        cluster.memberAdd(add("http://%s:1".formatted("x".repeat(70_000))).build()))
+                .hasMessage(wrong);
+        assertThatThrownBy(() -> cluster.memberAdd(MemberAddRequest.getDefaultInstance()))
+                .hasMessage(wrong);
+        assertThatThrownBy(() -> cluster.memberUpdate(update(1, "http://"))).hasMessage(wrong);
+        assertThatThrownBy(() -> cluster.memberAdd(add("http://" + server.peerAddress()).build()))
+                .hasMessage(taken);
+        assertThatThrownBy(() -> cluster.memberUpdate(update(9, "http://127.0.0.1:9")))
+                .hasMessage(unknown);
+        assertThatThrownBy(() -> cluster.memberPromote(MemberPromoteRequest.getDefaultInstance()))
+                .hasMessage(unknown);
+        assertThatThrownBy(() ->
+                        cluster.memberRemove(MemberRemoveRequest.newBuilder().setID(1).build()))
+                .hasMessage(
+                        "FAILED_PRECONDITION: etcdserver: re-configuration failed due to not enough"
+                                + " started members");
+    }
+
+    private static MemberAddRequest.Builder add(String url) {
+        return MemberAddRequest.newBuilder().addPeerURLs(url);
+    }
+
+    private static MemberUpdateRequest update(long id, String url) {
+        return MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(url).build();
+    }
+
+    private static MemberListRequest linearizable() {
+        return MemberListRequest.newBuilder().setLinearizable(true).build();
+    }
+}

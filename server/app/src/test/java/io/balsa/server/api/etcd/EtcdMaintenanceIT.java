@@ -1,0 +1,238 @@
+package io.balsa.server.api.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.server.Server;
+import io.balsa.server.TestHttpClient;
+import io.balsa.server.TestMembers;
+import io.balsa.wire.etcd.AlarmMember;
+import io.balsa.wire.etcd.AlarmRequest;
+import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
+import io.balsa.wire.etcd.AlarmType;
+import io.balsa.wire.etcd.CompactionRequest;
+import io.balsa.wire.etcd.DeleteRangeRequest;
+import io.balsa.wire.etcd.DowngradeRequest;
+import io.balsa.wire.etcd.DowngradeRequest.DowngradeAction;
+import io.balsa.wire.etcd.HashKVRequest;
+import io.balsa.wire.etcd.HashKVResponse;
+import io.balsa.wire.etcd.HashRequest;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
+import io.balsa.wire.etcd.LeaseGrantRequest;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.MaintenanceGrpc;
+import io.balsa.wire.etcd.MaintenanceGrpc.MaintenanceBlockingStub;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.RequestOp;
+import io.balsa.wire.etcd.StatusRequest;
+import io.balsa.wire.etcd.StatusResponse;
+import io.balsa.wire.etcd.TxnRequest;
+import io.grpc.StatusRuntimeException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.util.List;
+
+class EtcdMaintenanceIT {
+    private static final String FULL =
+            "RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded";
+
+    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestHttpClient http = new TestHttpClient();
+
+    private MaintenanceBlockingStub maintenance(Server server) {
+        return MaintenanceGrpc.newBlockingStub(members.channel(server));
+    }
+
+    private static PutRequest put(String key, String value) {
+        return PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFromUtf8(value))
+                .build();
+    }
+
+    private static DeleteRangeRequest delete(String key) {
+        return DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+    }
+
+    private static void compact(KVBlockingStub kv, long revision) {
+        var _ = kv.compact(CompactionRequest.newBuilder().setRevision(revision).build());
+    }
+
+    private static HashKVResponse hash(MaintenanceBlockingStub maintenance, long revision) {
+        return maintenance.hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
+    }
+
+    /// The numbers are those of etcd 3.4 and 3.7 after the same requests.
+    @Test
+    void hashesKeysAsEtcdDoes() throws Exception {
+        var server = members.alone();
+        var kv = KVGrpc.newBlockingStub(members.channel(server));
+        var maintenance = maintenance(server);
+        var both =
+                TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.newBuilder().setRequestPut(put("a", "1")))
+                        .addSuccess(RequestOp.newBuilder().setRequestPut(put("b", "2")))
+                        .build();
+        var _ = kv.txn(both);
+        var _ = kv.put(put("a", "3"));
+        var _ = kv.put(put("c", "4"));
+        var _ = kv.deleteRange(delete("c"));
+
+        assertThat(Integer.toUnsignedLong(hash(maintenance, 0).getHash()))
+                .isEqualTo(1_410_883_643L);
+        assertThat(Integer.toUnsignedLong(hash(maintenance, 3).getHash()))
+                .isEqualTo(2_026_694_491L);
+        compact(kv, 4);
+        var compacted = hash(maintenance, 0);
+        assertThat(Integer.toUnsignedLong(compacted.getHash())).isEqualTo(3_912_759_810L);
+        assertThat(compacted.getCompactRevision()).isEqualTo(4);
+        assertThat(compacted.getHashRevision()).isEqualTo(5);
+        assertThatThrownBy(() -> hash(maintenance, 3))
+                .hasMessage("OUT_OF_RANGE: etcdserver: mvcc: required revision has been compacted");
+        assertThatThrownBy(() -> hash(maintenance, 6))
+                .hasMessage(
+                        "OUT_OF_RANGE: etcdserver: mvcc: required revision is a future revision");
+    }
+
+    @Test
+    void allMembersHaveTheSameHashes() throws Exception {
+        var servers = members.three();
+        var kv = KVGrpc.newBlockingStub(members.channel(servers.getFirst()));
+        for (var i = 0; i < 20; i++) {
+            var _ = kv.put(put("key-" + i % 7, "value-" + i));
+        }
+        var all = servers.stream().map(this::maintenance).toList();
+        TestMembers.await(() -> all.stream().allMatch(each -> revision(each) == 21));
+
+        assertThat(all.stream().map(each -> hash(each, 15).getHash()).distinct()).hasSize(1);
+        TestMembers.await(() ->
+                all.stream()
+                                .map(each -> each.hash(HashRequest.getDefaultInstance()).getHash())
+                                .distinct()
+                                .count()
+                        == 1);
+    }
+
+    private static long revision(MaintenanceBlockingStub maintenance) {
+        return status(maintenance).getHeader().getRevision();
+    }
+
+    @Test
+    void aFullStoreRejectsPutsAndRaisesAnAlarmUntilKeysAreDeleted() throws Exception {
+        var settings = members.settingsOfThree();
+        settings.forEach(each -> each.put("limits.store_bytes_max", "100000"));
+        var servers = members.startAll(settings);
+        var server = servers.getFirst();
+        var channel = members.channel(server);
+        var kv = KVGrpc.newBlockingStub(channel);
+        var maintenance = MaintenanceGrpc.newBlockingStub(channel);
+        TestMembers.await(() -> status(maintenance).getDbSizeQuota() == 100_000);
+
+        var full = fill(kv);
+
+        assertThat(full).hasMessage(FULL);
+        assertThat(kv.range(range("key-0")).getCount()).isEqualTo(1);
+        assertThatThrownBy(() ->
+                        LeaseGrpc.newBlockingStub(channel)
+                                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(60).build()))
+                .hasMessage(FULL);
+        assertThat(http.postJson(server, "/v3/maintenance/alarm", "{}").get("alarms")).hasSize(1);
+        for (var each : servers) {
+            assertShowsTheAlarm(each);
+        }
+        var disarm = AlarmRequest.newBuilder().setAction(AlarmAction.DEACTIVATE).build();
+        assertThat(maintenance.alarm(disarm).getAlarmsList()).isEmpty();
+        assertThat(alarms(maintenance)).hasSize(1);
+
+        var _ = kv.deleteRange(delete("key-0"));
+
+        assertThat(alarms(maintenance)).isEmpty();
+        assertThat(http.json(server, "/health").get("health").textValue()).isEqualTo("true");
+        assertThat(kv.put(put("a", "b")).hasHeader()).isTrue();
+    }
+
+    @Test
+    void theNoSpaceAlarmCanBeRaisedAndDisarmedManually() throws Exception {
+        var servers = members.three();
+        var kv = KVGrpc.newBlockingStub(members.channel(servers.getFirst()));
+        var alarm = AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE);
+
+        // A member may not have contacted all others yet.
+        TestMembers.await(() -> {
+            try {
+                return maintenance(servers.get(1))
+                                .alarm(alarm.setAction(AlarmAction.ACTIVATE).build())
+                                .getAlarmsCount()
+                        == 1;
+            } catch (StatusRuntimeException _) {
+                return false;
+            }
+        });
+        assertThatThrownBy(() -> kv.put(put("a", "1")))
+                .hasMessageContaining("etcdserver: mvcc: database space exceeded");
+        assertShowsTheAlarm(servers.get(2));
+
+        var _ = maintenance(servers.get(2)).alarm(alarm.setAction(AlarmAction.DEACTIVATE).build());
+        assertThat(kv.put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);
+    }
+
+    private void assertShowsTheAlarm(Server server) throws Exception {
+        var maintenance = maintenance(server);
+        TestMembers.await(() -> !alarms(maintenance).isEmpty());
+        var alarm = alarms(maintenance).getFirst();
+        assertThat(alarm.getAlarm()).isEqualTo(AlarmType.NOSPACE);
+        assertThat(status(maintenance).getErrorsList())
+                .containsExactly("memberID:%d alarm:NOSPACE".formatted(alarm.getMemberID()));
+        assertThat(http.json(server, "/health").get("reason").textValue())
+                .isEqualTo("ALARM NOSPACE");
+        assertThat(http.json(server, "/health?exclude=NOSPACE").get("health").textValue())
+                .isEqualTo("true");
+    }
+
+    /// Puts keys until the quota is exhausted, and returns the error.
+    private static StatusRuntimeException fill(KVBlockingStub kv) {
+        var value = "x".repeat(10_000);
+        for (var i = 0; i < 20; i++) {
+            try {
+                var _ = kv.put(put("key-" + i, value));
+            } catch (StatusRuntimeException full) {
+                return full;
+            }
+        }
+        throw new AssertionError("200,000 bytes fit into 100,000");
+    }
+
+    private static RangeRequest range(String key) {
+        return RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+    }
+
+    private static StatusResponse status(MaintenanceBlockingStub maintenance) {
+        return maintenance.status(StatusRequest.getDefaultInstance());
+    }
+
+    private static List<AlarmMember> alarms(MaintenanceBlockingStub maintenance) {
+        return maintenance.alarm(AlarmRequest.getDefaultInstance()).getAlarmsList();
+    }
+
+    @Test
+    void rejectsDowngrades() throws Exception {
+        var maintenance = maintenance(members.alone());
+        var request = DowngradeRequest.newBuilder().setVersion("3.4.0");
+
+        for (var action : List.of(DowngradeAction.VALIDATE, DowngradeAction.ENABLE)) {
+            assertThatThrownBy(() -> maintenance.downgrade(request.setAction(action).build()))
+                    .hasMessage("INVALID_ARGUMENT: etcdserver: invalid downgrade target version");
+        }
+        assertThatThrownBy(() -> maintenance.downgrade(request.setVersion("new").build()))
+                .hasMessage("INVALID_ARGUMENT: etcdserver: wrong downgrade target version format");
+        assertThatThrownBy(() ->
+                        maintenance.downgrade(request.setAction(DowngradeAction.CANCEL).build()))
+                .hasMessage("FAILED_PRECONDITION: etcdserver: no inflight downgrade job");
+    }
+}

@@ -1,0 +1,323 @@
+package io.balsa.server.api.etcd;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.server.Server;
+import io.balsa.server.TestMembers;
+import io.balsa.wire.etcd.CompactionRequest;
+import io.balsa.wire.etcd.DeleteRangeRequest;
+import io.balsa.wire.etcd.Event;
+import io.balsa.wire.etcd.Event.EventType;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
+import io.balsa.wire.etcd.KeyValue;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.PutResponse;
+import io.balsa.wire.etcd.RequestOp;
+import io.balsa.wire.etcd.TxnRequest;
+import io.balsa.wire.etcd.WatchCreateRequest;
+import io.balsa.wire.etcd.WatchCreateRequest.FilterType;
+import io.balsa.wire.etcd.WatchGrpc;
+import io.balsa.wire.etcd.WatchRequest;
+import io.balsa.wire.etcd.WatchResponse;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.stub.MetadataUtils;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+class EtcdWatchIT {
+    private static final int VALUE_BYTES = 900;
+
+    @RegisterExtension final TestMembers members = new TestMembers();
+
+    private Server server;
+    private KVBlockingStub kv;
+    private WatchReader watches;
+
+    @BeforeEach
+    void startAMember() throws Exception {
+        server =
+                members.alone(
+                        Map.of(
+                                "limits.request_bytes_max", "1000",
+                                "limits.watches_per_connection_max", "9",
+                                "limits.watch_progress_interval_ms", "100"));
+        kv =
+                KVGrpc.newBlockingStub(members.channel(server))
+                        .withDeadlineAfter(60, TimeUnit.SECONDS);
+        watches = new WatchReader(members.channel(server));
+    }
+
+    @AfterEach
+    void leave() {
+        watches.close();
+    }
+
+    @Test
+    void deliversPutsAndDeletesWithPreviousValues() throws Exception {
+        put("a", "1");
+        var created = watches.create(watch("a").setPrevKv(true));
+        put("a", "2");
+        put("b", "3");
+        delete("a");
+        put("a", "4");
+
+        assertThat(created.getCreated()).isTrue();
+        assertThat(created.getWatchId()).isZero();
+        assertThat(created.getHeader().getRevision()).isEqualTo(2);
+        assertThat(created.getHeader().getClusterId()).isNotZero();
+        assertThat(watches.events(3))
+                .containsExactly(
+                        Event.newBuilder()
+                                .setKv(keyValue("a", "2", 2, 3, 2))
+                                .setPrevKv(keyValue("a", "1", 2, 2, 1))
+                                .build(),
+                        Event.newBuilder()
+                                .setType(EventType.DELETE)
+                                .setKv(keyValue("a", "", 0, 5, 0))
+                                .setPrevKv(keyValue("a", "2", 2, 3, 2))
+                                .build(),
+                        Event.newBuilder().setKv(keyValue("a", "4", 6, 6, 1)).build());
+    }
+
+    @Test
+    void deliversWholeRevisionsAndOnlyWatchedKeys() throws Exception {
+        watches.create(watch("a").setRangeEnd(copyFromUtf8("b")));
+        var txn = TxnRequest.newBuilder();
+        for (var key : List.of("a2", "b", "a1")) {
+            txn.addSuccess(RequestOp.newBuilder().setRequestPut(putRequest(key, "v")));
+        }
+        kv.txn(txn.build());
+
+        var response = watches.next();
+        assertThat(response.getHeader().getRevision()).isEqualTo(2);
+        assertThat(response.getEventsList())
+                .extracting(event -> event.getKv().getKey().toStringUtf8())
+                .containsExactly("a2", "a1");
+        assertThat(response.getEvents(0).hasPrevKv()).isFalse();
+        put("a3", "v");
+        assertThat(watches.next().getEventsList())
+                .extracting(event -> event.getKv().getKey().toStringUtf8())
+                .containsExactly("a3");
+    }
+
+    @Test
+    void beginsAtAnyRevisionThatIsNotCompacted() throws Exception {
+        LongStream.range(0, 8).forEach(each -> put("a", "v" + each));
+        kv.compact(CompactionRequest.newBuilder().setRevision(4).build());
+
+        watches.create(watch("a").setStartRevision(4).setPrevKv(true));
+        var events = watches.events(6);
+        assertThat(events)
+                .extracting(event -> event.getKv().getModRevision())
+                .containsExactly(4L, 5L, 6L, 7L, 8L, 9L);
+        assertThat(events.get(0).hasPrevKv()).isFalse();
+        assertThat(events.get(1).getPrevKv().getValue()).isEqualTo(copyFromUtf8("v2"));
+
+        var created = watches.create(watch("a").setStartRevision(3));
+        assertThat(created.getCreated()).isTrue();
+        assertThat(created.getCanceled()).isFalse();
+        var end = watches.next();
+        assertThat(end.getCanceled()).isTrue();
+        assertThat(end.getWatchId()).isEqualTo(created.getWatchId());
+        assertThat(end.getCompactRevision()).isEqualTo(4);
+        assertThat(end.getCancelReason()).isEmpty();
+    }
+
+    @Test
+    void leavesOutWhatIsFiltered() throws Exception {
+        watches.create(watch("a").setWatchId(7).addFilters(FilterType.NOPUT));
+        watches.create(watch("a").setWatchId(8).addFilters(FilterType.NODELETE));
+        put("a", "1");
+        delete("a");
+
+        assertThat(List.of(watches.next(), watches.next()))
+                .extracting(
+                        response -> response.getWatchId() + " " + response.getEvents(0).getType())
+                .containsExactly("8 PUT", "7 DELETE");
+    }
+
+    @Test
+    void rejectsInvalidWatchesWithEtcdsErrors() throws Exception {
+        watches.create(watch("a").setWatchId(3));
+
+        rejected(watch("a").setWatchId(3), "mvcc: duplicate watch ID provided on the WatchStream");
+        rejected(watch("b").setRangeEnd(copyFromUtf8("a")), "mvcc: watcher range is empty");
+        rejected(
+                watch("a").setStartRevision(-1),
+                "etcdserver: mvcc: required revision has been compacted");
+        for (var i = 0; i < 8; i++) {
+            assertThat(watches.create(watch("a")).getCanceled()).isFalse();
+        }
+        rejected(
+                watch("a"),
+                "balsa: this connection has 9 watches, and may not have more"
+                        + " (limits.watches_per_connection_max)");
+    }
+
+    private void rejected(WatchCreateRequest.Builder request, String reason) throws Exception {
+        var reply = watches.create(request);
+        assertThat(reply.getCreated()).isTrue();
+        assertThat(reply.getCanceled()).isTrue();
+        assertThat(reply.getWatchId()).isEqualTo(-1);
+        assertThat(reply.getCancelReason()).isEqualTo(reason);
+    }
+
+    @Test
+    void cancelsAWatchOnRequest() throws Exception {
+        watches.create(watch("a"));
+        watches.create(watch("a"));
+        watches.cancel(5);
+        watches.cancel(0);
+        watches.send(WatchRequest.newBuilder());
+        var end = watches.next();
+        put("a", "1");
+
+        assertThat(end.getCanceled()).isTrue();
+        assertThat(end.getWatchId()).isZero();
+        assertThat(watches.next().getWatchId()).isEqualTo(1);
+    }
+
+    @Test
+    void reportsProgressOnRequestAndWhenIdle() throws Exception {
+        watches.create(watch("a").setStartRevision(1));
+        put("b", "1");
+        watches.requestProgress();
+        var all = watches.next();
+        assertThat(all.getWatchId()).isEqualTo(-1);
+        assertThat(all.getEventsCount()).isZero();
+        assertThat(all.getHeader().getRevision()).isEqualTo(2);
+
+        var quiet = watches.create(watch("a").setProgressNotify(true));
+        put("b", "2");
+        WatchResponse configured;
+        do {
+            configured = watches.next();
+            assertThat(configured.getWatchId()).isEqualTo(quiet.getWatchId());
+            assertThat(configured.getEventsCount()).isZero();
+        } while (configured.getHeader().getRevision() < 3);
+    }
+
+    /// The client may know later revisions from another member, and must not go back.
+    @Test
+    void reportsNoProgressBeforeAllWatchesHaveStarted() throws Exception {
+        watches.create(watch("a"));
+        watches.create(watch("a").setStartRevision(4));
+        watches.requestProgress();
+        put("b", "1");
+        put("b", "2");
+
+        var progress = watches.next();
+        assertThat(progress.getWatchId()).isEqualTo(-1);
+        assertThat(progress.getHeader().getRevision()).isEqualTo(3);
+    }
+
+    @Test
+    void fragmentsLargeResponsesOnRequest() throws Exception {
+        putMany(700);
+        watches.create(watch("a").setStartRevision(1).setPrevKv(true).setFragment(true));
+
+        var fragments = 0;
+        for (var events = 0; events < 700; ) {
+            var response = watches.next();
+            assertThat(response.getSerializedSize()).isLessThan(600_000);
+            fragments += response.getFragment() ? 1 : 0;
+            events += response.getEventsCount();
+        }
+        assertThat(fragments).isPositive();
+    }
+
+    /// Far more than fits into the buffers of a connection.
+    @Test
+    void aSlowClientMissesNothingAndBlocksNoOther() throws Exception {
+        watches.create(watch("a"));
+        try (var other = new WatchReader(members.channel(server))) {
+            other.create(watch("a"));
+            putMany(3_000);
+            assertThat(other.events(3_000)).hasSize(3_000);
+        }
+
+        assertThat(watches.events(3_000))
+                .extracting(event -> event.getKv().getModRevision())
+                .containsExactlyElementsOf(LongStream.range(2, 3_002).boxed().toList());
+    }
+
+    private void putMany(int count) throws Exception {
+        var stub = KVGrpc.newFutureStub(kv.getChannel());
+        var puts = new ArrayList<Future<PutResponse>>();
+        for (var i = 0; i < count; i++) {
+            puts.add(stub.put(putRequest("a", "v".repeat(VALUE_BYTES))));
+        }
+        for (var put : puts) {
+            var _ = put.get(60, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void needsALeaderOnlyIfTheClientSaysSo() throws Exception {
+        var stub = WatchGrpc.newStub(members.channel(members.withoutAQuorum()));
+        var headers = new Metadata();
+        headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
+
+        var demanding =
+                new WatchReader(
+                        stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)));
+        assertThat(demanding.end().getDescription()).isEqualTo("etcdserver: no leader");
+        try (var generous = new WatchReader(stub)) {
+            assertThat(generous.create(watch("a")).getCreated()).isTrue();
+        }
+    }
+
+    @Test
+    void endsWhenTheMemberStops() throws Exception {
+        watches.create(watch("a"));
+        server.close();
+
+        var end = watches.end();
+        assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(end.getDescription()).isEqualTo("etcdserver: server stopped");
+    }
+
+    private static WatchCreateRequest.Builder watch(String key) {
+        return WatchCreateRequest.newBuilder().setKey(copyFromUtf8(key));
+    }
+
+    private void put(String key, String value) {
+        var _ = kv.put(putRequest(key, value));
+    }
+
+    private static PutRequest putRequest(String key, String value) {
+        return PutRequest.newBuilder()
+                .setKey(copyFromUtf8(key))
+                .setValue(copyFromUtf8(value))
+                .build();
+    }
+
+    private void delete(String key) {
+        var _ = kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(copyFromUtf8(key)).build());
+    }
+
+    private static KeyValue keyValue(
+            String key, String value, long created, long modified, long version) {
+        return KeyValue.newBuilder()
+                .setKey(copyFromUtf8(key))
+                .setValue(copyFromUtf8(value))
+                .setCreateRevision(created)
+                .setModRevision(modified)
+                .setVersion(version)
+                .build();
+    }
+}

@@ -1,0 +1,35 @@
+package io.balsa.server.api.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.server.TestHttpClient;
+import io.balsa.server.TestMembers;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class LeaseListIT {
+    @RegisterExtension final TestMembers members = new TestMembers();
+
+    @RegisterExtension final TestHttpClient http = new TestHttpClient();
+
+    @Test
+    void showsLeasesWithTheirFirstKeys() throws Exception {
+        var server = members.alone();
+        http.postJson(server, "/v3/lease/grant", "{'TTL':600,'ID':7}");
+        http.postJson(server, "/v3/lease/grant", "{'TTL':60,'ID':8}");
+        for (var key = 10; key < 22; key++) {
+            http.postJson(server, "/v3/kv/put", "{'key':'YW%d','lease':7}".formatted(key));
+        }
+
+        var list = http.json(server, "/leases");
+
+        assertThat(list.get("total").asInt()).isEqualTo(2);
+        assertThat(list.get("leases").findValuesAsText("id")).containsExactly("8", "7");
+        var last = list.get("leases").get(1);
+        assertThat(last.get("keys")).hasSize(10);
+        assertThat(last.get("more").asBoolean()).isTrue();
+        assertThat(last.get("ttl_ms").asLong()).isEqualTo(600_000);
+        assertThat(last.get("remaining_ms").asLong()).isBetween(500_000L, 600_000L);
+    }
+}

@@ -1,0 +1,458 @@
+package io.balsa.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.server.TestHttpClient;
+import io.balsa.server.TestMembers;
+
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// What the console shows of one member, and changes in it.
+@Order(1) // The slowest class: started last, it would end up running alone.
+class ConsoleIT {
+    /// The page must never interpret stored data as HTML.
+    private static final String HOSTILE = "<img src=x onerror=alert(1)>";
+
+    private static final String PARTS_OF_PAGE =
+            "document.querySelectorAll('main img, main script').length";
+
+    @RegisterExtension static final Browser BROWSER = new Browser();
+
+    @RegisterExtension
+    static final OneMember MEMBER = new OneMember(Map.of("limits.txn_operations_max", "5000"));
+
+    @RegisterExtension final TestHttpClient http = new TestHttpClient();
+
+    private static BrowserPage open(String view) throws Exception {
+        return BROWSER.open(TestMembers.uri(MEMBER.server(), "/console/#/" + view));
+    }
+
+    /// Calls etcd's API.
+    private JsonNode call(String name, String body) throws Exception {
+        return http.postJson(MEMBER.server(), "/v3/" + name, body);
+    }
+
+    private void put(String key, String value) throws Exception {
+        put(Bytes.of(key), Bytes.of(value));
+    }
+
+    private void put(Bytes key, Bytes value) throws Exception {
+        call("kv/put", "{'key':'%s','value':'%s'}".formatted(base64(key), base64(value)));
+    }
+
+    private void putMany(String pattern, int count) throws Exception {
+        for (var first = 0; first < count; first += 5_000) {
+            var puts =
+                    IntStream.range(first, Math.min(count, first + 5_000))
+                            .mapToObj(i -> base64(Bytes.of(pattern.formatted(i))))
+                            .map("{'request_put':{'key':'%s'}}"::formatted)
+                            .collect(Collectors.joining(","));
+            call("kv/txn", "{'success':[%s]}".formatted(puts));
+        }
+    }
+
+    private String value(String key) throws Exception {
+        var found = call("kv/range", "{'key':'%s'}".formatted(base64(Bytes.of(key))));
+        return new String(found.at("/kvs/0/value").binaryValue(), UTF_8);
+    }
+
+    /// Writes a key that a lease of ten minutes holds.
+    private void register(String key, String value) throws Exception {
+        var lease = call("lease/grant", "{'TTL':600}").get("ID").asText();
+        call(
+                "kv/put",
+                "{'key':'%s','value':'%s','lease':'%s'}"
+                        .formatted(base64(Bytes.of(key)), base64(Bytes.of(value)), lease));
+    }
+
+    private void campaign(String name, String value) throws Exception {
+        var lease = call("lease/grant", "{'TTL':600}").get("ID").asText();
+        call(
+                "election/campaign",
+                "{'name':'%s','lease':'%s','value':'%s'}"
+                        .formatted(base64(Bytes.of(name)), lease, base64(Bytes.of(value))));
+    }
+
+    private static String base64(Bytes bytes) {
+        return Base64.getEncoder().encodeToString(bytes.toArray());
+    }
+
+    /// The page should load quickly over a slow link. The charts are the largest view.
+    @Test
+    void drawsChartsWithFewBytesAndNoOtherMachine() throws Exception {
+        var page = BROWSER.open(URI.create("about:blank"));
+        page.clearCache();
+        page.go(TestMembers.uri(MEMBER.server(), "/console/#/charts"));
+        page.awaitText("p99 fsync latency");
+        page.await(
+                """
+                (canvas => {
+                    const {data} = canvas.getContext('2d')
+                        .getImageData(0, 0, canvas.width, canvas.height);
+                    let points = 0;
+                    for (let at = 0; at < data.length; at += 4) {
+                        points += data[at] === 15 && data[at + 1] === 118 && data[at + 2] === 110;
+                    }
+                    return points;
+                })([...document.querySelectorAll('.chart')]
+                    .find(chart => chart.innerText.includes('Heap in use'))
+                    .querySelector('canvas')) > 5
+                """);
+        page.awaitText("Member 1");
+
+        var files =
+                """
+                ['navigation', 'resource'].flatMap(type => performance.getEntriesByType(type))
+                    .map(({name, transferSize}) => ({url: new URL(name), transferSize}))
+                """;
+        var inside = ".filter(({url}) => url.pathname.startsWith('/console/'))";
+        var sum = ".reduce((bytes, file) => bytes + file.transferSize, 0)";
+        assertThat(page.evaluate(files + inside + sum).asInt()).isBetween(30_000, 50_000);
+        assertThat(
+                        page.evaluate(
+                                "[...new Set(%s.map(({url}) => url.host))].join()"
+                                        .formatted(files)))
+                .hasToString("\"%s\"".formatted(MEMBER.server().clientAddress()));
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void downloadsABackup(@TempDir Path directory) throws Exception {
+        put("in/the/backup", "whole");
+        var page = open("members");
+        page.awaitText("Download a backup");
+        page.downloadTo(directory);
+        page.press("Download a backup");
+        page.awaitText("Downloaded");
+        TestMembers.await(
+                () -> directory.toFile().list((_, name) -> name.endsWith(".db")).length > 0);
+
+        byte[] content;
+        try (var files = Files.list(directory)) {
+            content = Files.readAllBytes(files.findFirst().orElseThrow());
+        }
+        // As in etcd, the last bytes are a checksum of the others.
+        var end = content.length - 32;
+        var digest = MessageDigest.getInstance("SHA-256");
+        assertThat(digest.digest(Arrays.copyOf(content, end)))
+                .isEqualTo(Arrays.copyOfRange(content, end, content.length));
+        assertThat(new String(content, UTF_8)).contains("in/the/backup");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void showsLockHoldersAndReleasesALock() throws Exception {
+        campaign("scheduler", "worker 7");
+        var page = open("locks");
+        page.awaitText("worker 7");
+        page.await("/Since\\s+\\d\\d:\\d\\d:\\d\\d/.test(text())");
+        page.press("Force release");
+        page.awaitText("The current holder is not notified.");
+        page.press("Force release");
+        page.await("!text().includes('worker 7')");
+
+        page.press("Leases");
+        page.press("Revoke");
+        page.awaitText("deleted with it.");
+        page.press("Revoke");
+        page.await("!document.querySelector('dialog')");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void showsServicesWhileTheyAreRegistered() throws Exception {
+        register("services/web/0e37df36-f698-11e6-8dd4-cb9ced3df976", "10.0.0.5:8080");
+        register("services/mail/a", "{\"Addr\":\"10.0.0.9:25\",\"Metadata\":{\"zone\":\"b\"}}");
+        var page = open("services");
+        page.awaitText("10.0.0.5:8080");
+        page.awaitText("10.0.0.9:25");
+        page.awaitText("zone: b");
+        page.awaitText("healthy");
+        page.awaitText("9 min");
+
+        register("services/web/1e37df36-f698-11e6-8dd4-cb9ced3df976", "10.0.0.6:8080");
+        page.awaitText("10.0.0.6:8080");
+        call(
+                "kv/deleterange",
+                "{'key':'%s','range_end':'AA=='}".formatted(base64(Bytes.of("services/web/"))));
+        page.await("!text().includes('10.0.0.6:8080')");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void editsAKeyWithoutOverwritingWhatOthersWrote() throws Exception {
+        var page = open("keys");
+        page.press("New key");
+        page.fill("Key", "app/motd");
+        page.fill("Value", "one");
+        page.press("Create");
+        page.awaitText("one");
+
+        page.press("Edit");
+        put("app/motd", "theirs");
+        page.fill("Value", "mine");
+        page.press("Save");
+        page.awaitText("Another client modified this key.");
+        assertThat(value("app/motd")).isEqualTo("theirs");
+
+        page.press("Keep editing mine");
+        page.press("Save");
+        page.awaitText("mine");
+        assertThat(value("app/motd")).isEqualTo("mine");
+
+        page.press("Edit");
+        var _ = http.postJson(MEMBER.server(), "/v3/kv/deleterange", "{'key':'YXBwL21vdGQ='}");
+        awaitRefresh(page);
+        page.fill("Value", "mine again");
+        page.press("Save");
+        page.awaitText("Another client deleted this key.");
+        page.press("Keep editing mine");
+        page.press("Save");
+        page.awaitText("mine again");
+        page.press("Delete");
+        page.awaitText("Delete this key?");
+        page.press("Delete");
+        page.awaitText("This key does not exist.");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    /// Waits until the page has refreshed everything it shows.
+    private static void awaitRefresh(BrowserPage page) throws Exception {
+        var reads =
+                "performance.getEntriesByType('resource').filter(({name}) => /range$/.test(name))";
+        var before = page.evaluate(reads + ".length").asInt();
+        page.await("%s.length > %d".formatted(reads, before + 4));
+    }
+
+    @Test
+    void commitsSeveralChangesInOneTransaction() throws Exception {
+        put("both/a", "1");
+        put("both/b", "1");
+        var page = open("keys?in=both/");
+        for (var key : List.of("a", "b")) {
+            page.press(key);
+            page.awaitText("Version");
+            page.press("Edit");
+            page.fill("Value", "2");
+            page.press("Add to transaction");
+        }
+        page.awaitText("2 changes are pending in a transaction.");
+        assertThat(value("both/a")).isEqualTo("1");
+
+        page.press("Review");
+        page.await(
+                "/balsa txn --if-revision both.a \\d+ --put both.a 2 --if-revision both.b /"
+                        + ".test(document.body.textContent)");
+        page.press("Commit");
+        page.await("!text().includes('are pending')");
+
+        assertThat(value("both/a") + value("both/b")).isEqualTo("22");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void searchesValuesWithACustomSeparatorAndLinksToTheResult() throws Exception {
+        put("colon:a:x", "hay");
+        put("colon:a:y", "Nähnadel");
+        var page = open("keys?in=colon:");
+        page.awaitText("a:x");
+        page.fill("Separator", ":");
+        page.press("Search");
+        page.press("a:");
+        page.await("named('x') && named('y')");
+
+        page.fill("Search", "ähnadel");
+        page.press("Search");
+        page.awaitText("0 keys found.");
+        page.evaluate("field('include values').click()");
+        page.press("Search");
+        page.awaitText("1 key found.");
+        page.press("y");
+        page.press("Hex");
+        page.awaitText("4e c3 a4");
+
+        var linked = BROWSER.open(page.link());
+        linked.awaitText("1 key found.");
+        linked.awaitText("4e c3 a4");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void canBeUsedWithTheKeyboardAlone() throws Exception {
+        put("typed/a", "first value");
+        put("typed/b", "second value");
+        var page = open("keys?in=typed/");
+        page.awaitCount(".entries a", 2);
+
+        page.key("Tab");
+        page.key("Enter"); // The first link leads to the content.
+        page.await("document.activeElement.tagName === 'H1'");
+        var isInList = "document.activeElement.matches('.entries a')";
+        for (var tabs = 0; tabs < 50 && !page.evaluate(isInList).asBoolean(); tabs++) {
+            page.key("Tab");
+        }
+        page.key("ArrowDown");
+        page.key("Enter");
+
+        page.awaitText("second value");
+    }
+
+    @Test
+    void showsHostileKeysAndValuesAsText() throws Exception {
+        put("<img src=x onerror=alert(1)>", "<script>document.title = 'taken'</script>");
+        put("a\u202eb\u0000c\n", "\u001b[31mred");
+        put(Bytes.owning(new byte[] {'b', (byte) 0xff, 0}), Bytes.owning(new byte[] {-1, 0}));
+        put("huge", "long ".repeat(200_000));
+
+        var page = open("keys?key=%3Cimg%20src=x%20onerror=alert(1)%3E");
+        page.awaitText("<script>document.title = 'taken'</script>");
+        page.awaitText("a\\u{202e}b\\u{0}c\\n");
+        page.press("b\\xff\\x00");
+        page.awaitText("000000  ff 00");
+        page.press("huge");
+        page.awaitText("Showing the first 64 KiB.");
+
+        assertThat(page.evaluate("document.title").asText()).isEqualTo("Keys · Balsa");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void neverRendersStoredDataAsHtml() throws Exception {
+        campaign(HOSTILE, HOSTILE);
+        register(HOSTILE + "/" + HOSTILE + "/a", "{\"address\":\"%s\"}".formatted(HOSTILE));
+        put(HOSTILE + "/b", HOSTILE);
+        var page = open("watch");
+        page.awaitText("Changes appear here");
+        put(HOSTILE + "/b", "{\"a\":\"%s\"}".formatted(HOSTILE));
+        for (var view :
+                List.of(
+                        "Watch",
+                        "Keys",
+                        "History",
+                        "Storage",
+                        "Locks and elections",
+                        "Services",
+                        "Leases")) {
+            page.press(view);
+            page.await(
+                    "document.querySelector('main').innerText.includes('%s')".formatted(HOSTILE));
+            assertThat(page.evaluate(PARTS_OF_PAGE).asInt()).as(view).isZero();
+        }
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void navigatesAMillionKeys() throws Exception {
+        putMany("many/%06d", 1_000_000);
+        putMany("some/%02d/x", 30);
+
+        var page = open("keys");
+        page.awaitText("1,000,000 keys");
+        page.awaitText("30 keys");
+        page.press("many/");
+        page.awaitText("000199");
+        page.press("More");
+        page.awaitText("000399");
+        page.fill("Search", "99499");
+        page.press("Search");
+        page.awaitText("20 keys found.");
+        page.press("All keys");
+        page.press("some/");
+        page.press("Delete prefix");
+        page.awaitText("30 keys have the prefix");
+        page.fill("Type the number of keys to confirm", "30");
+        page.press("Delete all");
+        page.awaitText("No keys with this prefix.");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void watchesKeysAndRestoresEarlierValues() throws Exception {
+        put("config/a", "first");
+        var watch = open("watch?in=config/");
+        watch.awaitText("Changes appear here");
+        put("config/a", "second");
+        watch.awaitText("second");
+        watch.press("Pause");
+        put("config/b", "later");
+        watch.awaitText("1 change while paused");
+        watch.press("Resume");
+        watch.awaitText("later");
+        watch.fill("Filter", "second");
+        watch.awaitCount("tbody tr", 1);
+        watch.fill("Filter", "");
+
+        var page = open("history?key=config/a");
+        page.awaitCount("tbody tr", 2);
+        page.press("Restore"); // The last row, which is the oldest.
+        page.awaitText("is written as a new revision.");
+        page.press("Restore");
+        page.awaitCount("tbody tr", 3);
+
+        assertThat(value("config/a")).isEqualTo("first");
+        watch.awaitText("first");
+        assertThat(page.errors()).isEmpty();
+        assertThat(watch.errors()).isEmpty();
+    }
+
+    @Test
+    void comparesRevisionsAndShowsTheStoreAsOfOne() throws Exception {
+        put("compared/a", "same\nold");
+        put("compared/a", "same\nnew");
+        var page = open("history?in=compared/");
+        page.awaitCount("tbody tr", 2);
+        for (var row = 1; row <= 2; row++) {
+            page.evaluate(
+                    "document.querySelector('tbody tr:nth-child(%d) input').click()"
+                            .formatted(row));
+            page.awaitCount("tbody input:checked", row);
+        }
+        page.awaitText("− old");
+        page.awaitText("+ new");
+
+        page.evaluate("document.querySelector('tbody tr:last-child a').click()");
+        page.awaitText("Viewing the store at revision");
+        page.press("compared/");
+        page.press("a");
+        page.await("document.querySelector('.entry pre').innerText.includes('old')");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void compactsTheHistory() throws Exception {
+        put("compacted", "1");
+        put("compacted", "2");
+        var revision = call("kv/range", "{'key':'YQ=='}").at("/header/revision").asLong();
+        var page = open("storage");
+        page.awaitText("Latest snapshot");
+        page.awaitText("Merges");
+        page.press("Compact history");
+        page.awaitText("Current values are kept.");
+        page.press("Compact history");
+        page.await("!document.querySelector('dialog')");
+
+        var before = "{'key':'YQ==','revision':%d}".formatted(revision - 1);
+        assertThat(http.post(MEMBER.server(), "/v3/kv/range", before)).contains("compacted");
+        assertThat(value("compacted")).isEqualTo("2");
+        assertThat(page.errors()).isEmpty();
+    }
+}

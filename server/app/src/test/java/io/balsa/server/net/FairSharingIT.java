@@ -1,0 +1,305 @@
+package io.balsa.server.net;
+
+import static io.balsa.server.net.MemoryLimitsIT.await;
+import static io.balsa.server.net.PortFixture.echo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.server.net.ClientPortLimits.Memory;
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpResponse;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.stub.MetadataUtils;
+import io.netty.buffer.Unpooled;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// One client takes all that it can, and another from the same address is still served. The empty
+/// token means an unauthenticated client.
+class FairSharingIT {
+    private static final int MIB = 1 << 20;
+
+    @RegisterExtension final PortFixture fixture = new PortFixture();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "mallory"})
+    void silentStreamsLeaveCapacityForOtherOwnersAndForRenewals(String attacker) throws Exception {
+        var port = port(echo(), new Memory(4 * MIB, MIB));
+        openStreams(port, attacker, EchoService.FOREVER);
+
+        assertThat(stream(grpc(port, attacker), EchoService.FOREVER, "a"))
+                .startsWith("RESOURCE_EXHAUSTED");
+        assertThat(stream(grpc(port, attacker), EchoService.RENEW, "a")).isEqualTo("OK a");
+        assertThat(stream(grpc(port, "alice"), EchoService.FOREVER, "a")).isEqualTo("OK a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "mallory"})
+    void silentRenewalsLeaveCapacityForThoseOfOtherOwners(String attacker) throws Exception {
+        var port = port(echo(), new Memory(4 * MIB, MIB));
+        openStreams(port, attacker, EchoService.RENEW);
+
+        assertThat(stream(grpc(port, attacker), EchoService.RENEW, "a"))
+                .startsWith("RESOURCE_EXHAUSTED");
+        assertThat(stream(grpc(port, "alice"), EchoService.RENEW, "a")).isEqualTo("OK a");
+    }
+
+    @Test
+    void unreadHttpResponsesLeaveCapacityForOtherOwners() throws Exception {
+        HttpHandler large =
+                _ -> completedStage(HttpResponse.of(200, "a/b", ByteBuffer.allocate(8 * MIB)));
+        var port = port(large, new Memory(MIB, 80 * MIB));
+        var statuses = new ArrayList<String>();
+        for (var i = 0; i < 12; i++) {
+            statuses.add(status(send(port, head("GET /", "mallory", 0))));
+        }
+
+        assertThat(statuses).startsWith("200").endsWith("503");
+        assertThat(status(send(port, head("GET /", "alice", 0)))).isEqualTo("200");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void unreadGrpcResponsesLeaveCapacityForOtherOwners(boolean inBatches) throws Exception {
+        var method = inBatches ? EchoService.BATCHES : EchoService.FOREVER;
+        var port = port(echo(), new Memory(16 * MIB, 4 * MIB));
+        var deaf = withToken(fixture.grpc(port, 1), "mallory");
+        var text = "x".repeat(100_000);
+        for (var i = 0; i < 50; i++) {
+            var call = deaf.newCall(method, CallOptions.DEFAULT);
+            call.start(new ClientCall.Listener<>() {}, new Metadata());
+            call.sendMessage(text);
+            var sentBytes = (i + 1L) * text.length();
+            await("it has arrived", () -> port.calls().receivedBytes() >= sentBytes);
+        }
+
+        assertThat(stream(grpc(port, "mallory"), method, text + text)).startsWith("UNAVAILABLE");
+        assertThat(stream(grpc(port, "alice"), method, text + text)).startsWith("OK x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "mallory"})
+    void requestsThatNeverEndLeaveCapacityForOtherOwnersAndForProbes(String attacker)
+            throws Exception {
+        var port = port(echo(), new Memory(4 * MIB, 4 * MIB));
+        for (var bytes : new int[] {300_000, 30_000, 3_000}) {
+            for (var i = 0; i < 15; i++) {
+                status(send(port, head("POST /", attacker, bytes)));
+            }
+        }
+
+        assertThat(status(send(port, head("POST /", attacker, 300_000)))).isEqualTo("503");
+        assertThat(status(send(port, head("GET /Probe", attacker, 0)))).isEqualTo("200");
+        assertThat(EchoService.say(grpc(port, "alice"), "x".repeat(200_000))).hasSize(200_000);
+    }
+
+    /// Each byte of a message pins the buffer in which it arrived.
+    @ParameterizedTest
+    @ValueSource(strings = {"", "mallory"})
+    void pinnedBuffersCloseOnlyTheConnectionsOfTheirOwner(String attacker) throws Exception {
+        var port = port(echo(), new Memory(4 * MIB, 4 * MIB));
+        var alice = grpc(port, "alice");
+        assertThatThrownBy(
+                        () -> {
+                            for (var connection = 0; connection < 500; connection++) {
+                                pinBuffers(port, attacker);
+                            }
+                        })
+                .isInstanceOf(SocketException.class);
+
+        assertThat(EchoService.say(alice, "x".repeat(400_000))).hasSize(400_000);
+    }
+
+    @Test
+    void disconnectsAClientThatKeepsTheStreamsOfRejectedCalls() throws Exception {
+        var socket = fixture.socket(port(echo(), new Memory(MIB, MIB)));
+        var frames = Http2Frames.begin(socket.getOutputStream());
+
+        assertThatThrownBy(
+                        () -> {
+                            for (var stream = 1; stream < 2_000; stream += 2) {
+                                frames.call(stream, "/no.Such/Method");
+                            }
+                            socket.getInputStream().readAllBytes();
+                            throw new SocketException("closed");
+                        })
+                .isInstanceOf(SocketException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "mallory"})
+    void aClientWithAllConnectionsNeitherBlocksNorDisplacesAnother(String attacker)
+            throws Exception {
+        var limits = ClientPortLimits.defaults().withConnectionsMax(16);
+        var port = fixture.portByToken(new EchoService(), echo(), limits);
+        var request = head("GET /", "alice", 0);
+        var sockets = new ArrayList<Socket>();
+        for (var round = 0; round < 3; round++) {
+            for (var i = 0; i < 20; i++) {
+                assertThat(status(send(port, head("GET /", attacker, 0)))).isEqualTo("200");
+            }
+            sockets.add(send(port, request));
+            assertThat(status(sockets.getLast())).isEqualTo("200");
+        }
+
+        for (var socket : sockets) {
+            var last = "GET /again HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+            socket.getOutputStream().write(last.getBytes(ISO_8859_1));
+            assertThat(socket.getInputStream().readAllBytes())
+                    .asString(ISO_8859_1)
+                    .endsWith("/again");
+        }
+    }
+
+    @Test
+    void servesPipelinedRequestsAFewAtATime() {
+        var served = new AtomicInteger();
+        HttpHandler handler =
+                _ -> completedStage(HttpResponse.text(200, "" + served.incrementAndGet()));
+        var limits = ClientPortLimits.defaults();
+        var shared = ClientConnection.Shared.of(PortFixture.BY_TOKEN, limits);
+        var channel = PortFixture.embedded(handler, limits, shared);
+
+        channel.writeInbound(Unpooled.copiedBuffer(head("GET /", "a", 0).repeat(500), ISO_8859_1));
+        assertThat(served).hasValueLessThan(50);
+
+        for (var i = 0; i < 500; i++) {
+            channel.advanceTimeBy(4, MILLISECONDS);
+            channel.runPendingTasks();
+        }
+        assertThat(served).hasValue(500);
+        channel.finishAndReleaseAll();
+    }
+
+    @Test
+    void sendsNoBatchAfterOneThatWasDropped() throws Exception {
+        var channel = grpc(port(echo(), new Memory(16 * MIB, 1_000)), "alice");
+
+        assertThat(stream(channel, EchoService.BATCHES, "x".repeat(1_000), "later"))
+                .isEqualTo("UNAVAILABLE ");
+    }
+
+    private void pinBuffers(ClientPort port, String token) throws IOException {
+        var socket = fixture.socket(port);
+        var frames = Http2Frames.begin(socket.getOutputStream());
+        frames.call(1, "/" + EchoService.ONCE.getFullMethodName(), token);
+        frames.write(Http2Frames.DATA, 1, new byte[] {0, 0, 1, 0, 0}); // 64 KiB will follow.
+        for (var i = 0; i < 10; i++) {
+            frames.write(Http2Frames.DATA, 1, new byte[1]);
+            frames.write(Http2Frames.UNKNOWN, 0, new byte[16_000]);
+        }
+        frames.write(Http2Frames.PING, 0, "ping-ack".getBytes(ISO_8859_1));
+        var received = new StringBuilder();
+        while (received.indexOf("ping-ack") < 0) {
+            var next = socket.getInputStream().read();
+            if (next < 0) {
+                throw new SocketException("closed");
+            }
+            received.append((char) next);
+        }
+    }
+
+    /// Five connections with more idle streams than the budget allows.
+    private void openStreams(
+            ClientPort port, String token, MethodDescriptor<String, String> method) {
+        for (var connection = 0; connection < 5; connection++) {
+            var channel = grpc(port, token);
+            for (var i = 0; i < 130; i++) {
+                channel.newCall(method, CallOptions.DEFAULT)
+                        .start(new ClientCall.Listener<>() {}, new Metadata());
+            }
+        }
+        await(
+                "all have arrived",
+                () ->
+                        port.calls().methods().stream().mapToLong(CallCounts.Method::started).sum()
+                                == 650);
+    }
+
+    /// Sends messages on a new stream. Returns its status code and the responses.
+    private static String stream(
+            Channel channel, MethodDescriptor<String, String> method, String... messages)
+            throws Exception {
+        var call = channel.newCall(method, CallOptions.DEFAULT);
+        var result = new CompletableFuture<String>();
+        var responses = new StringBuilder();
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(String response) {
+                        responses.append(response);
+                    }
+
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        result.complete(status.getCode() + " " + responses);
+                    }
+                },
+                new Metadata());
+        call.request(messages.length);
+        List.of(messages).forEach(call::sendMessage);
+        call.halfClose();
+        return result.get(60, SECONDS);
+    }
+
+    private Channel grpc(ClientPort port, String token) {
+        return withToken(fixture.grpc(port), token);
+    }
+
+    private static Channel withToken(Channel channel, String token) {
+        var headers = new Metadata();
+        if (!token.isEmpty()) {
+            headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token);
+        }
+        return ClientInterceptors.intercept(
+                channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    /// With a body, the port responds with 100 if the budget allows it.
+    private static String head(String endpoint, String token, int bodyBytes) {
+        return endpoint
+                + " HTTP/1.1\r\nHost: x\r\n"
+                + (token.isEmpty() ? "" : "Authorization: Bearer %s\r\n".formatted(token))
+                + (bodyBytes == 0 ? "" : "Expect: 100-continue\r\n")
+                + "Content-Length: %d\r\n\r\n".formatted(bodyBytes);
+    }
+
+    private Socket send(ClientPort port, String request) throws IOException {
+        var socket = fixture.socket(port);
+        socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+        return socket;
+    }
+
+    private static String status(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readNBytes(12), ISO_8859_1).substring(9);
+    }
+
+    private ClientPort port(HttpHandler handler, Memory memory) throws IOException {
+        var limits = ClientPortLimits.defaults().withMemory(memory);
+        return fixture.portByToken(new EchoService(), handler, limits);
+    }
+}

@@ -1,0 +1,131 @@
+package io.balsa.server.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.server.api.gateway.Gateway;
+import io.balsa.server.net.http.HttpMethod;
+import io.balsa.server.net.http.HttpRoutes;
+import io.balsa.server.service.request.CallerContext;
+import io.balsa.wire.etcd.WatchGrpc;
+import io.balsa.wire.etcd.WatchRequest;
+import io.grpc.BindableService;
+import io.grpc.MethodDescriptor.Marshaller;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+class GatewayFailuresIT {
+    @RegisterExtension final PortFixture fixture = new PortFixture();
+
+    /// Otherwise the client would wait forever.
+    @Test
+    void failsAStreamWhoseResponseCannotBeEncoded() throws Exception {
+        assertThat(watch(new byte[] {-1}))
+                .contains("\"http_code\":500")
+                .contains("see the log of this member");
+    }
+
+    @Test
+    void aMessageThatWaitsToBecomeJsonCountsAsTheClientsMemory() throws Exception {
+        assertThat(watch(new byte[2 << 20])).contains(" 503 ").contains("response_heap_percent");
+    }
+
+    private String watch(byte[] message) throws Exception {
+        var routes = new HttpRoutes();
+        var gateway = new Gateway(List.of(watchWithResponse(message)));
+        routes.on(
+                HttpMethod.POST,
+                "/v3/{+path}",
+                request -> gateway.read(request).start(new Anonymous()));
+        var limits =
+                ClientPortLimits.defaults()
+                        .withMemory(new ClientPortLimits.Memory(1 << 20, 1 << 20));
+        return fixture.exchange(
+                fixture.port(routes, limits),
+                "POST /v3/watch HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}");
+    }
+
+    /// A service that sends these bytes as its first message, and never ends the call.
+    private static BindableService watchWithResponse(byte[] reply) {
+        var generated = WatchGrpc.getWatchMethod();
+        var method = generated.toBuilder(generated.getRequestMarshaller(), new Bytes()).build();
+        return () ->
+                ServerServiceDefinition.builder(WatchGrpc.SERVICE_NAME)
+                        .addMethod(
+                                method,
+                                ServerCalls.asyncBidiStreamingCall(client -> {
+                                    client.onNext(reply);
+                                    return new Ignored();
+                                }))
+                        .build();
+    }
+
+    private record Anonymous() implements CallerContext {
+        @Override
+        public Principal principal() {
+            return Principal.ANONYMOUS;
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        public @Nullable Executor eventLoop() {
+            return null;
+        }
+
+        @Override
+        public <T> CompletableFuture<T> compute(Callable<T> task) {
+            return failedFuture(new AssertionError("nothing here is expensive"));
+        }
+
+        @Override
+        public <T> CompletableFuture<T> encode(Callable<T> task) {
+            return compute(task);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> dryRun(long keys, Callable<T> task) {
+            return compute(task);
+        }
+    }
+
+    private static final class Bytes implements Marshaller<byte[]> {
+        @Override
+        public InputStream stream(byte[] message) {
+            return new ByteArrayInputStream(message);
+        }
+
+        @Override
+        public byte[] parse(InputStream message) {
+            throw new UnsupportedOperationException("responses cannot be parsed here");
+        }
+    }
+
+    private static final class Ignored implements StreamObserver<WatchRequest> {
+        @Override
+        public void onNext(WatchRequest request) {}
+
+        @Override
+        public void onError(Throwable failure) {}
+
+        @Override
+        public void onCompleted() {}
+    }
+}

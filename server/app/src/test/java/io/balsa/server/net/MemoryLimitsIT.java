@@ -1,0 +1,489 @@
+package io.balsa.server.net;
+
+import static io.balsa.server.net.PortFixture.echo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import com.google.common.util.concurrent.ListenableFuture;
+
+import io.balsa.server.net.ClientPortLimits.Memory;
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.limit.SharedBudget;
+import io.balsa.server.service.request.CallClassifier;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.CallClassifier.Reserve;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/// Clients that together send or request more than the memory budgets allow.
+class MemoryLimitsIT {
+    private static final int MIB = 1 << 20;
+    private static final String SMALL =
+            "POST / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 5\r\n\r\nsmall";
+
+    private static final Classification OWNER = new Classification("owner", true, Reserve.NONE);
+
+    @RegisterExtension final PortFixture fixture = new PortFixture();
+
+    /// A quarter is kept for small requests, so five mebibytes hold three large ones.
+    @Test
+    void rejectsLargeRequestsOverTheBudgetAndServesSmallOnes() throws Exception {
+        var port = port(echo(), new Memory(5 * MIB, 4 * MIB));
+        var first = allButTheEnd(port);
+        allButTheEnd(port);
+        allButTheEnd(port);
+
+        assertThat(fixture.exchange(port, head(MIB)))
+                .startsWith("HTTP/1.1 503 ")
+                .contains("limits.request_heap_percent");
+        assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ").endsWith("small");
+
+        first.close();
+        awaitCapacity(port);
+    }
+
+    /// Each of them is small, and together they would take the last byte.
+    @Test
+    void servesSmallRequestsWhileManySmallOnesNeverEnd() throws Exception {
+        var port = port(echo(), new Memory(MIB, MIB));
+        for (var bytes : new int[] {60_000, 6_000, 600, 1}) {
+            for (var i = 0; i < 20; i++) {
+                fixture.socket(port).getOutputStream().write(head(bytes).getBytes(ISO_8859_1));
+            }
+        }
+        var frames = Http2Frames.begin(fixture.socket(port).getOutputStream());
+        for (var stream = 1; stream < 600; stream += 2) {
+            frames.call(stream, "/" + EchoService.ONCE.getFullMethodName());
+        }
+
+        for (var i = 0; i < 20; i++) {
+            assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
+        }
+    }
+
+    /// Headers that have arrived stay in memory until the last one comes.
+    @Test
+    void countsHeadsThatNeverEnd() throws Exception {
+        var port = port(echo(), new Memory(MIB, MIB));
+        var start = "GET / HTTP/1.1\r\nHost: x\r\nX: " + "x".repeat(15_000) + "\r\n";
+        for (var i = 0; i < 80; i++) {
+            fixture.socket(port).getOutputStream().write(start.getBytes(ISO_8859_1));
+        }
+
+        assertThat(fixture.exchange(port, start))
+                .startsWith("HTTP/1.1 503 ")
+                .contains("limits.request_heap_percent");
+        assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
+    }
+
+    @Test
+    void countsBodiesInChunksAsTheyCome() throws Exception {
+        var port = port(echo(), new Memory(MIB, MIB));
+        var start = "POST / HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n";
+
+        var reply = fixture.exchange(port, start + "d0000\r\n" + "x".repeat(0xd0000));
+
+        assertThat(reply).startsWith("HTTP/1.1 503 ").contains("limits.request_heap_percent");
+    }
+
+    @Test
+    void rejectsLargeResponsesWhileOthersWaitToBeReadAndSendsSmallOnes() throws Exception {
+        HttpHandler handler =
+                request -> {
+                    var bytes = request.target().path().equals("/large") ? 32 * MIB : 5;
+                    return completedStage(
+                            HttpResponse.of(200, "text/plain", ByteBuffer.allocate(bytes)));
+                };
+        var port = port(handler, new Memory(4 * MIB, 64 * MIB));
+        var large = "GET /large HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+        var idle = fixture.socket(port);
+        idle.getOutputStream().write(large.getBytes(ISO_8859_1));
+        assertThat(idle.getInputStream().read()).isEqualTo('H');
+
+        assertThat(fixture.exchange(port, large))
+                .startsWith("HTTP/1.1 503 ")
+                .contains("limits.response_heap_percent");
+        assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
+
+        idle.getInputStream().readAllBytes();
+        assertThat(fixture.exchange(port, large)).startsWith("HTTP/1.1 200 ");
+    }
+
+    /// They all arrive in one read, while the first waits for its response.
+    @Test
+    void rejectsPipelinedRequestsOverTheBudgetInOrder() throws Exception {
+        var first = new CompletableFuture<HttpResponse>();
+        HttpHandler handler =
+                request ->
+                        request.target().path().equals("/first")
+                                ? first
+                                : completedStage(HttpResponse.text(200, ""));
+        var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
+        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var memory = shared.memory().ordinary();
+        var channel = PortFixture.embedded(handler, limits, shared);
+        var ahead = "GET /next HTTP/1.1\r\nHost: x\r\n\r\n".repeat(3_000);
+
+        channel.writeInbound(
+                Unpooled.copiedBuffer("GET /first HTTP/1.1\r\nHost: x\r\n\r\n" + ahead, UTF_8));
+        assertThat(memory.requests().used()).isBetween(MIB / 2L, (long) MIB);
+        first.complete(HttpResponse.text(200, "first"));
+        for (var i = 0; i < 3_000; i++) {
+            channel.advanceTimeBy(4, TimeUnit.MILLISECONDS);
+            channel.runPendingTasks();
+        }
+
+        assertThat(replies(channel)).startsWith("HTTP/1.1 200 ").contains("HTTP/1.1 503 ");
+        assertThat(memory.requests().used()).isZero();
+    }
+
+    @Test
+    void aMessageThatDoesNotFitKeepsNoOtherOut() throws Exception {
+        var budget = new SharedBudget(MIB).of("owner", true);
+        var isDone = new AtomicBoolean();
+        var greedy =
+                Thread.startVirtualThread(() -> {
+                    while (!isDone.get()) {
+                        assertThat(budget.reservation().add(MIB)).isFalse();
+                    }
+                });
+        for (var i = 0; i < 200_000; i++) {
+            var small = budget.reservation();
+            assertThat(small.add(1)).isTrue();
+            small.release();
+        }
+        isDone.set(true);
+        greedy.join();
+    }
+
+    private static String replies(EmbeddedChannel channel) {
+        var replies = new StringBuilder();
+        for (ByteBuf sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {
+            replies.append(sent.toString(UTF_8));
+            sent.release();
+        }
+        return replies.toString();
+    }
+
+    @Test
+    void countsCompressedMessagesAsLargeAsTheyAre() throws Exception {
+        var channel = fixture.grpc(port(echo(), new Memory(MIB, 4 * MIB)));
+        var packed = CallOptions.DEFAULT.withCompression("gzip");
+        var text = "x".repeat(MIB - 1);
+
+        assertThatThrownBy(() ->
+                        ClientCalls.blockingUnaryCall(channel, EchoService.ONCE, packed, text))
+                .hasMessageStartingWith("RESOURCE_EXHAUSTED")
+                .hasMessageContaining("limits.request_heap_percent");
+        assertThat(EchoService.say(channel, "small")).isEqualTo("small");
+    }
+
+    /// Four mebibytes of a connection hold two large requests, a quarter being kept for small ones.
+    @Test
+    void keepsTheReservationOfACancelledCallUntilItsServiceIsDone() throws Exception {
+        var turn = new CompletableFuture<Void>();
+        var limits = ClientPortLimits.defaults().withMemory(new Memory(5 * MIB, 4 * MIB));
+        var port = fixture.port(new EchoService(turn), echo(), limits);
+        var channel = fixture.grpc(port);
+        var text = "x".repeat(MIB);
+        var calls = say(channel, text, 2);
+        await("the service has them", () -> turn.getNumberOfDependents() == 2);
+        calls.forEach(call -> call.cancel(true));
+        await("the port knows", () -> port.calls().cancelled() == 2);
+
+        assertThatThrownBy(() -> EchoService.say(channel, text))
+                .hasMessageStartingWith("RESOURCE_EXHAUSTED")
+                .hasMessageContaining("limits.request_heap_percent");
+
+        turn.complete(null);
+        awaitCapacity(port);
+    }
+
+    /// A quarter of 32 mebibytes, of which a quarter is kept for small ones.
+    @Test
+    void leavesCapacityForOthersWhenOneConnectionCallsForMuch() throws Exception {
+        var turn = new CompletableFuture<Void>();
+        var limits = ClientPortLimits.defaults().withMemory(new Memory(32 * MIB, 32 * MIB));
+        var port = fixture.port(new EchoService(turn), echo(), limits);
+        var greedy = fixture.grpc(port);
+        var text = "x".repeat(MIB);
+        say(greedy, text, 5);
+        await("the service has them", () -> turn.getNumberOfDependents() == 5);
+
+        assertThatThrownBy(() -> EchoService.say(greedy, text))
+                .hasMessageStartingWith("RESOURCE_EXHAUSTED")
+                .hasMessageContaining("limits.request_heap_percent");
+        say(fixture.grpc(port), text, 5);
+        await("the service has those of others", () -> turn.getNumberOfDependents() == 10);
+    }
+
+    /// Each byte of the message pins the buffer in which it arrived.
+    @Test
+    void disconnectsAClientThatHidesAMessageInOtherFrames() throws Exception {
+        var socket = fixture.socket(port(echo(), new Memory(MIB, MIB)));
+        var frames = Http2Frames.begin(socket.getOutputStream());
+        frames.call(1, "/" + EchoService.ONCE.getFullMethodName());
+        frames.write(Http2Frames.DATA, 1, new byte[] {0, 0, 1, 0, 0}); // 64 KiB will follow.
+
+        assertThatThrownBy(
+                        () -> {
+                            for (var i = 0; i < 1_000; i++) {
+                                frames.write(Http2Frames.DATA, 1, new byte[1]);
+                                frames.write(Http2Frames.UNKNOWN, 0, new byte[16_000]);
+                            }
+                            socket.getInputStream().readAllBytes();
+                            throw new SocketException("closed");
+                        })
+                .isInstanceOf(SocketException.class);
+    }
+
+    /// Each message is tiny, and waits in a buffer of its own.
+    @Test
+    void endsAStreamWhoseClientReadsNoneOfManySmallResponses() throws Exception {
+        var channel = fixture.grpc(port(echo(), new Memory(MIB, MIB)), 1);
+        var call = channel.newCall(EchoService.FOREVER, CallOptions.DEFAULT);
+        var replies = new AtomicInteger();
+        var end = new CompletableFuture<Status>();
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(String reply) {
+                        replies.incrementAndGet();
+                    }
+
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        end.complete(status);
+                    }
+                },
+                new Metadata());
+        for (var i = 0; i < 2_000; i++) {
+            call.sendMessage("x");
+        }
+        assertThat(EchoService.say(channel, "small")).isEqualTo("small");
+
+        call.request(2_000);
+
+        assertThat(end.get(60, TimeUnit.SECONDS))
+                .asString()
+                .contains("UNAVAILABLE", "limits.response_heap_percent");
+        assertThat(replies).hasValueLessThan(1_600);
+    }
+
+    private static List<ListenableFuture<String>> say(Channel channel, String text, int times) {
+        return Stream.generate(() -> channel.newCall(EchoService.ONCE, CallOptions.DEFAULT))
+                .limit(times)
+                .map(call -> ClientCalls.futureUnaryCall(call, text))
+                .toList();
+    }
+
+    static void await(String what, BooleanSupplier condition) {
+        var deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime()).as(what).isLessThan(deadline);
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    /// Ten times the budget.
+    @Test
+    void aStreamMaySendWithoutEndOneMessageAfterTheOther() throws Exception {
+        var channel = fixture.grpc(port(echo(), new Memory(MIB, 4 * MIB)));
+        var replies = new LinkedBlockingQueue<String>();
+        var end = new CompletableFuture<Void>();
+        var stream =
+                ClientCalls.asyncBidiStreamingCall(
+                        channel.newCall(EchoService.FOREVER, CallOptions.DEFAULT),
+                        new StreamObserver<String>() {
+                            @Override
+                            public void onNext(String reply) {
+                                replies.add(reply);
+                            }
+
+                            @Override
+                            public void onError(Throwable failure) {
+                                end.completeExceptionally(failure);
+                                replies.add("");
+                            }
+
+                            @Override
+                            public void onCompleted() {
+                                end.complete(null);
+                            }
+                        });
+        var text = "x".repeat(MIB / 4);
+        for (var i = 0; i < 40; i++) {
+            stream.onNext(text);
+            assertThat(replies.poll(60, TimeUnit.SECONDS)).isEqualTo(text);
+        }
+        stream.onCompleted();
+        assertThat(end.get(60, TimeUnit.SECONDS)).isNull();
+    }
+
+    /// Together they sent four times the budget.
+    @Test
+    void keepsOnlyWhatTheServicesOfWaitingCallsNeed() throws Exception {
+        var service = new EchoService();
+        var limits = ClientPortLimits.defaults().withMemory(new Memory(4 * MIB, 4 * MIB));
+        var channel = fixture.grpc(fixture.port(service, echo(), limits));
+        var text = "x".repeat(MIB / 4);
+        for (var i = 1; i <= 64; i++) {
+            var call = channel.newCall(EchoService.NEVER, CallOptions.DEFAULT);
+            var _ = ClientCalls.futureUnaryCall(call, text);
+            var count = i;
+            await("call " + i + " waits", () -> service.forgotten.get() == count);
+        }
+
+        assertThat(EchoService.say(channel, text)).isEqualTo(text);
+    }
+
+    /// Half of the memory fits 128 of them. A connection may have 32, and an owner 109.
+    @Test
+    void servesShortCallsWhileThereAreTooManyThatStayOpen() throws Exception {
+        var port = port(echo(), new Memory(MIB, MIB));
+        for (var client = 0; client < 5; client++) {
+            var channel = fixture.grpc(port);
+            var calls = new ArrayList<ListenableFuture<String>>();
+            for (var i = 0; i < 40; i++) {
+                var call = channel.newCall(EchoService.NEVER, CallOptions.DEFAULT);
+                calls.add(ClientCalls.futureUnaryCall(call, ""));
+            }
+
+            assertThat(EchoService.say(channel, "small")).isEqualTo("small");
+            var rejected = 40 - Math.clamp(109 - 32L * client, 0, 32);
+            await("too many were rejected", () -> done(calls) >= rejected);
+            assertThat(done(calls)).isEqualTo(rejected);
+        }
+        assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
+    }
+
+    private static long done(List<ListenableFuture<String>> calls) {
+        return calls.stream().filter(ListenableFuture::isDone).count();
+    }
+
+    @Test
+    void keepsOnlyWhatAWaitingHttpRequestNeeds() throws Exception {
+        var waiting = new AtomicInteger();
+        HttpHandler handler =
+                request -> {
+                    if (request.body().remaining() < 10) {
+                        return completedStage(HttpResponse.text(200, "small"));
+                    }
+                    assertThat(request.connection().stayOpen().test(0)).isTrue();
+                    waiting.incrementAndGet();
+                    return new CompletableFuture<>();
+                };
+        var port = port(handler, new Memory(MIB, MIB));
+        for (var i = 1; i <= 20; i++) {
+            var request = head(MIB / 4) + "x".repeat(MIB / 4);
+            fixture.socket(port).getOutputStream().write(request.getBytes(ISO_8859_1));
+            var count = i;
+            await("request " + i + " waits", () -> waiting.get() == count);
+        }
+
+        assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
+    }
+
+    /// Clients that do not read may have used up everything.
+    @Test
+    void alwaysAllowsASmallResponseOnEachConnection() {
+        var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, 100 * MIB));
+        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var memory = shared.memory();
+        while (memory.responses(OWNER).reservation().add(1_000)) {
+            // They are never read.
+        }
+        var connection = connection(limits, shared);
+        var tracer = CallMemory.factory(memory, MIB).newServerStreamTracer("any", new Metadata());
+        var call = (CallMemory) tracer;
+        assertThat(call.begin(connection, OWNER, false, _ -> {})).isNull();
+
+        assertThat(call.reserveResponse(1_000, true)).isTrue();
+        assertThat(call.reserveResponse(1_000, false)).isFalse();
+        call.streamClosed(Status.OK);
+        assertThat(connection.fallbackResponses().used()).isZero();
+    }
+
+    @Test
+    void reservesNothingForTheResponseToADisconnectedClient() {
+        var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
+        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var memory = shared.memory();
+        var tracer =
+                CallMemory.factory(memory, 1 << 20).newServerStreamTracer("any", new Metadata());
+        var call = (CallMemory) tracer;
+        assertThat(call.begin(connection(limits, shared), OWNER, false, _ -> {})).isNull();
+
+        call.streamClosed(Status.CANCELLED);
+        call.reserveResponse(MIB / 2, true);
+
+        assertThat(memory.ordinary().responses().used()).isZero();
+    }
+
+    private static GrpcConnection connection(
+            ClientPortLimits limits, ClientConnection.Shared shared) {
+        var channel = new EmbeddedChannel();
+        return new GrpcConnection(
+                channel.eventLoop(), limits, new ClientConnection(channel, shared));
+    }
+
+    /// After `100 Continue`, the whole body is reserved.
+    private Socket allButTheEnd(ClientPort port) throws IOException {
+        var socket = fixture.socket(port);
+        var asking = head(MIB).replace("\r\n\r\n", "\r\nExpect: 100-continue\r\n\r\n");
+        socket.getOutputStream().write(asking.getBytes(ISO_8859_1));
+        assertThat(socket.getInputStream().read()).isEqualTo('H');
+        socket.getOutputStream().write("x".repeat(MIB - 1).getBytes(ISO_8859_1));
+        return socket;
+    }
+
+    /// A disconnect is noticed with a short delay.
+    private void awaitCapacity(ClientPort port) throws IOException {
+        var deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        var request = head(MIB).replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n");
+        while (!fixture.exchange(port, request + "x".repeat(MIB)).startsWith("HTTP/1.1 200 ")) {
+            assertThat(System.nanoTime()).as("capacity is available again").isLessThan(deadline);
+        }
+    }
+
+    private static String head(int bodyBytes) {
+        return "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n".formatted(bodyBytes);
+    }
+
+    private ClientPort port(HttpHandler handler, Memory memory) throws IOException {
+        return fixture.port(handler, ClientPortLimits.defaults().withMemory(memory));
+    }
+}

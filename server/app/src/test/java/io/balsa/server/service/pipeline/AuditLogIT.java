@@ -1,0 +1,214 @@
+package io.balsa.server.service.pipeline;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+
+import io.balsa.server.Server;
+import io.balsa.server.TestHttpClient;
+import io.balsa.server.TestMembers;
+import io.balsa.wire.etcd.AuthEnableRequest;
+import io.balsa.wire.etcd.AuthGrpc;
+import io.balsa.wire.etcd.AuthUserAddRequest;
+import io.balsa.wire.etcd.AuthUserGrantRoleRequest;
+import io.balsa.wire.etcd.AuthenticateRequest;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.WatchCreateRequest;
+import io.balsa.wire.etcd.WatchGrpc;
+import io.balsa.wire.etcd.WatchRequest;
+import io.balsa.wire.etcd.WatchResponse;
+import io.balsa.wire.v1.ExecuteRequest;
+import io.balsa.wire.v1.History;
+import io.balsa.wire.v1.KVServiceGrpc;
+import io.grpc.stub.StreamObserver;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.slf4j.LoggerFactory;
+
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+@Isolated("all members of a process write to one audit log")
+class AuditLogIT {
+    private static final String CLIENT = " at 127\\.0\\.0\\.1:\\d+: ";
+
+    @RegisterExtension final TestMembers members = new TestMembers();
+
+    @RegisterExtension final TestHttpClient http = new TestHttpClient();
+
+    private final Logger logger = (Logger) LoggerFactory.getLogger("audit");
+    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+
+    @BeforeEach
+    void listen() {
+        lines.start();
+        logger.addAppender(lines);
+        logger.setLevel(Level.INFO);
+    }
+
+    @AfterEach
+    void stop() {
+        logger.setLevel(Level.OFF);
+        logger.detachAppender(lines);
+    }
+
+    private List<String> lines() {
+        return List.copyOf(lines.list).stream().map(ILoggingEvent::getFormattedMessage).toList();
+    }
+
+    private static void put(Server server, TestMembers members, String key) {
+        var request = PutRequest.newBuilder().setKey(copyFromUtf8(key));
+        var _ =
+                KVGrpc.newBlockingStub(members.channel(server))
+                        .put(request.setValue(copyFromUtf8("hidden")).build());
+    }
+
+    @Test
+    void reportsWhoChangedWhatOverEveryProtocol() throws Exception {
+        var server = members.alone();
+
+        put(server, members, "grpc");
+        http.post(server, "/kv/http", "hidden");
+        http.post(server, "/v3/kv/put", "{'key':'anNvbg==','value':'aGlkZGVu'}");
+        get(server, "grpc");
+
+        assertThat(lines())
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"grpc\": allowed"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"http\": allowed"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"json\": allowed"))
+                .noneMatch(line -> line.contains("get \"grpc\""))
+                .noneMatch(line -> line.contains("hidden"));
+
+        logger.setLevel(Level.DEBUG);
+        get(server, "grpc");
+        var history = History.newBuilder().setKey(copyFromUtf8("http"));
+        var _ =
+                KVServiceGrpc.newBlockingStub(members.channel(server))
+                        .execute(ExecuteRequest.newBuilder().setHistory(history).build());
+
+        assertThat(lines())
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"grpc\": allowed"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"http\": allowed"));
+    }
+
+    @Test
+    void namesEveryWriteOfATransactionAndEveryWayToReadInBulk() throws Exception {
+        var server = members.alone();
+        var longKey = Base64.getEncoder().encodeToString("k".repeat(400).getBytes(UTF_8));
+        var gets = "{'requestRange':{'key':'%s'}},".formatted(longKey).repeat(100);
+
+        http.postJson(
+                server,
+                "/v3/kv/txn",
+                "{'success':[%s{'requestDeleteRange':{'key':'dmljdGlt'}}]}".formatted(gets));
+        http.post(server, "/v3/maintenance/snapshot", "{}");
+        http.post(server, "/kv/write", "{'key':'a','value':hidden}");
+        logger.setLevel(Level.DEBUG);
+        http.json(server, "/state");
+        http.postJson(server, "/storage/search", "{'prefix':'YQ=='}");
+
+        assertThat(lines())
+                .anyMatch(line ->
+                        line.matches(
+                                "nobody"
+                                        + CLIENT
+                                        + "transaction \\{delete \"victim\", .*"
+                                        + " and 92 more.*: allowed"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "download a backup: allowed"))
+                .anyMatch(line ->
+                        line.matches(
+                                "nobody" + CLIENT + "POST /kv/write: rejected: invalid request"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "GET /state: allowed"))
+                .anyMatch(line ->
+                        line.matches("nobody" + CLIENT + "search \\[\"a\", \"b\"\\): allowed"))
+                .noneMatch(line -> line.contains("hidden"));
+    }
+
+    @Test
+    void isReadableOverHttpForAdministrators() throws Exception {
+        var server = members.alone();
+        put(server, members, "seen");
+
+        var response = http.json(server, "/audit");
+
+        assertThat(response.get("enabled").asBoolean()).isTrue();
+        assertThat(response.get("lines").findValuesAsText("text"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"seen\": allowed"));
+    }
+
+    private void get(Server server, String key) {
+        var request = RangeRequest.newBuilder().setKey(copyFromUtf8(key)).build();
+        var _ = KVGrpc.newBlockingStub(members.channel(server)).range(request);
+    }
+
+    /// The first response to a watch.
+    private WatchResponse watch(Server server, String key) throws Exception {
+        var first = new CompletableFuture<WatchResponse>();
+        var requests =
+                WatchGrpc.newStub(members.channel(server))
+                        .watch(
+                                new StreamObserver<>() {
+                                    @Override
+                                    public void onNext(WatchResponse response) {
+                                        first.complete(response);
+                                    }
+
+                                    @Override
+                                    public void onError(Throwable failure) {
+                                        first.completeExceptionally(failure);
+                                    }
+
+                                    @Override
+                                    public void onCompleted() {}
+                                });
+        var create = WatchCreateRequest.newBuilder().setKey(copyFromUtf8(key));
+        requests.onNext(WatchRequest.newBuilder().setCreateRequest(create).build());
+        var response = first.get(1, TimeUnit.MINUTES);
+        requests.onCompleted();
+        return response;
+    }
+
+    @Test
+    void reportsWhatWasRejectedAndWhoLoggedIn() throws Exception {
+        var server = members.alone();
+        var auth = AuthGrpc.newBlockingStub(members.channel(server));
+        var root = AuthUserAddRequest.newBuilder().setName("root").setPassword("hidden").build();
+        var _ = auth.userAdd(root);
+        var role = AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build();
+        var _ = auth.userGrantRole(role);
+        var _ = auth.authEnable(AuthEnableRequest.getDefaultInstance());
+        var login = AuthenticateRequest.newBuilder().setName("root");
+        var _ = auth.authenticate(login.setPassword("hidden").build());
+        assertThatThrownBy(() -> auth.authenticate(login.setPassword("guess").build()))
+                .hasMessageContaining("authentication failed");
+        assertThatThrownBy(() -> put(server, members, "a")).hasMessageContaining("user name");
+        assertThatThrownBy(() -> get(server, "b")).hasMessageContaining("user name");
+        assertThat(watch(server, "c").getCancelReason()).contains("user name");
+
+        assertThat(lines())
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "AddUser root: allowed"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "log in as \"root\": allowed"))
+                .anyMatch(line ->
+                        line.matches("nobody" + CLIENT + "log in as \"root\": rejected: .*"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"a\": rejected: .*"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"b\": rejected: .*"))
+                .anyMatch(line -> line.matches("nobody" + CLIENT + "watch \"c\": rejected: .*"))
+                .noneMatch(line -> line.contains("hidden") || line.contains("guess"));
+    }
+}

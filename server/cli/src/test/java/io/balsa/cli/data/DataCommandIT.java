@@ -1,0 +1,257 @@
+package io.balsa.cli.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.balsa.cli.CliRunner;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.server.Server;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.testkit.TestCluster;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+class DataCommandIT {
+    @RegisterExtension final TestCluster cluster = new TestCluster();
+
+    @TempDir private Path directory;
+
+    private String data = "";
+
+    @BeforeEach
+    void writeSomething() throws Exception {
+        data = directory.resolve("data").toString();
+        var server = start("segmented");
+        var address = TestCluster.endpoint(server);
+        TestCluster.await(() -> TestCluster.leads(server));
+        assertThat(CliRunner.run("put", "color", "blue", "-e", address).exitCode()).isZero();
+        assertThat(CliRunner.run("data", "verify", data).err()).contains("is in use by process");
+        server.close();
+    }
+
+    private Server start(String log) throws Exception {
+        return start(log, "memory");
+    }
+
+    private Server start(String log, String engine) throws Exception {
+        var settings =
+                Map.of(
+                        "node.data_dir",
+                        data,
+                        "node.listen_addr",
+                        "127.0.0.1:0",
+                        "http.listen_addr",
+                        "127.0.0.1:0",
+                        "cluster.bootstrap",
+                        "true",
+                        "storage.engine",
+                        engine,
+                        "storage.log",
+                        log);
+        return cluster.keep(Server.start(ConfigReader.withoutFile(settings)));
+    }
+
+    private void flipABit() throws IOException {
+        flipABit(Path.of(data, "log", "0000000001.log"), 600);
+    }
+
+    private static void flipABit(Path file, long place) throws IOException {
+        try (var bytes = new RandomAccessFile(file.toFile(), "rw")) {
+            bytes.seek(place);
+            var old = bytes.read();
+            bytes.seek(place);
+            bytes.write(old ^ 1);
+        }
+    }
+
+    @Test
+    void inspectsIntactData() {
+        var verified = CliRunner.run("data", "verify", data);
+        assertThat(verified.exitCode()).as(verified.err()).isEqualTo(ExitCode.OK);
+        assertThat(verified.out()).contains("0000000001.log").endsWith("The data is intact.\n");
+
+        var log = CliRunner.run("data", "log", data).out();
+        assertThat(log).contains("no-op (new leader)").contains("\"color\"").contains("\"blue\"");
+        assertThat(CliRunner.run("log", "inspect", data).out()).isEqualTo(log);
+        assertThat(CliRunner.run("data", "log", data, "--from", "2", "--limit", "1").out().lines())
+                .singleElement()
+                .asString()
+                .startsWith("2\t");
+        assertThat(CliRunner.run("data", "repair", data).out()).contains("Nothing was changed");
+    }
+
+    @Test
+    void locatesAndQuarantinesCorruption() throws IOException {
+        flipABit();
+
+        var verified = CliRunner.run("data", "verify", data);
+        assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(verified.out()).contains("corrupt: 0000000001.log, offset 512: ");
+        assertThat(verified.err()).contains("it recovers the data from them");
+
+        assertThat(CliRunner.run("data", "repair", data).out()).contains("Quarantined");
+        assertThat(Path.of(data, "log", "0000000001.log.damaged")).exists();
+        var repaired = CliRunner.run("data", "verify", data);
+        assertThat(repaired.exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(repaired.out()).contains("intact but incomplete");
+    }
+
+    @Test
+    void reportsAllCorruptionInLogAndSnapshotsInOneRun() throws IOException {
+        var files = writeSnapshots();
+        flipABit();
+        flipABit(files.get(0), 10_000);
+        flipABit(files.get(0), 150_000);
+        flipABit(files.get(1), 20);
+        Files.delete(files.get(3));
+
+        var verified = CliRunner.run("data", "verify", data);
+
+        assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(verified.out())
+                .contains(
+                        "corrupt: 0000000001.log, offset 512: ",
+                        "corrupt: " + files.get(0).getFileName() + ": block 0 ",
+                        "corrupt: " + files.get(0).getFileName() + ": block 2 ",
+                        "corrupt: " + files.get(1).getFileName(),
+                        "intact: " + files.get(2).getFileName(),
+                        files.get(4).getFileName() + ": the snapshot that this delta follows");
+    }
+
+    /// A base and four deltas.
+    private List<Path> writeSnapshots() throws IOException {
+        var place = Path.of(data, "snapshots");
+        var voters = Membership.ofVoters(new TreeMap<>(Map.of(MemberId.of(1), "127.0.0.1:1")));
+        var membership = new MembershipEntry(new EntryId(1, 1), voters);
+        try (var store = DiskSnapshots.open(FileDisk.open(place))) {
+            for (var index = 101; index <= 105; index++) {
+                var metadata = new SnapshotMetadata(new EntryId(1, index), membership);
+                try (var draft = index == 101 ? store.begin(metadata) : store.extend(metadata)) {
+                    draft.stream().write(new byte[200_000]);
+                    draft.finish();
+                }
+            }
+        }
+        try (var files = Files.list(place)) {
+            return files.sorted().toList();
+        }
+    }
+
+    @Test
+    void tracksTheProgressOfARepair() throws IOException {
+        var read = new ReadProgress();
+        assertThat(read.step("repairing").part()).isEmpty();
+        try (var disks = DataCommand.Disks.open(Path.of(data))) {
+            disks.stores(true, read).close();
+        }
+        assertThat(read.step("repairing").part().orElseThrow()).isGreaterThan(0.9);
+    }
+
+    @Test
+    void inspectsALogInRocksDb() throws Exception {
+        start("rocksdb").close();
+
+        assertThat(CliRunner.run("data", "verify", data).out())
+                .startsWith("the log is in RocksDB\n")
+                .endsWith("The data is intact.\n");
+        assertThat(CliRunner.run("data", "log", data).out()).contains("\"color\"");
+
+        Files.writeString(Path.of(data, "log-rocksdb", "database", "CURRENT"), "damaged");
+        var verified = CliRunner.run("data", "verify", data);
+        assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(verified.err()).contains("corrupt: the RocksDB log: CURRENT");
+        assertThat(CliRunner.run("data", "repair", data).out()).contains("Quarantined");
+        assertThat(CliRunner.run("data", "verify", data).exitCode()).isEqualTo(ExitCode.OK);
+    }
+
+    /// There was no snapshot yet, so every key is in the log alone.
+    @Test
+    void savesWhatIsInTheLog() throws IOException {
+        var file = directory.resolve("saved.db");
+        var saved = CliRunner.run("data", "snapshot", data, file.toString());
+
+        assertThat(saved.exitCode()).as(saved.err()).isEqualTo(ExitCode.OK);
+        assertThat(saved.out()).contains("1 key");
+        assertThat(Files.readString(file, ISO_8859_1)).contains("color").contains("blue");
+        assertThat(Files.getPosixFilePermissions(file)).hasToString("[OWNER_READ, OWNER_WRITE]");
+    }
+
+    @Test
+    void savesAMemberWithTheRocksDbEngineAndLeavesNoOtherFiles() throws Exception {
+        start("segmented", "rocksdb").close();
+
+        var saved =
+                CliRunner.run("data", "snapshot", data, directory.resolve("saved.db").toString());
+
+        assertThat(saved.out()).as(saved.err()).contains("1 key");
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("data", "saved.db");
+    }
+
+    @Test
+    void savesNothingOfAMemberThatWasWiped() throws IOException {
+        FileDisk.deleteDirectory(Path.of(data, "log"));
+        FileDisk.deleteDirectory(Path.of(data, "snapshots"));
+        var file = directory.resolve("saved.db").toString();
+
+        assertThat(CliRunner.run("data", "snapshot", data, file).err())
+                .contains("may lack committed writes");
+        assertThat(CliRunner.run("data", "snapshot", data, file, "--allow-incomplete").err())
+                .contains("has no data");
+        assertThat(directory.toFile().list()).containsExactly("data");
+    }
+
+    @Test
+    void savesNothingOfAMemberThatWasRepairedAndHasNotCaughtUp() throws IOException {
+        flipABit();
+        assertThat(CliRunner.run("data", "repair", data).exitCode()).isZero();
+
+        var saved =
+                CliRunner.run("data", "snapshot", data, directory.resolve("saved.db").toString());
+
+        assertThat(saved.err()).contains("may lack committed writes");
+        assertThat(directory.toFile().list()).containsExactly("data");
+    }
+
+    @Test
+    void noticesThatTheLogIsGone() throws IOException {
+        FileDisk.deleteDirectory(Path.of(data, "log"));
+
+        assertThat(CliRunner.run("data", "verify", data).out())
+                .endsWith("it gets the rest from its peers.\n");
+    }
+
+    @Test
+    void rejectsAPathThatIsNotADataDirectory() throws IOException {
+        assertRejected(directory.toString(), "not a data directory");
+        assertRejected(directory.resolve("nowhere").toString(), "no such directory");
+        assertRejected(Path.of(data, "FORMAT").toString(), "it is a file");
+
+        Files.writeString(Path.of(data, "FORMAT"), "damaged");
+        assertRejected(data, "FORMAT");
+    }
+
+    private static void assertRejected(String directory, String why) {
+        var outcome = CliRunner.run("data", "verify", directory);
+        assertThat(outcome.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(outcome.err()).contains(why);
+    }
+}

@@ -1,0 +1,74 @@
+package io.balsa.cli.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.testkit.TestCluster;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks that arbitrary bytes pass through the command unchanged. Runs processes in the C locale.
+class BinaryValuesIT {
+    @RegisterExtension final TestCluster cluster = new TestCluster();
+
+    private String endpoint = "";
+
+    private record Ended(int exitCode, ByteString out) {}
+
+    @BeforeEach
+    void start() throws Exception {
+        endpoint = TestCluster.endpoint(cluster.alone());
+    }
+
+    @Test
+    void binaryValuesRoundTrip() throws Exception {
+        var bytes = new byte[256];
+        for (var i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) i;
+        }
+
+        assertThat(balsa(bytes, "put", "any", "-").exitCode()).isZero();
+
+        assertThat(balsa(new byte[0], "get", "any", "--raw").out())
+                .isEqualTo(ByteString.copyFrom(bytes));
+    }
+
+    @Test
+    void anArgumentThatWouldBeGarbledIsRejected() throws Exception {
+        var rejected = balsa(new byte[0], "put", "$(printf '\\320\\272')", "value");
+
+        assertThat(rejected.exitCode()).isEqualTo(2);
+        assertThat(rejected.out().toStringUtf8()).contains("LC_ALL=C.UTF-8");
+    }
+
+    /// @param arguments shell words, which can produce any bytes regardless of this process's
+    ///   locale
+    private Ended balsa(byte[] input, String... arguments) throws Exception {
+        var line = "exec \"$@\" " + String.join(" ", arguments) + " -e " + endpoint;
+        var command = new ArrayList<>(List.of("sh", "-c", line, "sh"));
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
+        command.addAll(
+                List.of(
+                        "--enable-native-access=ALL-UNNAMED",
+                        "--sun-misc-unsafe-memory-access=allow"));
+        command.addAll(List.of("-classpath", System.getProperty("java.class.path")));
+        command.add("io.balsa.cli.Main");
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.redirectInput(Redirect.PIPE).environment().put("LC_ALL", "C");
+        var process = builder.start();
+        try (var in = process.getOutputStream()) {
+            in.write(input);
+        }
+        var out = ByteString.readFrom(process.getInputStream());
+        return new Ended(process.waitFor(), out);
+    }
+}

@@ -1,0 +1,138 @@
+package io.balsa.cli.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.cli.CliRunner;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.raft.testkit.certificate.TestAuthority;
+import io.balsa.raft.testkit.network.FreePorts;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+class ServeIT {
+    private static final String ANY = "127.0.0.1:0";
+
+    @TempDir private Path directory;
+
+    /// Includes lines from libraries, such as the warning that the trace collector is unreachable.
+    /// The certificates and the token are checked before logging is configured.
+    @Test
+    void logsOneJsonObjectOnEachLine() throws Exception {
+        var authority = TestAuthority.named("ours");
+        var trusted = authority.write(directory.resolve("ca.pem")).toString();
+        var issued = authority.issue("member").write(directory, "member");
+        var token = Files.writeString(directory.resolve("token"), "0123456789abcdef");
+        try (var member =
+                alone(
+                        "a",
+                        "--set=logging.format=json",
+                        "--set=tracing.enabled=true",
+                        "--set=tracing.endpoint=http://127.0.0.1:1/v1/traces",
+                        "--set=tls.cert_file=" + issued.certificate(),
+                        "--set=tls.key_file=" + issued.key(),
+                        "--set=tls.trusted_ca_file=" + trusted,
+                        "--set=admin.token_file=" + token)) {
+            var client = member.await("clients at ([^ ,]+)").group(1);
+            var put = CliRunner.run("put", "-e", client, "--cacert", trusted, "key", "value");
+            assertThat(put.exitCode()).isZero();
+            var lines = member.terminate();
+
+            assertThat(member.exitCode()).isZero();
+            for (var line : lines) {
+                var object = Json.parse(line);
+                assertThat(object.get("timestamp").isNumber()).isTrue();
+                assertThat(object.get("level").asText()).matches("DEBUG|INFO|WARN|ERROR");
+                assertThat(object.get("loggerName").asText()).contains(".");
+                assertThat(object.get("formattedMessage").asText()).isNotEmpty();
+            }
+        }
+    }
+
+    /// The clusters stay separate: the leader continues, and the other member never gets a quorum.
+    @Test
+    void membersOfDifferentClustersRejectEachOther() throws Exception {
+        try (var one = alone("a", "--node-id", "1")) {
+            var up = one.await("clients at ([^ ,]+), peers at ([^ ,]+)");
+            var port = FreePorts.one();
+            try (var two =
+                    serve(
+                            "b",
+                            "127.0.0.1:" + port,
+                            "--node-id",
+                            "2",
+                            "--set",
+                            "cluster.peers=1=" + up.group(2))) {
+                var other = two.await("clients at ([^ ,]+)").group(1);
+                two.await("does not belong to the cluster of");
+
+                var client = up.group(1);
+                assertThat(CliRunner.run("put", "-e", client, "key", "value").exitCode()).isZero();
+                assertThat(CliRunner.run("get", "-e", client, "key").out()).contains("value");
+                assertThat(CliRunner.run("status", "-e", other).exitCode())
+                        .isEqualTo(ExitCode.FAILED);
+                assertThat(two.terminate()).noneMatch(line -> line.contains("follows member"));
+                assertThat(one.terminate()).noneMatch(line -> line.contains("follows member"));
+            }
+        }
+    }
+
+    @Test
+    void logsUnknownPeersAndIneffectiveKeys() throws Exception {
+        var listen = "127.0.0.1:" + FreePorts.one();
+        try (var first = serve("a", listen, "--set", "storage.flush_interval_ms=5")) {
+            first.await("have no effect with .*: storage.flush_interval_ms$");
+            first.await("became leader");
+            first.terminate();
+        }
+        try (var again =
+                serve("a", listen, "--set", "cluster.peers=9=127.0.0.1:9", "--log-level", "warn")) {
+            again.await("the configuration lists the members .*9=127.0.0.1:9.* is authoritative");
+            assertThat(again.terminate()).noneMatch(line -> line.contains(" INFO "));
+        }
+    }
+
+    @Test
+    void reportsAllStartupErrorsAndExitsWithOne() throws Exception {
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var file = Files.createFile(directory.resolve("file"));
+            try (var member = serve("file", "127.0.0.1:" + taken.getLocalPort())) {
+                assertThat(member.all())
+                        .anyMatch(line -> line.contains("cannot use the data directory " + file))
+                        .anyMatch(line -> line.contains("cannot listen for peers"));
+                assertThat(member.exitCode()).isEqualTo(ExitCode.FAILED);
+            }
+        }
+    }
+
+    private ServeProcess alone(String data, String... more) throws IOException {
+        return serve(data, ANY, more);
+    }
+
+    private ServeProcess serve(String data, String listen, String... more) throws IOException {
+        var options =
+                new ArrayList<>(
+                        List.of(
+                                "--data-dir",
+                                directory.resolve(data).toString(),
+                                "--listen-addr",
+                                listen,
+                                "--set",
+                                "http.listen_addr=" + ANY,
+                                "--set",
+                                "raft.check_contracts=true",
+                                "--set",
+                                "cluster.bootstrap=true"));
+        options.addAll(List.of(more));
+        return ServeProcess.start(options.toArray(String[]::new));
+    }
+}

@@ -1,0 +1,166 @@
+package io.balsa.cli.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.balsa.cli.CliRunner;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.kv.store.KvStore;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.server.Server;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.server.service.backup.snapshot.SortSpace;
+import io.balsa.testkit.TestCluster;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+class SnapshotCommandIT {
+    @RegisterExtension final TestCluster cluster = new TestCluster();
+
+    @TempDir private Path directory;
+
+    @Test
+    void restoresThreeMembersFromAnotherClustersSnapshot() throws Exception {
+        var old = TestCluster.endpoint(cluster.alone());
+        run("put", "a", "1", "-e", old);
+        run("put", "a", "2", "-e", old);
+        var file = directory.resolve("saved").toString();
+        assertThat(run("snapshot", "save", file, "-e", old)).startsWith("revision 3, 1 keys, 0 ");
+        assertThat(run("snapshot", "status", file)).startsWith("revision 3, 1 keys, 0 leases, ");
+        run("put", "a", "later", "-e", old);
+
+        var members = new ArrayList<Server>();
+        for (var settings : three(FreePorts.choose(3))) {
+            var command = new ArrayList<>(List.of("snapshot", "restore", file));
+            settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
+            assertThat(run(command.toArray(String[]::new))).endsWith(", at revision 1000000003\n");
+            members.add(cluster.keep(Server.start(ConfigReader.withoutFile(settings))));
+        }
+
+        var restored = TestCluster.endpoints(members);
+        assertThat(run("get", "a", "-e", restored)).contains("2");
+        run("put", "b", "3", "-e", restored);
+        assertThat(run("get", "b", "-o", "json", "-e", restored)).contains("1000000004");
+        assertThat(CliRunner.run("get", "a", "--revision", "3", "-e", restored).err())
+                .contains("compacted");
+    }
+
+    private List<Map<String, String>> three(List<Integer> ports) {
+        var all = new ArrayList<Map<String, String>>();
+        for (var id = 1; id <= 3; id++) {
+            var peers = new ArrayList<String>();
+            for (var peer = 1; peer <= 3; peer++) {
+                if (peer != id) {
+                    peers.add("%d=127.0.0.1:%d".formatted(peer, ports.get(peer - 1)));
+                }
+            }
+            var settings = new HashMap<String, String>();
+            settings.put("node.node_id", "" + id);
+            settings.put("node.listen_addr", "127.0.0.1:" + ports.get(id - 1));
+            settings.put("node.data_dir", directory.resolve("" + id).toString());
+            settings.put("http.listen_addr", "127.0.0.1:0");
+            settings.put("cluster.name", "restored");
+            settings.put("storage.engine", id == 1 ? "rocksdb" : "memory");
+            settings.put("cluster.peers", String.join(",", peers));
+            all.add(settings);
+        }
+        return all;
+    }
+
+    @Test
+    void neverOverwritesExistingFiles() throws Exception {
+        var old = TestCluster.endpoint(cluster.alone());
+        var file = directory.resolve("saved").toString();
+        run("snapshot", "save", file, "-e", old);
+        var full = Files.createDirectory(directory.resolve("full"));
+        Files.writeString(full.resolve("precious"), "");
+
+        var again = CliRunner.run("snapshot", "save", file, "-e", old);
+        assertThat(again.err()).contains("exists: choose another name");
+        assertThat(again.exitCode()).isEqualTo(ExitCode.USAGE);
+        var into = CliRunner.run("snapshot", "restore", file, "--data-dir", full.toString());
+        assertThat(into.err()).contains("is not empty");
+        var missing = CliRunner.run("snapshot", "status", directory.resolve("no").toString());
+        assertThat(missing.err()).contains("no such file: ");
+        assertThat(full).isDirectoryContaining(path -> path.endsWith("precious"));
+    }
+
+    @Test
+    void rejectsATruncatedFileAndNeedsAnOptionForOneWithoutAChecksum() throws Exception {
+        var bytes = Files.readAllBytes(saveEmptyStore());
+        var cut = Files.write(directory.resolve("cut"), Arrays.copyOf(bytes, bytes.length - 10));
+        var raw = Files.write(directory.resolve("db"), Arrays.copyOf(bytes, bytes.length - 32));
+
+        assertThat(CliRunner.run("snapshot", "status", "" + cut).err()).contains("truncated");
+        assertThat(restoreError(cut, "--skip-hash-check")).contains("truncated");
+        assertThat(CliRunner.run("snapshot", "status", "" + raw).err()).contains("no checksum");
+        assertThat(restoreError(raw, "--skip-revisions=0")).contains("--skip-hash-check");
+        run("snapshot", "status", "" + raw, "--skip-hash-check");
+        var data = "--data-dir=" + directory.resolve("restored");
+        run("snapshot", "restore", "" + raw, data, "--skip-hash-check");
+    }
+
+    @Test
+    void leavesNoFileOfADownloadThatEndedEarly() throws Exception {
+        var bytes = Files.readAllBytes(saveEmptyStore());
+        var target = Files.createDirectory(directory.resolve("target"));
+
+        assertThatIOException()
+                .isThrownBy(() ->
+                        SnapshotSummary.save(
+                                target.resolve("saved"),
+                                out -> out.write(bytes, 0, bytes.length - 32),
+                                new PrintWriter(new StringWriter())));
+
+        assertThat(target).isEmptyDirectory();
+    }
+
+    @Test
+    void rejectsOptionsThatWouldOverflow() throws Exception {
+        var file = saveEmptyStore();
+
+        assertThat(restoreError(file, "--skip-revisions=" + Long.MAX_VALUE))
+                .contains("--skip-revisions must be between 0 and");
+        assertThat(restoreError(file, "--lease-grace=2600000h"))
+                .contains("--lease-grace must be at most");
+    }
+
+    private Path saveEmptyStore() throws Exception {
+        var file = directory.resolve("saved");
+        try (var writer =
+                        new SnapshotWriter(
+                                new KvStore().content(), 17, new EntryId(1, 1), SortSpace.HEAP);
+                var out = Files.newOutputStream(file)) {
+            writer.writeTo(out);
+        }
+        return file;
+    }
+
+    private String restoreError(Path file, String option) {
+        var data = directory.resolve("restored");
+        var outcome = CliRunner.run("snapshot", "restore", "" + file, "--data-dir=" + data, option);
+        assertThat(outcome.exitCode()).isNotZero();
+        assertThat(data).doesNotExist();
+        return outcome.err();
+    }
+
+    private static String run(String... command) {
+        var outcome = CliRunner.run(command);
+        assertThat(outcome.exitCode()).as(outcome.err()).isZero();
+        return outcome.out();
+    }
+}

@@ -1,0 +1,145 @@
+package io.balsa.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.CallFailure;
+import io.balsa.client.LeaseState;
+import io.balsa.raft.testkit.contract.Polling;
+import io.balsa.raft.testkit.network.FreePorts;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+
+class EmbeddedMemberIT {
+    private static final String SMALL_SEGMENTS = "" + (4 << 20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    @TempDir Path directory;
+    private final List<EmbeddedMember> members = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        members.forEach(EmbeddedMember::close);
+    }
+
+    private EmbeddedMember start(MemberOptions options) throws Exception {
+        var member = EmbeddedMember.start(options.with("raft.log_segment_bytes", SMALL_SEGMENTS));
+        members.add(member);
+        return member;
+    }
+
+    @Test
+    void keepsItsDataWithoutAnyPort() throws Exception {
+        var options = MemberOptions.standalone(directory);
+        try (var member = EmbeddedMember.start(options)) {
+            member.client().keys().put("a", "1");
+            assertThat(member.endpoint()).isEmpty();
+            assertThat(listeningSockets()).isEmpty();
+        }
+
+        try (var again = EmbeddedMember.start(options)) {
+            assertThat(again.client().keys().text("a")).contains("1");
+        }
+    }
+
+    /// The sockets on which this process listens.
+    private static List<String> listeningSockets() throws Exception {
+        var own = new ArrayList<String>();
+        try (var files = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+            for (var file : files) {
+                if (Files.isSymbolicLink(file)) {
+                    own.add(Files.readSymbolicLink(file).toString());
+                }
+            }
+        }
+        var found = new ArrayList<String>();
+        for (var table : List.of("/proc/self/net/tcp", "/proc/self/net/tcp6")) {
+            for (var line : Files.readAllLines(Path.of(table))) {
+                var fields = line.strip().split(" +", -1);
+                if (fields[3].equals("0A") && own.contains("socket:[%s]".formatted(fields[9]))) {
+                    found.add(line);
+                }
+            }
+        }
+        return found;
+    }
+
+    @Test
+    void providesLocksWatchesAndLeases() throws Exception {
+        var client = start(MemberOptions.standalone(directory)).client();
+        var seen = new AtomicReference<String>();
+        try (var settings =
+                        client.recipes().configuration("settings/", it -> it.text("a", "none"));
+                var lock = client.recipes().lock("report").acquire()) {
+            settings.onChange(seen::set);
+            client.keys().put("settings/a", "1");
+
+            Polling.until("the watch shows the change", () -> "1".equals(seen.get()));
+            assertThat(lock.state()).isEqualTo(LeaseState.HELD);
+        }
+    }
+
+    @Test
+    void servesOtherProcessesIfItHasAPort() throws Exception {
+        var member = start(MemberOptions.standalone(directory).withClientPort("127.0.0.1:0"));
+        member.client().keys().put("a", "1");
+
+        try (var outside = BalsaClient.of(member.endpoint().orElseThrow())) {
+            assertThat(outside.keys().text("a")).contains("1");
+        }
+    }
+
+    @Test
+    void formsAClusterAndForwardsChangesToItsLeader() throws Exception {
+        var ports = FreePorts.choose(3);
+        var addresses =
+                Map.of(
+                        1L, "127.0.0.1:" + ports.get(0),
+                        2L, "127.0.0.1:" + ports.get(1),
+                        3L, "127.0.0.1:" + ports.get(2));
+        for (var id = 1L; id <= 3; id++) {
+            start(MemberOptions.ofCluster(directory.resolve("" + id), id, addresses));
+        }
+        members.get(1).client().keys().withTimeout(TIMEOUT).put("a", "1");
+
+        for (var id : List.of(1L, 2L, 3L)) {
+            members.get(0).client().admin().withTimeout(TIMEOUT).transfer(id);
+            Polling.until("member %d leads".formatted(id), () -> leader(members.get(0)) == id);
+        }
+        members.removeLast().close();
+
+        assertThat(members.get(0).client().keys().withTimeout(TIMEOUT).text("a")).contains("1");
+        assertThat(leader(members.get(0))).isNotEqualTo(3);
+    }
+
+    private static long leader(EmbeddedMember member) {
+        var self = member.clientOptions().endpoints().get(0);
+        return member.client().admin().status(self).getLeader().getId();
+    }
+
+    @Test
+    void failsPendingCallsWhenItStops() throws Exception {
+        var member = start(MemberOptions.standalone(directory));
+        var client = member.client();
+        client.recipes().lock("a").acquire();
+        var waiting = client.recipes().lock("a").acquireAsync();
+
+        member.close();
+
+        Polling.until("the acquisition fails", waiting::isDone);
+        assertThat(waiting).isCompletedExceptionally();
+        assertThatThrownBy(() -> client.keys().text("a")).isInstanceOf(CallFailure.class);
+        assertThat(member.termination()).isCompleted();
+    }
+}

@@ -1,0 +1,273 @@
+package io.balsa.scenarios.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.scenarios.Cluster;
+import io.balsa.scenarios.MemberHttpClient;
+import io.balsa.scenarios.MemberProcess;
+import io.balsa.scenarios.Polling;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A leader whose disk hangs or is full is replaced, reports the fault, and rejoins when the disk
+/// recovers. Only a read-only file system makes a member exit.
+///
+/// Runs alone, because a merge can only be caught in progress on an idle machine.
+@Tag("nightly")
+@Isolated
+class FaultyDiskIT {
+    /// A few election timeouts, with a margin for a busy machine.
+    private static final Duration FAILOVER_MAX =
+            Duration.ofSeconds(Long.getLong("scenario.failoverSecondsMax", 15));
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+
+    /// RocksDB has larger files, and its log reserves 128 MiB.
+    private static final boolean USES_ROCKSDB =
+            Stream.of("BALSA_STORAGE_LOG", "BALSA_STORAGE_ENGINE")
+                    .anyMatch(name -> "rocksdb".equals(System.getenv(name)));
+
+    /// With [#LARGE_VALUE], a store of 24 MB, which is large enough for delta snapshots.
+    private static final int LARGE_KEYS = 60;
+
+    private static final String LARGE_VALUE = randomText(400_000);
+    private static final Pattern MERGED = Pattern.compile("merged the newest snapshot");
+
+    @RegisterExtension private final Cluster cluster = new Cluster();
+
+    private final Map<Integer, LoopDisk> disks = new ConcurrentSkipListMap<>();
+
+    @BeforeEach
+    void requireLoopDevices() {
+        var reason = LoopDisk.unavailableReason(cluster.directory());
+        assumeTrue(reason.isEmpty(), () -> "needs root and loop devices: " + reason.orElse(""));
+    }
+
+    /// A process that is blocked on a frozen file system cannot be killed.
+    @AfterEach
+    void thawDisks() throws IOException {
+        for (var disk : disks.values()) {
+            disk.thaw();
+        }
+    }
+
+    @Test
+    void survivesAHungDiskAndAFullDisk() throws Exception {
+        start(USES_ROCKSDB ? 384 : 64, _ -> {});
+
+        hangTheLeadersDisk();
+        fillTheLeadersDisk();
+        shutDownWhileTheDiskHangs();
+    }
+
+    @Test
+    void survivesDiskFaultsDuringASnapshotMerge() throws Exception {
+        // A snapshot after a few writes, and a merge after each delta.
+        start(
+                768,
+                member ->
+                        member.set("snapshot.entries_max", 20).set("snapshot.max_delta_chain", 1));
+        var leader = cluster.awaitLeader();
+        for (var i = 0; i < LARGE_KEYS; i++) {
+            cluster.put(leader, "large-" + i, LARGE_VALUE);
+        }
+        cluster.repeat(i -> {
+            var http = cluster.member(i % 3 + 1).http().withTimeout(Duration.ofMillis(300));
+            http.put("small", "" + i);
+            MILLISECONDS.sleep(30);
+        });
+        for (var member : cluster.members()) {
+            cluster.awaitLog(member, MERGED.pattern());
+        }
+
+        hangDuringAMerge();
+        fillDuringAMerge();
+        turnReadOnlyDuringAMerge();
+    }
+
+    /// Small log segments make a full disk noticeable soon, and no snapshot frees space.
+    private void start(int diskMebibytes, Cluster.Setup setup) throws Exception {
+        cluster.start(
+                3,
+                member -> {
+                    var disk = new LoopDisk(member.dataDirectory());
+                    disks.put(member.id(), disk);
+                    cluster.closeAfterTest(disk);
+                    disk.create(diskMebibytes);
+                    setup.configure(
+                            member.set("raft.log_segment_bytes", 1 << 20)
+                                    .set("snapshot.checkpoint_interval_secs", 0)
+                                    .set("snapshot.entries_max", 0)
+                                    .set("snapshot.bytes_max", 0));
+                });
+        cluster.put(cluster.awaitLeader(), "key", "first");
+    }
+
+    private void hangTheLeadersDisk() throws Exception {
+        var faulty = cluster.awaitLeader();
+        disk(faulty).freeze();
+        // The hang goes unnoticed until something is written.
+        probe(cluster.without(faulty).getFirst()).put("key", "hanging");
+
+        assertFailsOver(faulty, "second");
+        cluster.awaitResponse(faulty, "/health", 503, "\"disk\":\"stalled\"");
+        cluster.awaitLog(faulty, "the disk has been stalled for");
+
+        disk(faulty).thaw();
+        cluster.awaitResponse(faulty, "/health", 200, "\"status\":\"healthy\"");
+        cluster.awaitValue(faulty, "key", "second");
+    }
+
+    private void fillTheLeadersDisk() throws Exception {
+        var faulty = cluster.awaitLeader();
+        disk(faulty).fill();
+        cluster.await(
+                "the leader has no space for its log",
+                () -> {
+                    for (var member : cluster.members()) {
+                        probe(member).put("large", LARGE_VALUE);
+                    }
+                    return faulty.http().get("/health").matches(200, "\"disk\":\"full\"");
+                });
+
+        assertFailsOver(faulty, "third");
+        cluster.awaitLog(faulty, "writes are suspended until disk space is freed");
+
+        disk(faulty).free();
+        cluster.awaitResponse(faulty, "/health", 200, "\"healthy\",\"node_id\":\\d+}");
+        cluster.awaitValue(faulty, "key", "third");
+    }
+
+    private void shutDownWhileTheDiskHangs() throws Exception {
+        var faulty = cluster.awaitLeader();
+        disk(faulty).freeze();
+        probe(cluster.without(faulty).getFirst()).put("key", "stopping");
+        faulty.requestShutdown();
+
+        assertFailsOver(faulty, "fourth");
+        Polling.untilTrue("it stops responding", () -> probe(faulty).get("/health").status() == 0);
+
+        disk(faulty).thaw();
+        faulty.awaitExit();
+    }
+
+    private void hangDuringAMerge() throws Exception {
+        var faulty = cluster.awaitLeader();
+        pauseDuringAMerge(faulty);
+        disk(faulty).freeze();
+        faulty.resume();
+
+        assertFailsOver(faulty, "fifth");
+
+        disk(faulty).thaw();
+        assertRecovers(faulty, "fifth");
+    }
+
+    private void fillDuringAMerge() throws Exception {
+        var leader = cluster.awaitLeader();
+        var faulty = cluster.without(leader).getFirst();
+        pauseDuringAMerge(faulty);
+        disk(faulty).fillExcept(8_000_000); // Enough for the log, but not for a copy of the store.
+        faulty.resume();
+
+        cluster.awaitLog(faulty, "MERGE_UNKNOWN.*disk is full");
+        cluster.put(leader, "key", "sixth");
+
+        disk(faulty).free();
+        assertRecovers(faulty, "sixth");
+    }
+
+    private void turnReadOnlyDuringAMerge() throws Exception {
+        var faulty = cluster.awaitLeader();
+        pauseDuringAMerge(faulty);
+        disk(faulty).makeReadOnly();
+        faulty.resume();
+
+        assertThat(faulty.awaitExit()).isEqualTo(1);
+        assertThat(faulty.log())
+                .containsPattern("fatal error.*(Read-only file system|Input/output error)");
+        assertFailsOver(faulty, "seventh");
+
+        disk(faulty).repair();
+        faulty.start();
+        assertRecovers(faulty, "seventh");
+    }
+
+    /// Another member becomes the leader and accepts a write in time. The faulty one may exit.
+    private void assertFailsOver(MemberProcess faulty, String value) throws Exception {
+        var start = System.nanoTime();
+        var leader = cluster.awaitLeader(cluster.without(faulty));
+        Polling.untilTrue("the new leader accepts a write", () -> leader.http().put("key", value));
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThanOrEqualTo(FAILOVER_MAX);
+    }
+
+    private void assertRecovers(MemberProcess member, String value) throws Exception {
+        cluster.awaitValue(member, "key", value);
+        var count =
+                "{\"key\":\"%s\",\"range_end\":\"%s\",\"count_only\":true}"
+                        .formatted(
+                                MemberHttpClient.base64("large-"),
+                                MemberHttpClient.base64("large."));
+        var expected = "\"count\":\"%d\"".formatted(LARGE_KEYS);
+        cluster.await(
+                "it has all large values",
+                () -> member.http().post("/v3/kv/range", count).matches(200, expected));
+        var before = merges(member);
+        cluster.await("it merges again", () -> merges(member) > before);
+    }
+
+    private void pauseDuringAMerge(MemberProcess member) throws Exception {
+        var draft = member.dataDirectory().resolve("snapshots/snapshot.draft").toFile();
+        cluster.await(
+                "member %d is in the middle of a merge".formatted(member.id()),
+                () -> {
+                    for (var poll = 0; poll < 1_000; poll++) {
+                        if (draft.length() > 0) {
+                            member.pause();
+                            if (draft.length() >= 1_000_000) { // A delta is much smaller.
+                                return true;
+                            }
+                            member.resume();
+                        }
+                        MILLISECONDS.sleep(2);
+                    }
+                    return false;
+                });
+    }
+
+    private static long merges(MemberProcess member) {
+        return MERGED.matcher(member.log()).results().count();
+    }
+
+    private static MemberHttpClient probe(MemberProcess member) {
+        return member.http().withTimeout(PROBE_TIMEOUT);
+    }
+
+    private LoopDisk disk(MemberProcess member) {
+        return Objects.requireNonNull(disks.get(member.id()));
+    }
+
+    private static String randomText(int length) {
+        var bytes = new byte[length / 4 * 3];
+        new SplittableRandom(1).nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+}
