@@ -10,6 +10,7 @@ option directory '' "a directory for RocksDB's files (default: benchmarks/target
 main() {
   [[ ${opt[engine]} =~ ^(rocksdb|memory)$ ]] || usage_error "unknown engine '${opt[engine]}'"
   build_benchmarks
-  heap=${opt[heap]} java_benchmark service.LargeStore "mib=${opt[mib]}" "engine=${opt[engine]}" \
-    "directory=${opt[directory]:-$here/target}"
+  directory=$(mktemp -d "${opt[directory]:-$here/target}/large-store-XXXX")
+  trap 'rm -rf "$directory"; clean_up' EXIT
+  heap=${opt[heap]} java_benchmark service.LargeStore "mib=${opt[mib]}" "engine=${opt[engine]}" "directory=$directory"
 }

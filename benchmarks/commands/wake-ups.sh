@@ -34,6 +34,7 @@ main() {
   switches >"$scratch/after"
 
   puts=$(bench_result requests "$scratch/puts")
+  [ "$puts" -gt 0 ] || fail 'no put completed; increase --seconds'
   printf '%s puts, p50 %s\n' "$puts" "$(sed -n 's/.*p50 \([^ ]* ms\).*/\1/p' "$scratch/puts")"
   printf 'member thread             per put\n'
   awk -v puts="$puts" '

@@ -1,4 +1,4 @@
-//! Three members that do as little as possible besides Raft: in-memory logs, messages as function
+//! Three members that do little more than run Raft: in-memory logs, messages as function
 //! calls, and a no-op state machine.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
