@@ -354,7 +354,7 @@ public final class EtcdMaintenance {
 
     private void download(StoreContent content, ServerStream<SnapshotResponse> client) {
         var header = headers.of(store.state().term());
-        var sender = new SnapshotSender(client, header);
+        var sender = new SnapshotStream(client, header);
         var _ =
                 CompletableFuture.runAsync(
                                 () -> send(content, header.getClusterId(), sender),
@@ -367,7 +367,7 @@ public final class EtcdMaintenance {
                         });
     }
 
-    private void send(StoreContent content, long cluster, SnapshotSender sender) {
+    private void send(StoreContent content, long cluster, SnapshotStream sender) {
         var state = store.state();
         var last = new EntryId(state.term(), state.appliedIndex());
         try (var snapshot = new SnapshotWriter(content, cluster, last, sorting)) {

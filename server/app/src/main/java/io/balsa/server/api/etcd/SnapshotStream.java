@@ -17,7 +17,7 @@ import java.io.OutputStream;
 
 /// Streams a snapshot as fast as its client reads. The client must sustain a minimum rate, because
 /// the snapshot pins a point-in-time view in memory.
-final class SnapshotSender extends OutputStream {
+final class SnapshotStream extends OutputStream {
     private static final int PART_BYTES = 1 << 16;
 
     /// How far a client may fall behind [#SLOWEST_BYTES_PER_SECOND].
@@ -31,7 +31,7 @@ final class SnapshotSender extends OutputStream {
     private long sentBytes;
     private long leftBytes;
 
-    SnapshotSender(ServerStream<SnapshotResponse> client, ResponseHeader header) {
+    SnapshotStream(ServerStream<SnapshotResponse> client, ResponseHeader header) {
         this.client = client;
         this.header = header;
         client.onReady(this::wake);
