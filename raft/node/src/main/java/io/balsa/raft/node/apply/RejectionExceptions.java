@@ -81,7 +81,7 @@ public final class RejectionExceptions {
                                     .formatted(id)
                             + " the membership again";
             case ChangeRejection.TooManyNoOpChanges(var limit) ->
-                    ("too many no-op changes waiting for a quorum (unalteredChangesMax"
+                    ("too many no-op changes waiting for a quorum (noOpChangesMax"
                                     + " = %d); wait for them, then retry")
                             .formatted(limit);
             case ChangeRejection.MembershipMismatch(var actual) ->

@@ -19,7 +19,7 @@ class RejectionExceptionsTest {
         assertThat(told.mayHaveHappened()).isFalse();
         assertThat(told)
                 .hasMessageContaining("no-op changes")
-                .hasMessageContaining("unalteredChangesMax = 1024")
+                .hasMessageContaining("noOpChangesMax = 1024")
                 .hasMessageContaining("retry");
     }
 }
