@@ -79,7 +79,7 @@ class CorruptDataIT {
     /// Ensures that there is a delta. Its content is irrelevant, because it will be corrupted.
     private static void addDelta(Path directory) throws IOException {
         try (var snapshots = DiskSnapshots.open(FileDisk.open(directory))) {
-            var base = requireNonNull(snapshots.newest());
+            var base = requireNonNull(snapshots.latest());
             var last = new EntryId(base.last().term(), base.last().index() + 1);
             try (var draft = snapshots.extend(new SnapshotMetadata(last, base.membership()))) {
                 draft.stream().write(new byte[400_000]);

@@ -13,7 +13,7 @@ public sealed interface Effect {
     /// Without ballot and log, this only waits for the earlier writes.
     ///
     /// @param ballot the new ballot, or null if it has not changed
-    /// @param snapshot the received snapshot to install, or null. It first becomes the newest
+    /// @param snapshot the received snapshot to install, or null. It first becomes the latest
     ///   snapshot. Then the whole log is replaced by an empty one that begins after it
     /// @param log the change to the log (to the new one, if there is a `snapshot`), or null if
     ///   there is none

@@ -368,9 +368,9 @@ public final class Raft {
         return state.committedMembership();
     }
 
-    /// The last entry in the newest snapshot; [EntryId#NONE] if there is none.
+    /// The last entry in the latest snapshot; [EntryId#NONE] if there is none.
     public EntryId snapshot() {
-        return snapshots.newest();
+        return snapshots.latest();
     }
 
     /// The last entry that was purged from the log.

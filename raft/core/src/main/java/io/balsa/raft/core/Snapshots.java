@@ -11,14 +11,14 @@ final class Snapshots {
     Snapshots(
             CoreState state,
             FollowerReplication followerReplication,
-            @Nullable SnapshotMetadata newest) {
+            @Nullable SnapshotMetadata latest) {
         this.state = state;
         this.followerReplication = followerReplication;
-        saved = newest == null ? EntryId.NONE : newest.last();
+        saved = latest == null ? EntryId.NONE : latest.last();
     }
 
-    /// The last entry of the newest snapshot.
-    EntryId newest() {
+    /// The last entry of the latest snapshot.
+    EntryId latest() {
         var base = state.log().base();
         return base.index() > saved.index() ? base : saved;
     }

@@ -91,7 +91,7 @@ final class TraceMember {
         step(new Event.SnapshotSaved(saved));
     }
 
-    /// The newest snapshot of this member, as another member receives it after this many terms.
+    /// The latest snapshot of this member, as another member receives it after this many terms.
     Event snapshotReceived(long termsAgo) {
         return new Event.SnapshotReceived(
                 id, raft().term() - termsAgo, requireNonNull(snapshot, "no snapshot of " + id));

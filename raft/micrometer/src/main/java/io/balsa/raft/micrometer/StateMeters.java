@@ -52,7 +52,7 @@ final class StateMeters {
                     log("applied", "Applied index", LogState::appliedIndex),
                     log(
                             "snapshot",
-                            "Last index in the newest snapshot",
+                            "Last index in the latest snapshot",
                             log -> log.snapshot().index()),
                     log("purged", "Last purged index", log -> log.purged().index()));
 

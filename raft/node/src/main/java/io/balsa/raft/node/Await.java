@@ -105,7 +105,7 @@ public final class Await {
                 timeout);
     }
 
-    /// Waits until the newest snapshot on disk contains everything up to `index`.
+    /// Waits until the latest snapshot on disk contains everything up to `index`.
     public CompletableFuture<RaftState> snapshot(long index, Duration timeout) {
         return until(
                 "a snapshot up to entry " + index,

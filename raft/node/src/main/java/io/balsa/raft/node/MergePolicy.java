@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 
-/// Decides when a member merges the deltas of its newest snapshot into a new base. The thresholds
+/// Decides when a member merges the deltas of its latest snapshot into a new base. The thresholds
 /// are checked after each snapshot, in this order.
 ///
 /// Each delta lengthens startup slightly and retains overwritten data. A merge rewrites the whole

@@ -217,9 +217,9 @@ public sealed interface PeerMessage {
     ///
     /// @param term the term of the chunk
     /// @param received how many bytes of the content the receiver has
-    /// @param newestIndex the last index in the receiver's newest complete snapshot; 0 if it has
+    /// @param latestIndex the last index in the receiver's latest complete snapshot; 0 if it has
     ///   none. It needs only the deltas after that index
-    record SnapshotAck(long term, SnapshotId id, long received, Outcome outcome, long newestIndex)
+    record SnapshotAck(long term, SnapshotId id, long received, Outcome outcome, long latestIndex)
             implements PeerMessage {
         /// What happened to a chunk.
         public enum Outcome {

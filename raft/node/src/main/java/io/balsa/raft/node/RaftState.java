@@ -109,7 +109,7 @@ public record RaftState(
     /// The positions in a member's log: `purged <= snapshot <= applied <= committed <= last`.
     ///
     /// @param purged the last entry that was purged; [EntryId#NONE] if the log is complete
-    /// @param snapshot the last entry in the newest snapshot on disk; [EntryId#NONE] if there is
+    /// @param snapshot the last entry in the latest snapshot on disk; [EntryId#NONE] if there is
     ///   none
     /// @param appliedIndex the last entry that was applied
     /// @param commitIndex the last entry in the log that is known to be committed; may not be on

@@ -11,9 +11,9 @@ import java.time.Duration;
 /// arrived after a lost connection, from what is on its disk after a restart. Until then, the
 /// leader retains that snapshot and the log after it.
 ///
-/// The transfer restarts with the newest snapshot in three cases: after `attemptsMax *
+/// The transfer restarts with the latest snapshot in three cases: after `attemptsMax *
 /// chunkTimeoutNanos` without a response, when the log after its snapshot was purged on request
-/// ([Trigger#purge]), and when a new term begins. Received data is kept if the newest snapshot has
+/// ([Trigger#purge]), and when a new term begins. Received data is kept if the latest snapshot has
 /// the same [io.balsa.raft.log.snapshot.SnapshotId].
 ///
 /// @param chunkBytes the size of a chunk

@@ -40,11 +40,11 @@ public interface StateMachine<R> {
         return null;
     }
 
-    /// A point-in-time view of the changes since the newest snapshot, for incremental snapshots.
+    /// A point-in-time view of the changes since the latest snapshot, for incremental snapshots.
     /// Called before [#view], which is used instead if this returns null: because the changes are
     /// unknown, or because the full state is hardly larger.
     ///
-    /// The newest snapshot is the last view that received [StateView#onStored], or the last
+    /// The latest snapshot is the last view that received [StateView#onStored], or the last
     /// restored one if that is more recent. It may also be a later state than that. So a change
     /// must be written as its result ("x is 5"), and [#restore] must skip changes that it already
     /// has.
@@ -80,15 +80,15 @@ public interface StateMachine<R> {
 
     /// The last entry that a durable state machine, one with its own files, has applied. It is read
     /// once at startup, and entries up to it are not applied again. [EntryId#NONE] for an in-memory
-    /// state machine, which is restored from the newest snapshot and the log.
+    /// state machine, which is restored from the latest snapshot and the log.
     ///
     /// The effect of a command and this id must be persisted atomically; otherwise a crash could
     /// apply the command twice or never. Several commands may share a write, and a crash may lose
     /// the last of them, since the log still has them. [#restore] must also replace state and id
     /// atomically: a view contains the id of its last command, and a restore brings it back. If the
-    /// state machine is older than the newest snapshot, it is restored from that.
+    /// state machine is older than the latest snapshot, it is restored from that.
     ///
-    /// This entry must be in the log or in the newest snapshot. If the log ends before it, or has a
+    /// This entry must be in the log or in the latest snapshot. If the log ends before it, or has a
     /// different entry at its index, the member does not start, because data was lost or restored
     /// from an older copy.
     default EntryId applied() {

@@ -16,7 +16,7 @@ public interface StateView extends AutoCloseable {
     ///   skipped
     void writeTo(OutputStream out) throws IOException;
 
-    /// Called before [#close] if the written data is durable and has become the newest snapshot.
+    /// Called before [#close] if the written data is durable and has become the latest snapshot.
     default void onStored() {}
 
     /// Releases the view's resources. Always called exactly once.

@@ -54,7 +54,7 @@ public final class Trigger {
     }
 
     /// Takes a snapshot of the current state, regardless of the policy, after any snapshot in
-    /// progress. Completes with the last entry of the newest snapshot. Fails if the state machine
+    /// progress. Completes with the last entry of the latest snapshot. Fails if the state machine
     /// does not support snapshots or the disk is full.
     public CompletableFuture<EntryId> snapshot() {
         return runningMember.takeSnapshot();

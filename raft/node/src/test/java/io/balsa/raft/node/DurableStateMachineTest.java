@@ -109,7 +109,7 @@ class DurableStateMachineTest {
             assertThat(node.state().log().purged()).isEqualTo(SIXTH);
         }
         try (var snapshots = disk.openSnapshots()) {
-            return requireNonNull(snapshots.newest());
+            return requireNonNull(snapshots.latest());
         }
     }
 
@@ -248,10 +248,10 @@ class DurableStateMachineTest {
 
         assertRejected(
                 DurableStateMachine.upTo(new EntryId(3, 9), 8),
-                "has applied entry 3/9, but the newest snapshot ends with entry 2/9");
+                "has applied entry 3/9, but the latest snapshot ends with entry 2/9");
         assertRejected(
                 DurableStateMachine.upTo(new EntryId(3, 4), 3),
-                "has applied entry 3/4, but the newest snapshot ends with entry 2/9");
+                "has applied entry 3/4, but the latest snapshot ends with entry 2/9");
         assertNothingChanged(base);
     }
 

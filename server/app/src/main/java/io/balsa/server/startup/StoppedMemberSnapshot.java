@@ -67,10 +67,10 @@ public final class StoppedMemberSnapshot {
 
     private void read(MemberStores stores) throws IOException {
         stores.verify();
-        try (var newest = stores.snapshots().open()) {
-            if (newest != null) {
-                store.restore(newest.stream());
-                last = newest.metadata().last();
+        try (var latest = stores.snapshots().open()) {
+            if (latest != null) {
+                store.restore(latest.stream());
+                last = latest.metadata().last();
             }
         }
         var end = stores.log().recovery().log().lastIndex();

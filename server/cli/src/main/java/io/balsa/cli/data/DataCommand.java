@@ -178,7 +178,7 @@ public final class DataCommand {
         };
     }
 
-    /// @param snapshot describes the newest snapshot
+    /// @param snapshot describes the latest snapshot
     /// @param isIncomplete whether the log is missing or quarantined, and not yet recovered from
     ///   peers
     /// @param corruption null if the member can start with this data
@@ -191,9 +191,9 @@ public final class DataCommand {
     private static Verdict verdict(Disks disks, ReadProgress read) throws IOException {
         try (var stores = disks.stores(false, read)) {
             stores.verify();
-            var newest = stores.snapshots().newest();
+            var latest = stores.snapshots().latest();
             return new Verdict(
-                    newest == null ? "no snapshot" : "snapshot up to entry " + newest.last(),
+                    latest == null ? "no snapshot" : "snapshot up to entry " + latest.last(),
                     stores.log().recovery().ballot().unproven(),
                     null);
         } catch (CorruptLogException corrupt) {

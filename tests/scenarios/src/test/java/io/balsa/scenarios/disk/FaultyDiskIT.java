@@ -49,7 +49,7 @@ class FaultyDiskIT {
     private static final int LARGE_KEYS = 60;
 
     private static final String LARGE_VALUE = randomText(400_000);
-    private static final Pattern MERGED = Pattern.compile("merged the newest snapshot");
+    private static final Pattern MERGED = Pattern.compile("merged the latest snapshot");
 
     @RegisterExtension private final Cluster cluster = new Cluster();
 

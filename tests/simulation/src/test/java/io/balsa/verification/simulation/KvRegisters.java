@@ -36,7 +36,7 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
     private final KvStore store;
     private Runnable onApplied = () -> {};
 
-    /// How many commands the newest snapshot has; 0 if there is none.
+    /// How many commands the latest snapshot has; 0 if there is none.
     private int stored;
 
     KvRegisters() {

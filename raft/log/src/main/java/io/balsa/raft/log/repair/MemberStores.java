@@ -36,7 +36,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     ///
     /// @throws CorruptLogException when the log is corrupt or marked unusable; nothing is changed
     ///   then
-    /// @throws CorruptSnapshotException when the newest snapshot is corrupt; nothing is changed
+    /// @throws CorruptSnapshotException when the latest snapshot is corrupt; nothing is changed
     ///   then
     public static MemberStores open(LogFiles log, Disk snapshots, boolean isRepairing)
             throws IOException {
@@ -99,17 +99,17 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         }
     }
 
-    /// Reads the newest snapshot, and checks that the log does not begin after it. The log was read
+    /// Reads the latest snapshot, and checks that the log does not begin after it. The log was read
     /// when it was opened.
     ///
     /// @throws CorruptLogException when the log needs a snapshot that is missing
     /// @throws CorruptSnapshotException when the snapshot is corrupt
     public void verify() throws IOException {
         var covered = 0L;
-        try (var newest = snapshots.open()) {
-            if (newest != null) {
-                covered = newest.metadata().last().index();
-                newest.stream().transferTo(OutputStream.nullOutputStream());
+        try (var latest = snapshots.open()) {
+            if (latest != null) {
+                covered = latest.metadata().last().index();
+                latest.stream().transferTo(OutputStream.nullOutputStream());
             }
         }
         var base = log.recovery().log().previous();

@@ -22,12 +22,12 @@ public final class CheckedSnapshotStore implements SnapshotStore {
 
     private final SnapshotStore store;
     private volatile boolean isClosed;
-    private volatile @Nullable SnapshotMetadata newest;
+    private volatile @Nullable SnapshotMetadata latest;
 
     /// Checks `store` from now on.
     public CheckedSnapshotStore(SnapshotStore store) {
         this.store = store;
-        newest();
+        latest();
     }
 
     private static void check(boolean condition, String rule, Supplier<String> seen) {
@@ -50,15 +50,15 @@ public final class CheckedSnapshotStore implements SnapshotStore {
                                 .formatted(metadata.last(), metadata.membership().id()));
     }
 
-    /// The newest snapshot never regresses. Two threads may observe changes in different orders, so
+    /// The latest snapshot never regresses. Two threads may observe changes in different orders, so
     /// the result is compared with what was known before the call.
     @Override
-    public @Nullable SnapshotMetadata newest() {
-        var before = newest;
-        var found = store.newest();
+    public @Nullable SnapshotMetadata latest() {
+        var before = latest;
+        var found = store.latest();
         checkNotBack(before, found);
         if (found != null) {
-            newest = found;
+            latest = found;
         }
         return found;
     }
@@ -67,14 +67,14 @@ public final class CheckedSnapshotStore implements SnapshotStore {
             @Nullable SnapshotMetadata before, @Nullable SnapshotMetadata now) {
         check(
                 before == null || (now != null && SnapshotRules.isNotOlder(now, before)),
-                "the newest snapshot never regresses",
+                "the latest snapshot never regresses",
                 () -> "%s after %s".formatted(now, before));
     }
 
     @Override
     public @Nullable SnapshotFile open() throws IOException {
         checkOpen();
-        var before = newest;
+        var before = latest;
         var file = store.open();
         checkNotBack(before, file == null ? null : file.metadata());
         return file == null ? null : new CheckedFile(file);
@@ -102,7 +102,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
     public SnapshotDraft extend(SnapshotMetadata metadata) throws IOException {
         checkOpen();
         checkMetadata(metadata);
-        var before = SnapshotRules.after(newest(), metadata);
+        var before = SnapshotRules.after(latest(), metadata);
         return new CheckedDraft(metadata, before, store.extend(metadata));
     }
 
@@ -118,13 +118,13 @@ public final class CheckedSnapshotStore implements SnapshotStore {
         return new CheckedIncoming(metadata, id, store.receive(id, metadata));
     }
 
-    /// A finished snapshot must be the newest, or older than the newest.
+    /// A finished snapshot must be the latest, or older than the latest.
     private void checkFinished(SnapshotMetadata metadata) {
-        var found = newest();
+        var found = latest();
         check(
                 found != null && SnapshotRules.isNotOlder(found, metadata),
-                "a finished snapshot is the newest, or older than the newest",
-                () -> "%s was finished, and the newest is %s".formatted(metadata, found));
+                "a finished snapshot is the latest, or older than the latest",
+                () -> "%s was finished, and the latest is %s".formatted(metadata, found));
     }
 
     @Override

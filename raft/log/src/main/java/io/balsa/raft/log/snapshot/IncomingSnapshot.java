@@ -22,7 +22,7 @@ public interface IncomingSnapshot extends AutoCloseable {
     /// @throws IOException when the disk failed; then do the same
     void write(ByteBuffer bytes) throws IOException;
 
-    /// Checks that the snapshot is complete and matches its id, then makes it the newest one, like
+    /// Checks that the snapshot is complete and matches its id, then makes it the latest one, like
     /// [SnapshotDraft#finish()].
     ///
     /// @throws CorruptSnapshotException when it does not match; it is deleted, and the transfer

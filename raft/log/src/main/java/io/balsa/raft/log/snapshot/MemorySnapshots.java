@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
 /// survive a restart, like [io.balsa.raft.log.MemoryLog]. A snapshot can have at most 2 GiB here.
 public final class MemorySnapshots implements SnapshotStore {
     private final Object lock = new Object();
-    private @Nullable Content newest;
+    private @Nullable Content latest;
     private @Nullable Draft draft;
     private @Nullable Partial incoming;
 
@@ -26,23 +26,23 @@ public final class MemorySnapshots implements SnapshotStore {
             SnapshotMetadata metadata, SnapshotId id, byte[] bytes, SnapshotChain chain) {}
 
     @Override
-    public @Nullable SnapshotMetadata newest() {
+    public @Nullable SnapshotMetadata latest() {
         synchronized (lock) {
-            return newest == null ? null : newest.metadata;
+            return latest == null ? null : latest.metadata;
         }
     }
 
     @Override
     public SnapshotChain chain() {
         synchronized (lock) {
-            return newest == null ? SnapshotChain.NONE : newest.chain;
+            return latest == null ? SnapshotChain.NONE : latest.chain;
         }
     }
 
     @Override
     public @Nullable SnapshotFile open() {
         synchronized (lock) {
-            return newest == null ? null : new File(newest);
+            return latest == null ? null : new File(latest);
         }
     }
 
@@ -57,7 +57,7 @@ public final class MemorySnapshots implements SnapshotStore {
     @Override
     public SnapshotDraft extend(SnapshotMetadata metadata) throws IOException {
         synchronized (lock) {
-            var before = newest == null ? null : newest.metadata;
+            var before = latest == null ? null : latest.metadata;
             draft = new Draft(metadata, SnapshotRules.after(before, metadata));
             return draft;
         }
@@ -74,10 +74,10 @@ public final class MemorySnapshots implements SnapshotStore {
         }
     }
 
-    /// Makes a full snapshot the newest one, or appends a delta to the newest one.
+    /// Makes a full snapshot the latest one, or appends a delta to the latest one.
     private void publish(SnapshotMetadata metadata, SnapshotId id, byte[] bytes)
             throws IOException {
-        var before = newest;
+        var before = latest;
         if (before != null && SnapshotRules.isNewer(before.metadata, metadata)) {
             return;
         }
@@ -87,9 +87,9 @@ public final class MemorySnapshots implements SnapshotStore {
             var whole = Arrays.copyOf(present.bytes, present.bytes.length + bytes.length);
             System.arraycopy(bytes, 0, whole, present.bytes.length, bytes.length);
             var chain = present.chain.with(bytes.length);
-            newest = new Content(metadata, present.id.followedBy(id), whole, chain);
+            latest = new Content(metadata, present.id.followedBy(id), whole, chain);
         } else {
-            newest = new Content(metadata, id, bytes, SnapshotChain.base(bytes.length));
+            latest = new Content(metadata, id, bytes, SnapshotChain.base(bytes.length));
         }
     }
 
@@ -101,7 +101,7 @@ public final class MemorySnapshots implements SnapshotStore {
             draft = null;
             publish(finished.metadata, id, bytes);
             if (incoming != null
-                    && !SnapshotRules.isNewer(incoming.metadata, requireNonNull(newest).metadata)) {
+                    && !SnapshotRules.isNewer(incoming.metadata, requireNonNull(latest).metadata)) {
                 incoming = null;
             }
         }

@@ -1,6 +1,6 @@
 package io.balsa.raft.log.snapshot;
 
-/// What the newest snapshot consists of: a base, and the deltas after it.
+/// What the latest snapshot consists of: a base, and the deltas after it.
 ///
 /// @param baseBytes the size of the base
 /// @param deltas how many deltas follow it

@@ -14,9 +14,9 @@ public interface SnapshotDraft extends AutoCloseable {
     /// Writes throw [io.balsa.raft.log.DiskFullException] when there is no space.
     OutputStream stream();
 
-    /// Makes the snapshot durable and then the newest one, atomically. After a crash before this
-    /// returns, the newest one is the old or the new one. If a snapshot of a later entry was
-    /// finished meanwhile, that one stays the newest.
+    /// Makes the snapshot durable and then the latest one, atomically. After a crash before this
+    /// returns, the latest one is the old or the new one. If a snapshot of a later entry was
+    /// finished meanwhile, that one stays the latest.
     ///
     /// @return the id of the whole snapshot; after [SnapshotStore#extend], with what was there
     ///   before

@@ -23,19 +23,19 @@ public final class SnapshotRules {
     /// The index that a delta begun now follows: see [SnapshotId#after].
     ///
     /// @throws IOException when there is no snapshot
-    public static long after(@Nullable SnapshotMetadata newest, SnapshotMetadata delta)
+    public static long after(@Nullable SnapshotMetadata latest, SnapshotMetadata delta)
             throws IOException {
-        if (newest == null) {
+        if (latest == null) {
             throw new IOException("there is no snapshot that a delta could follow");
         }
         // A later snapshot may have arrived since the delta was requested, making it obsolete.
-        return Math.min(newest.last().index(), delta.last().index() - 1);
+        return Math.min(latest.last().index(), delta.last().index() - 1);
     }
 
-    /// Rejects a delta that does not directly follow what `newest` covers.
-    public static void checkFollows(SnapshotId delta, @Nullable SnapshotMetadata newest)
+    /// Rejects a delta that does not directly follow what `latest` covers.
+    public static void checkFollows(SnapshotId delta, @Nullable SnapshotMetadata latest)
             throws IOException {
-        var covered = newest == null ? 0 : newest.last().index();
+        var covered = latest == null ? 0 : latest.last().index();
         if (covered < delta.after()) {
             throw new SnapshotGapException(
                     "the delta %s does not follow a snapshot that covers the entries up to %d"

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 
-/// A member's snapshots: the newest complete one, and unfinished ones.
+/// A member's snapshots: the latest complete one, and unfinished ones.
 ///
 /// A snapshot consists of a base and the deltas after it, all immutable. Its content is their
 /// concatenation; a reader or sender need not know the boundaries.
 ///
-/// The newest snapshot is only ever replaced by one of a later entry, or by other bytes for the
+/// The latest snapshot is only ever replaced by one of a later entry, or by other bytes for the
 /// same entry. The replacement is atomic and durable. One thread at a time may write a snapshot,
-/// and one may receive a snapshot. Any number of threads may read the newest one concurrently.
+/// and one may receive a snapshot. Any number of threads may read the latest one concurrently.
 ///
 /// The store does not know the log. Purge or reset the log only after the snapshot that replaces
 /// the entries is finished.
@@ -22,19 +22,19 @@ import java.io.IOException;
 /// or the data is read. Any other [IOException] affects only the snapshot that it came from; the
 /// store is still usable.
 public interface SnapshotStore extends AutoCloseable {
-    /// The entry and membership of the newest snapshot; null if there is none.
-    @Nullable SnapshotMetadata newest();
+    /// The entry and membership of the latest snapshot; null if there is none.
+    @Nullable SnapshotMetadata latest();
 
-    /// What the newest snapshot consists of.
+    /// What the latest snapshot consists of.
     SnapshotChain chain();
 
-    /// Opens the newest snapshot; null if there is none.
+    /// Opens the latest snapshot; null if there is none.
     ///
     /// @throws CorruptSnapshotException when it is corrupt
     @Nullable SnapshotFile open() throws IOException;
 
-    /// Opens the deltas needed by a member whose newest snapshot covers the entries up to `index`.
-    /// Null if they are unavailable, or not smaller than the newest snapshot.
+    /// Opens the deltas needed by a member whose latest snapshot covers the entries up to `index`.
+    /// Null if they are unavailable, or not smaller than the latest snapshot.
     ///
     /// @throws CorruptSnapshotException when they are corrupt
     default @Nullable SnapshotFile openAfter(long index) throws IOException {
@@ -46,8 +46,8 @@ public interface SnapshotStore extends AutoCloseable {
     /// @throws io.balsa.raft.log.DiskFullException when there is no space
     SnapshotDraft begin(SnapshotMetadata metadata) throws IOException;
 
-    /// Begins to write a delta: what follows the content of the newest snapshot in the next one. An
-    /// earlier unfinished draft is deleted. If a later snapshot becomes the newest meanwhile, the
+    /// Begins to write a delta: what follows the content of the latest snapshot in the next one. An
+    /// earlier unfinished draft is deleted. If a later snapshot becomes the latest meanwhile, the
     /// delta follows that, so it may repeat what is there.
     ///
     /// @throws IOException when there is no snapshot
@@ -59,7 +59,7 @@ public interface SnapshotStore extends AutoCloseable {
     /// counted and must be resent. Only one transfer is in progress at a time, so the data of any
     /// other snapshot is deleted.
     ///
-    /// Received deltas follow the newest snapshot. [IncomingSnapshot#finish()] fails if there is a
+    /// Received deltas follow the latest snapshot. [IncomingSnapshot#finish()] fails if there is a
     /// gap between them.
     ///
     /// @param metadata the last entry and the membership of the snapshot; `metadata.last()` equals

@@ -41,7 +41,7 @@ final class AppliedState<R> {
     /// Resumes at the last entry that a durable state machine has applied. The membership at that
     /// entry is in the log or, if it was purged, in the snapshot.
     ///
-    /// @return the newest snapshot if it is ahead and must be restored first; otherwise null
+    /// @return the latest snapshot if it is ahead and must be restored first; otherwise null
     @Nullable SnapshotMetadata resume(PersistedState found) {
         var last = found.applied();
         var snapshot = found.snapshot();

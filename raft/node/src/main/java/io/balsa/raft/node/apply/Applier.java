@@ -63,7 +63,7 @@ import java.util.function.Consumer;
 /// **Failures and crashes.** An exception from the state machine or a store stops the lane
 /// immediately, because the state may be inconsistent, and fails the member. An exception from a
 /// query fails only that read. The lane persists nothing itself: after a crash, it resumes from the
-/// later of the newest snapshot and a durable state machine's last applied entry, and replays the
+/// later of the latest snapshot and a durable state machine's last applied entry, and replays the
 /// log as the commit index becomes known. For the same reason, a shutdown may abandon queued work
 /// after a short grace period; [#failAll] then fails the remaining futures.
 public final class Applier<R> {
@@ -83,7 +83,7 @@ public final class Applier<R> {
         /// Apply entries up to `index`. If `entries` is null, read them from disk.
         record Apply<R>(long index, @Nullable List<Entry> entries) implements Work<R> {}
 
-        /// Restore the newest snapshot, which covers at least `metadata`.
+        /// Restore the latest snapshot, which covers at least `metadata`.
         record Restore<R>(SnapshotMetadata metadata) implements Work<R> {}
 
         /// Check whether a snapshot is due.
@@ -362,7 +362,7 @@ public final class Applier<R> {
         }
     }
 
-    /// The newest snapshot may be newer than the requested one; it then covers more committed
+    /// The latest snapshot may be newer than the requested one; it then covers more committed
     /// entries.
     private void onRestore(SnapshotMetadata metadata) throws IOException {
         if (metadata.last().index() <= state.index()) {

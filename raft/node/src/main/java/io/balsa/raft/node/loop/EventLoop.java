@@ -55,7 +55,7 @@ import java.util.List;
 ///
 /// **Failures and crashes.** The loop holds no durable state. A crash loses queued requests and
 /// unfinished writes, which this member has not acknowledged; [RestoredState] rebuilds the core's
-/// state from the log and the newest snapshot. An exception in an iteration stops the member
+/// state from the log and the latest snapshot. An exception in an iteration stops the member
 /// ([FailFastRuntime]), and [#failAll] then fails pending requests with an error that says whether
 /// they may have been applied.
 final class EventLoop<R> {

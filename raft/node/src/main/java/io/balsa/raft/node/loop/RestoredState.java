@@ -18,7 +18,7 @@ import java.io.UncheckedIOException;
 
 /// A member's persistent state at startup, after crash recovery.
 ///
-/// To install a snapshot, a member first makes it the newest one and then resets the log. After a
+/// To install a snapshot, a member first makes it the latest one and then resets the log. After a
 /// crash between the two steps, the log does not contain the snapshot's last entry, and recovery
 /// performs the second step.
 ///
@@ -48,8 +48,8 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
         var recovery = store.recovery();
         var ballot = recovery.ballot();
         var log = recovery.log();
-        var newest = snapshots == null ? null : snapshots.newest();
-        var last = newest == null ? EntryId.NONE : newest.last();
+        var latest = snapshots == null ? null : snapshots.latest();
+        var last = latest == null ? EntryId.NONE : latest.last();
         new Found(ballot, log, last, applied).check();
         if (!Found.holds(log, last)) {
             ballot = atLeast(last.term(), ballot);
@@ -58,7 +58,7 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
             log = LogSlice.empty(last);
         }
         return new RestoredState(
-                new PersistedState(ballot, log, newest, applied), recovery.sizes());
+                new PersistedState(ballot, log, latest, applied), recovery.sizes());
     }
 
     /// The ballot may be older than the snapshot's term.
@@ -73,10 +73,10 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
     /// copy or from another member.
     ///
     /// Three entries are known to be committed: the one before the start of the log, the last one
-    /// of the newest snapshot, and the last one that a durable state machine has applied. They
+    /// of the latest snapshot, and the last one that a durable state machine has applied. They
     /// belong to one history, so their terms do not decrease (Log Matching, §5.3).
     ///
-    /// @param snapshot the last entry of the newest snapshot; [EntryId#NONE] if there is none
+    /// @param snapshot the last entry of the latest snapshot; [EntryId#NONE] if there is none
     /// @param applied the state machine's last applied entry; [EntryId#NONE] if it is in memory
     private record Found(Ballot ballot, LogSlice log, EntryId snapshot, EntryId applied) {
         private static final String REMEDY =
@@ -125,7 +125,7 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
             }
             if (contradict(base, snapshot)) {
                 throw corruption(
-                        ("the log starts after entry %s, but the newest snapshot ends with"
+                        ("the log starts after entry %s, but the latest snapshot ends with"
                                         + " entry %s: they cannot both have been committed")
                                 .formatted(base, snapshot),
                         REMEDY);
@@ -136,7 +136,7 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
         private void checkCovered() throws CorruptLogException {
             if (contradict(applied, snapshot)) {
                 throw corruption(
-                        ("the state machine has applied entry %s, but the newest"
+                        ("the state machine has applied entry %s, but the latest"
                                         + " snapshot ends with entry %s: they cannot both have been"
                                         + " committed")
                                 .formatted(applied, snapshot),
@@ -157,7 +157,7 @@ public record RestoredState(PersistedState state, EntrySizeTable sizes) {
             if (!holds(log, snapshot)) {
                 throw corruption(
                         ("the state machine has applied entry %s, which the log"
-                                        + " holds, but the newest snapshot ends with entry %s,"
+                                        + " holds, but the latest snapshot ends with entry %s,"
                                         + " which the log does not hold")
                                 .formatted(applied, snapshot),
                         MACHINE_REMEDY);

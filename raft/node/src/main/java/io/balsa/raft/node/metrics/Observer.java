@@ -31,7 +31,7 @@ public interface Observer {
     /// The state machine has applied a command. Its future is completed next.
     default void onApplied(Entry command) {}
 
-    /// A merge of the newest snapshot's deltas has succeeded or failed.
+    /// A merge of the latest snapshot's deltas has succeeded or failed.
     default void onMerge(SnapshotMerge merge) {}
 
     /// The state machine is restored from a snapshot.

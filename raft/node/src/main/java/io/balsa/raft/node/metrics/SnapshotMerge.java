@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
 
-/// An attempt to merge the deltas of the newest snapshot into a new base.
+/// An attempt to merge the deltas of the latest snapshot into a new base.
 ///
 /// @param retries how many attempts failed before, for the same snapshot
 /// @param nanos how long it took

@@ -27,7 +27,7 @@ import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/// Merges the deltas of the newest snapshot into a new base, using only the files. Runs on the
+/// Merges the deltas of the latest snapshot into a new base, using only the files. Runs on the
 /// snapshot lane, after a snapshot was taken.
 ///
 /// A merge that a restart interrupted is retried only after the next snapshot, so one that crashes
@@ -45,7 +45,7 @@ final class BackgroundMerge {
     private final LongSupplier clock;
     private final BooleanSupplier isStopping;
 
-    /// The newest snapshot at the last check.
+    /// The latest snapshot at the last check.
     private @Nullable SnapshotMetadata seen;
 
     private long baseWrittenAt;
@@ -63,7 +63,7 @@ final class BackgroundMerge {
         this.observer = environment.observer;
         this.clock = environment.clock;
         this.isStopping = environment.isStopping;
-        this.seen = store.newest();
+        this.seen = store.latest();
         this.baseWrittenAt = clock.getAsLong();
     }
 
@@ -73,9 +73,9 @@ final class BackgroundMerge {
     /// Merges if a merge is due. Returns the time of the next call.
     long run() {
         var now = clock.getAsLong();
-        var newest = store.newest();
-        if (newest != null && !newest.equals(seen)) {
-            seen = newest;
+        var latest = store.latest();
+        if (latest != null && !latest.equals(seen)) {
+            seen = latest;
             failures = 0;
             dueAt = now;
             if (store.chain().deltas() == 0) {
@@ -102,7 +102,7 @@ final class BackgroundMerge {
                     .addKeyValue("trigger", trigger.label())
                     .addKeyValue("retries", failures)
                     .log(
-                            "merged the newest snapshot: {} bytes in {} ms",
+                            "merged the latest snapshot: {} bytes in {} ms",
                             bytes,
                             NANOSECONDS.toMillis(nanos));
             observer.onMerge(new SnapshotMerge(trigger, failures, nanos, bytes, null));
@@ -136,7 +136,7 @@ final class BackgroundMerge {
                 .addKeyValue("retries", failures)
                 .setCause(reason)
                 .log(
-                        "{}: could not merge the deltas of the newest snapshot: {}. No"
+                        "{}: could not merge the deltas of the latest snapshot: {}. No"
                                 + " data is lost; retrying {}",
                         failure,
                         reason.getMessage(),

@@ -71,7 +71,7 @@ final class OutgoingSnapshot implements AutoCloseable {
 
     /// Whether `ack` is the first position report of a receiver that may need only deltas.
     boolean isFirst(SnapshotAck ack) {
-        return !isKnown && !file.id().isDelta() && ack.newestIndex() > 0;
+        return !isKnown && !file.id().isDelta() && ack.latestIndex() > 0;
     }
 
     boolean isAbout(SnapshotAck ack) {

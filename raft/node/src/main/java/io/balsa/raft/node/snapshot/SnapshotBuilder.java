@@ -56,7 +56,7 @@ public final class SnapshotBuilder {
 
     /// A view that is waiting to be written.
     ///
-    /// @param isDelta whether the view holds only the changes since the newest snapshot
+    /// @param isDelta whether the view holds only the changes since the latest snapshot
     /// @param callers the futures of the requests for it
     private record PendingView(
             SnapshotMetadata metadata,
@@ -85,7 +85,7 @@ public final class SnapshotBuilder {
         return future;
     }
 
-    /// Counts the entries that a durable state machine has applied since the newest snapshot,
+    /// Counts the entries that a durable state machine has applied since the latest snapshot,
     /// because they are not applied again. Called before the lanes start.
     public void countApplied(PersistedState found, EntrySizeTable sizes) {
         var metadata = found.snapshot();
@@ -117,13 +117,13 @@ public final class SnapshotBuilder {
             return;
         }
         isPeriodElapsed = false;
-        var newest = store.newest();
-        var covered = newest == null ? EntryId.NONE : newest.last();
+        var latest = store.latest();
+        var covered = latest == null ? EntryId.NONE : latest.last();
         if (covered.index() >= metadata.last().index()) {
             complete(takeRequested(), covered);
             return;
         }
-        var delta = newest == null || hasNoViews ? null : machine.delta();
+        var delta = latest == null || hasNoViews ? null : machine.delta();
         if (delta == null
                 && !isRequested
                 && !policy.isFullSnapshotDue(entries, bytes, store.chain().baseBytes())) {

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// Receives a snapshot, chunk by chunk, and reports to the core when all of it is on disk. Runs on
 /// the transfer lane only.
 ///
-/// The snapshot becomes the newest one before the core has decided to install it. This does no
+/// The snapshot becomes the latest one before the core has decided to install it. This does no
 /// harm, because a snapshot contains only committed entries. If the member restarts in between, it
 /// installs the snapshot then.
 final class SnapshotReceiver {
@@ -45,10 +45,10 @@ final class SnapshotReceiver {
             return;
         }
         term = chunk.term();
-        var newest = store.newest();
-        if (newest != null && newest.last().index() >= chunk.id().last().index()) {
+        var latest = store.latest();
+        if (latest != null && latest.last().index() >= chunk.id().last().index()) {
             acknowledge(from, chunk, chunk.id().bytes(), Outcome.COMPLETE);
-            report.accept(new Event.SnapshotReceived(from, chunk.term(), newest));
+            report.accept(new Event.SnapshotReceived(from, chunk.term(), latest));
             return;
         }
         try {
@@ -61,7 +61,7 @@ final class SnapshotReceiver {
     }
 
     private void logFailure(MemberId from, SnapshotChunk chunk, IOException reason) {
-        new InstallFailure(reason, chunk.id().after(), newestIndex())
+        new InstallFailure(reason, chunk.id().after(), latestIndex())
                 .addTo(LOG.atWarn())
                 .log(
                         "cannot receive snapshot {} from member {}: {}",
@@ -100,12 +100,12 @@ final class SnapshotReceiver {
     }
 
     private void acknowledge(MemberId to, SnapshotChunk chunk, long received, Outcome outcome) {
-        link.send(to, new SnapshotAck(chunk.term(), chunk.id(), received, outcome, newestIndex()));
+        link.send(to, new SnapshotAck(chunk.term(), chunk.id(), received, outcome, latestIndex()));
     }
 
-    private long newestIndex() {
-        var newest = store.newest();
-        return newest == null ? 0 : newest.last().index();
+    private long latestIndex() {
+        var latest = store.latest();
+        return latest == null ? 0 : latest.last().index();
     }
 
     /// Closes the transfer in progress. Its data is kept, so that it can be resumed.

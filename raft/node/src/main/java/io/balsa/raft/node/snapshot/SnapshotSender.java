@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Sends the newest snapshot to members that need it, a few at a time and within the rate limit.
+/// Sends the latest snapshot to members that need it, a few at a time and within the rate limit.
 /// Runs on the transfer lane only.
 ///
 /// A transfer runs to completion even if a newer snapshot appears, unless the receiver is
@@ -129,7 +129,7 @@ final class SnapshotSender {
             return false;
         }
         try {
-            var deltas = store.openAfter(ack.newestIndex());
+            var deltas = store.openAfter(ack.latestIndex());
             if (deltas == null) {
                 return false;
             }
@@ -200,7 +200,7 @@ final class SnapshotSender {
             LOG.info("sending snapshot {} to member {}", file.id(), to);
             active.put(to, new OutgoingSnapshot(to, term, file, limits));
         } catch (IOException e) {
-            LOG.error("cannot send the newest snapshot to member {}: {}", to, e.getMessage());
+            LOG.error("cannot send the latest snapshot to member {}: {}", to, e.getMessage());
             report.accept(new Event.SnapshotFailed(to));
         }
     }

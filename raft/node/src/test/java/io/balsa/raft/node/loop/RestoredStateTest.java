@@ -167,10 +167,10 @@ class RestoredStateTest {
         disk.logBehind(BASE, new Ballot(4, null), commands(BASE, 3, 3));
 
         snapshot(metadata(2, 5));
-        assertRejected("after entry 3/5, but the newest snapshot ends with entry 2/5");
+        assertRejected("after entry 3/5, but the latest snapshot ends with entry 2/5");
 
         snapshot(metadata(4, 5));
-        assertRejected("after entry 3/5, but the newest snapshot ends with entry 4/5");
+        assertRejected("after entry 3/5, but the latest snapshot ends with entry 4/5");
     }
 
     /// Both are committed, so the term cannot fall from one to the other.
@@ -179,7 +179,7 @@ class RestoredStateTest {
         disk.logBehind(BASE, new Ballot(3, null), commands(BASE, 3, 3));
         snapshot(metadata(2, 9));
 
-        assertRejected("after entry 3/5, but the newest snapshot ends with entry 2/9");
+        assertRejected("after entry 3/5, but the latest snapshot ends with entry 2/9");
     }
 
     @Test

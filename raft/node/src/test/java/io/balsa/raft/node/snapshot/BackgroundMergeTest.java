@@ -223,8 +223,8 @@ class BackgroundMergeTest {
         }
 
         @Override
-        public @Nullable SnapshotMetadata newest() {
-            return store.newest();
+        public @Nullable SnapshotMetadata latest() {
+            return store.latest();
         }
 
         @Override

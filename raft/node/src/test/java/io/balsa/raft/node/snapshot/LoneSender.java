@@ -53,7 +53,7 @@ final class LoneSender {
         takeSnapshot(new EntryId(2, 9));
     }
 
-    /// Takes a snapshot, which becomes the newest one.
+    /// Takes a snapshot, which becomes the latest one.
     void takeSnapshot(EntryId last) {
         var membership = new MembershipEntry(new EntryId(1, 1), LocalGroup.voters(4));
         try (var draft = store.begin(new SnapshotMetadata(last, membership))) {
@@ -68,8 +68,8 @@ final class LoneSender {
         return now;
     }
 
-    /// The newest snapshot.
-    SnapshotId newest() {
+    /// The latest snapshot.
+    SnapshotId latest() {
         try (var file = requireNonNull(store.open())) {
             return file.id();
         } catch (IOException e) {
@@ -93,7 +93,7 @@ final class LoneSender {
     }
 
     void acknowledge(MemberId from, long received, Outcome outcome) {
-        acknowledge(from, new SnapshotAck(TERM, newest(), received, outcome, 0));
+        acknowledge(from, new SnapshotAck(TERM, latest(), received, outcome, 0));
     }
 
     /// Forgets earlier messages.

@@ -45,7 +45,7 @@ class SnapshotOutageTest {
         var sender =
                 new LoneSender(
                         LIMITS.withAttemptsMax(SnapshotTransferLimits.DEFAULT.attemptsMax()));
-        var id = sender.newest();
+        var id = sender.latest();
         sender.begin(TWO);
         sender.run();
         sender.acknowledge(TWO, 4_000, Outcome.RECEIVED);
@@ -61,7 +61,7 @@ class SnapshotOutageTest {
     }
 
     @Test
-    void restartsWithTheNewestOnceItHasGivenUp() {
+    void restartsWithTheLatestOnceItHasGivenUp() {
         var sender = new LoneSender(LIMITS);
         sender.begin(TWO);
         sender.run();
@@ -73,25 +73,25 @@ class SnapshotOutageTest {
         sender.begin(TWO);
         sender.run();
 
-        assertThat(sender.progress()).containsEntry(TWO, new SnapshotTransfer(sender.newest(), 0));
+        assertThat(sender.progress()).containsEntry(TWO, new SnapshotTransfer(sender.latest(), 0));
     }
 
-    /// The entries after the old snapshot are gone, so its receiver would need the newest one next
+    /// The entries after the old snapshot are gone, so its receiver would need the latest one next
     /// anyway.
     @Test
-    void restartsWithTheNewestWhenTheLogDoesNotReachBackToItsSnapshot() {
+    void restartsWithTheLatestWhenTheLogDoesNotReachBackToItsSnapshot() {
         var sender = new LoneSender(LIMITS);
         sender.begin(TWO);
         sender.run();
         sender.acknowledge(TWO, 4_000, Outcome.RECEIVED);
-        var old = sender.newest();
+        var old = sender.latest();
         sender.takeSnapshot(LATER);
 
         sender.purge(old.last().index());
         assertThat(sender.progress()).containsEntry(TWO, new SnapshotTransfer(old, 4_000));
         sender.purge(old.last().index() + 1);
 
-        assertThat(sender.progress()).containsEntry(TWO, new SnapshotTransfer(sender.newest(), 0));
+        assertThat(sender.progress()).containsEntry(TWO, new SnapshotTransfer(sender.latest(), 0));
         assertThat(sender.reports()).isEmpty();
     }
 

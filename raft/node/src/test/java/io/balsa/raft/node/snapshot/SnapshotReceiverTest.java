@@ -68,7 +68,7 @@ class SnapshotReceiverTest {
 
         assertThat(responses.getLast()).isEqualTo(ack(3_000, Outcome.COMPLETE));
         assertThat(reports).containsExactly(new Event.SnapshotReceived(ONE, TERM, MARK));
-        assertThat(store.newest()).isEqualTo(MARK);
+        assertThat(store.latest()).isEqualTo(MARK);
     }
 
     @Test
@@ -128,7 +128,7 @@ class SnapshotReceiverTest {
         content[2_999] ^= 1;
         receive(chunk(0, 3_000));
         assertThat(responses.getLast()).isEqualTo(ack(0, Outcome.REJECTED));
-        assertThat(store.newest()).isNull();
+        assertThat(store.latest()).isNull();
 
         content[2_999] = right;
         receive(chunk(0, 0));
@@ -180,8 +180,8 @@ class SnapshotReceiverTest {
     }
 
     private SnapshotAck ack(long received, Outcome outcome) {
-        var newestIndex = outcome == Outcome.COMPLETE ? MARK.last().index() : 0;
-        return new SnapshotAck(TERM, id, received, outcome, newestIndex);
+        var latestIndex = outcome == Outcome.COMPLETE ? MARK.last().index() : 0;
+        return new SnapshotAck(TERM, id, received, outcome, latestIndex);
     }
 
     private final class RecordingLink implements Transport.Link {
@@ -201,8 +201,8 @@ class SnapshotReceiverTest {
         private boolean hasSpace = true;
 
         @Override
-        public @Nullable SnapshotMetadata newest() {
-            return store.newest();
+        public @Nullable SnapshotMetadata latest() {
+            return store.latest();
         }
 
         @Override

@@ -50,7 +50,7 @@ class SnapshotSenderTest {
 
         assertThat(sender.positions(TWO)).containsExactly(4_000L, 5_000L, 6_000L);
         assertThat(sender.progress())
-                .containsEntry(TWO, new SnapshotTransfer(sender.newest(), 4_000));
+                .containsEntry(TWO, new SnapshotTransfer(sender.latest(), 4_000));
     }
 
     @Test
@@ -168,7 +168,7 @@ class SnapshotSenderTest {
     void ignoresAcknowledgementsOfAnEarlierTerm() {
         var sender = begun();
 
-        var id = sender.newest();
+        var id = sender.latest();
         sender.acknowledge(TWO, new SnapshotAck(TERM - 1, id, 4_000, Outcome.RECEIVED, 0));
 
         assertThat(sender.positions(TWO)).isEmpty();
@@ -179,7 +179,7 @@ class SnapshotSenderTest {
         try (var store = DiskSnapshots.open(FileDisk.open(directory))) {
             var sender = new LoneSender(LIMITS, store);
             var last = new EntryId(2, 15);
-            var membership = requireNonNull(store.newest()).membership();
+            var membership = requireNonNull(store.latest()).membership();
             try (var delta = store.extend(new SnapshotMetadata(last, membership))) {
                 delta.stream().write(new byte[500]);
                 delta.finish();
@@ -189,7 +189,7 @@ class SnapshotSenderTest {
             var bytes = Files.readAllBytes(file);
             bytes[bytes.length - 250] ^= 1;
             Files.write(file, bytes);
-            var first = new SnapshotAck(TERM, sender.newest(), 0, Outcome.RECEIVED, 9);
+            var first = new SnapshotAck(TERM, sender.latest(), 0, Outcome.RECEIVED, 9);
             sender.begin(TWO);
             sender.run();
             sender.acknowledge(TWO, first);
@@ -201,7 +201,7 @@ class SnapshotSenderTest {
             sender.run();
             sender.acknowledge(TWO, first);
 
-            assertThat(sender.sentTo(TWO).getFirst().id()).isEqualTo(sender.newest());
+            assertThat(sender.sentTo(TWO).getFirst().id()).isEqualTo(sender.latest());
         }
     }
 
@@ -213,13 +213,13 @@ class SnapshotSenderTest {
                     store.extend(
                             new SnapshotMetadata(
                                     new EntryId(2, 15),
-                                    requireNonNull(store.newest()).membership()))) {
+                                    requireNonNull(store.latest()).membership()))) {
                 delta.stream().write(new byte[500]);
                 delta.finish();
             }
             sender.begin(TWO);
             sender.run();
-            var whole = sender.newest();
+            var whole = sender.latest();
 
             sender.acknowledge(TWO, new SnapshotAck(TERM, whole, 0, Outcome.RECEIVED, 8));
             assertThat(sender.sentTo(TWO).getFirst().id()).isEqualTo(whole);

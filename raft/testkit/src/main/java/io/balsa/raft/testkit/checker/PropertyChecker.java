@@ -54,7 +54,7 @@ public final class PropertyChecker {
 
     /// A member has opened its stores.
     ///
-    /// @param snapshot its newest snapshot; null if it has none
+    /// @param snapshot its latest snapshot; null if it has none
     public void onStarted(
             MemberId member,
             RecoveredLog recovery,

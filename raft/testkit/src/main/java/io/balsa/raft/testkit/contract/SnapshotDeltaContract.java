@@ -38,11 +38,11 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
 
             assertThat(id)
                     .isEqualTo(new SnapshotId(after, metadata.last(), bytes, checksum(delta)));
-            assertNewest(metadata, content);
+            assertLatest(metadata, content);
         }
         assertThat(store().chain()).isEqualTo(new SnapshotChain(100_000, 4, 365_533));
         reopen();
-        assertNewest(metadata(1, index), content);
+        assertLatest(metadata(1, index), content);
     }
 
     @Test
@@ -73,13 +73,13 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
         try (var old = requireNonNull(store().open())) {
             write(metadata(1, 20), noise(500));
 
-            assertNewest(metadata(1, 20), noise(500));
+            assertLatest(metadata(1, 20), noise(500));
             assertThat(store().chain()).isEqualTo(SnapshotChain.base(500));
             assertThat(old.stream().readAllBytes()).isEqualTo(joined(noise(1_000), noise(2_000)));
         }
         extend(metadata(1, 30), noise(10));
         reopen();
-        assertNewest(metadata(1, 30), joined(noise(500), noise(10)));
+        assertLatest(metadata(1, 30), joined(noise(500), noise(10)));
     }
 
     @Test
@@ -99,9 +99,9 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
             incoming.finish();
             delta.finish();
         }
-        assertNewest(metadata(1, 30), joined(received, noise(10)));
+        assertLatest(metadata(1, 30), joined(received, noise(10)));
         reopen();
-        assertNewest(metadata(1, 30), joined(received, noise(10)));
+        assertLatest(metadata(1, 30), joined(received, noise(10)));
     }
 
     private IncomingSnapshot receiveDelta(long after, SnapshotMetadata metadata, byte[] content)
@@ -124,7 +124,7 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
             incoming.finish();
         }
         reopen();
-        assertNewest(metadata(1, 30), joined(noise(1_000), noise(100), delta));
+        assertLatest(metadata(1, 30), joined(noise(1_000), noise(100), delta));
     }
 
     @Test
@@ -136,7 +136,7 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
             assertThatThrownBy(incoming::finish).isInstanceOf(SnapshotGapException.class);
         }
         reopen();
-        assertNewest(metadata(1, 10), noise(1_000));
+        assertLatest(metadata(1, 10), noise(1_000));
     }
 
     @Test
@@ -149,6 +149,6 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
             incoming.finish();
             delta.finish();
         }
-        assertNewest(metadata(1, 20), received);
+        assertLatest(metadata(1, 20), received);
     }
 }

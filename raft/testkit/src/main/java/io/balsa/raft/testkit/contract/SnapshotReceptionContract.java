@@ -22,12 +22,12 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
         try (var incoming = receive(metadata(3, 10), content)) {
             assertThat(incoming.received()).isZero();
             feed(incoming, content, content.length);
-            assertThat(store().newest()).isNull();
+            assertThat(store().latest()).isNull();
             incoming.finish();
         }
-        assertNewest(metadata(3, 10), content);
+        assertLatest(metadata(3, 10), content);
         reopen();
-        assertNewest(metadata(3, 10), content);
+        assertLatest(metadata(3, 10), content);
     }
 
     @Test
@@ -43,7 +43,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
             feed(incoming, content, content.length);
             incoming.finish();
         }
-        assertNewest(metadata(3, 10), content);
+        assertLatest(metadata(3, 10), content);
     }
 
     @Test
@@ -53,13 +53,13 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
             feed(incoming, content, 700_000);
         }
         reopen();
-        assertThat(store().newest()).isNull();
+        assertThat(store().latest()).isNull();
         try (var incoming = receive(metadata(3, 10), content)) {
             assertThat(incoming.received()).isBetween(600_000L, 700_000L);
             feed(incoming, content, content.length);
             incoming.finish();
         }
-        assertNewest(metadata(3, 10), content);
+        assertLatest(metadata(3, 10), content);
     }
 
     @Test
@@ -74,7 +74,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
             feed(incoming, second, second.length);
             incoming.finish();
         }
-        assertNewest(metadata(3, 10), second);
+        assertLatest(metadata(3, 10), second);
     }
 
     @Test
@@ -87,7 +87,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
             feed(incoming, changed, changed.length);
             assertThatThrownBy(incoming::finish).isInstanceOf(CorruptSnapshotException.class);
         }
-        assertNewest(metadata(1, 5), noise(5));
+        assertLatest(metadata(1, 5), noise(5));
         try (var incoming = receive(metadata(3, 10), content)) {
             assertThat(incoming.received()).isZero();
         }
@@ -104,7 +104,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
             feed(incoming, content, 1_000);
             incoming.finish();
         }
-        assertNewest(metadata(3, 10), content);
+        assertLatest(metadata(3, 10), content);
     }
 
     @Test

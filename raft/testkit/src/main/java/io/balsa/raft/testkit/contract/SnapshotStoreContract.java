@@ -28,7 +28,7 @@ import java.util.SplittableRandom;
 public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
     @Test
     void startsWithoutASnapshot() throws IOException {
-        assertThat(store().newest()).isNull();
+        assertThat(store().latest()).isNull();
         assertThat(store().open()).isNull();
     }
 
@@ -40,7 +40,7 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
             var metadata = metadata(1, ++index);
             var id = write(metadata, content);
             assertThat(id).isEqualTo(new SnapshotId(metadata.last(), bytes, checksum(content)));
-            assertNewest(metadata, content);
+            assertLatest(metadata, content);
         }
     }
 
@@ -59,7 +59,7 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
             }
             draft.finish();
         }
-        assertNewest(metadata(1, 10), content);
+        assertLatest(metadata(1, 10), content);
     }
 
     @Test
@@ -86,11 +86,11 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
         try (var draft = store().begin(metadata(1, 20))) {
             draft.stream().write(noise(70_000));
             draft.stream().close();
-            assertNewest(metadata(1, 10), old);
+            assertLatest(metadata(1, 10), old);
         }
-        assertNewest(metadata(1, 10), old);
+        assertLatest(metadata(1, 10), old);
         reopen();
-        assertNewest(metadata(1, 10), old);
+        assertLatest(metadata(1, 10), old);
     }
 
     @Test
@@ -101,7 +101,7 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
             }
             draft.finish();
         }
-        assertNewest(metadata(1, 10), noise(10));
+        assertLatest(metadata(1, 10), noise(10));
     }
 
     @Test
@@ -111,29 +111,29 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
         try (var second = store().begin(metadata(1, 20))) {
             assertThatThrownBy(first::finish).isInstanceOf(IOException.class);
             first.close();
-            assertThat(store().newest()).isNull();
+            assertThat(store().latest()).isNull();
             second.stream().write(noise(20));
             second.finish();
         }
-        assertNewest(metadata(1, 20), noise(20));
+        assertLatest(metadata(1, 20), noise(20));
     }
 
     @Test
     void movesToLaterEntriesAndNeverBack() throws IOException {
         write(metadata(1, 10), noise(10));
         write(metadata(2, 20), noise(20));
-        assertNewest(metadata(2, 20), noise(20));
+        assertLatest(metadata(2, 20), noise(20));
         write(metadata(1, 15), noise(15));
-        assertNewest(metadata(2, 20), noise(20));
+        assertLatest(metadata(2, 20), noise(20));
         reopen();
-        assertNewest(metadata(2, 20), noise(20));
+        assertLatest(metadata(2, 20), noise(20));
     }
 
     @Test
     void takesOtherBytesForTheSameEntry() throws IOException {
         write(metadata(1, 10), noise(10));
         write(metadata(1, 10), noise(11));
-        assertNewest(metadata(1, 10), noise(11));
+        assertLatest(metadata(1, 10), noise(11));
     }
 
     @Test
@@ -160,7 +160,7 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
             incoming.finish();
             draft.finish();
         }
-        assertNewest(metadata(1, 20), content);
+        assertLatest(metadata(1, 20), content);
     }
 
     @Test

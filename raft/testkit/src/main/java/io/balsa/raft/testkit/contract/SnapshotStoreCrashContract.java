@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.contract;
 
 import static io.balsa.raft.testkit.contract.SnapshotWorkload.CONTENT_BYTES;
-import static io.balsa.raft.testkit.contract.SnapshotWorkload.newest;
+import static io.balsa.raft.testkit.contract.SnapshotWorkload.latest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,7 +71,7 @@ public abstract class SnapshotStoreCrashContract {
         try (var store = checked(disk)) {
             var found = workload.assertIsPossible(store);
             workload.receive(store, 3, CONTENT_BYTES);
-            assertThat(newest(store)).isEqualTo(3);
+            assertThat(latest(store)).isEqualTo(3);
             return found;
         }
     }
@@ -100,12 +100,12 @@ public abstract class SnapshotStoreCrashContract {
             disk.limitCapacity(used);
             while (isRejected(() -> workload.write(store, 2))) {
                 assertThat(disk.usedBytes()).isLessThanOrEqualTo(used);
-                assertThat(newest(store)).isEqualTo(1);
+                assertThat(latest(store)).isEqualTo(1);
                 capacity += CAPACITY_STEP_BYTES;
                 disk.limitCapacity(used + capacity);
             }
             assertThat(capacity).as("the disk space that a snapshot needs").isPositive();
-            assertThat(newest(store)).isEqualTo(2);
+            assertThat(latest(store)).isEqualTo(2);
         }
     }
 
@@ -119,12 +119,12 @@ public abstract class SnapshotStoreCrashContract {
             var capacity = 0;
             disk.limitCapacity(used);
             while (isRejected(() -> workload.receive(store, 2, CONTENT_BYTES))) {
-                assertThat(newest(store)).isEqualTo(1);
+                assertThat(latest(store)).isEqualTo(1);
                 capacity += CAPACITY_STEP_BYTES;
                 disk.limitCapacity(used + capacity);
             }
             assertThat(capacity).as("the disk space that a snapshot needs").isPositive();
-            assertThat(newest(store)).isEqualTo(2);
+            assertThat(latest(store)).isEqualTo(2);
         }
     }
 
@@ -156,7 +156,7 @@ public abstract class SnapshotStoreCrashContract {
             workload.assertIsPossible(store);
             workload.run(store);
         }
-        assertThat(newest(store)).isEqualTo(3);
+        assertThat(latest(store)).isEqualTo(3);
     }
 
     @Test
@@ -169,7 +169,7 @@ public abstract class SnapshotStoreCrashContract {
         var good = 0;
         for (var i = 0; i < 300; i++) {
             try (var store = checked(disk)) {
-                assertThat(newest(store)).isEqualTo(1);
+                assertThat(latest(store)).isEqualTo(1);
                 good++;
             } catch (IOException reported) {
                 assertThat(reported).isNotInstanceOf(PowerFailure.class);
@@ -189,7 +189,7 @@ public abstract class SnapshotStoreCrashContract {
             }
             disk.flipAnyBit();
             try (var store = checked(disk)) {
-                assertThat(newest(store)).isEqualTo(2);
+                assertThat(latest(store)).isEqualTo(2);
             } catch (CorruptSnapshotException expected) {
                 corrupted++;
             }
@@ -208,7 +208,7 @@ public abstract class SnapshotStoreCrashContract {
             disk.flipAnyBit();
             try (var store = checked(disk)) {
                 workload.receive(store, 3, CONTENT_BYTES);
-                assertThat(newest(store)).isEqualTo(3);
+                assertThat(latest(store)).isEqualTo(3);
             }
         }
     }

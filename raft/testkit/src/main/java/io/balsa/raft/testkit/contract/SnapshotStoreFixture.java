@@ -32,7 +32,7 @@ public abstract class SnapshotStoreFixture extends StoreFixture<SnapshotStore> {
         }
     }
 
-    /// Writes `content` after that of the newest snapshot.
+    /// Writes `content` after that of the latest snapshot.
     final SnapshotId extend(SnapshotMetadata metadata, byte[] content) throws IOException {
         try (var draft = store().extend(metadata)) {
             draft.stream().write(content);
@@ -53,8 +53,8 @@ public abstract class SnapshotStoreFixture extends StoreFixture<SnapshotStore> {
         }
     }
 
-    final void assertNewest(SnapshotMetadata metadata, byte[] content) throws IOException {
-        assertThat(store().newest()).isEqualTo(metadata);
+    final void assertLatest(SnapshotMetadata metadata, byte[] content) throws IOException {
+        assertThat(store().latest()).isEqualTo(metadata);
         try (var file = requireNonNull(store().open())) {
             assertThat(file.metadata()).isEqualTo(metadata);
             assertThat(file.id())

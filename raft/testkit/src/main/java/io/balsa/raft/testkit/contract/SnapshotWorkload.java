@@ -19,7 +19,7 @@ final class SnapshotWorkload {
     static final int CONTENT_BYTES = 200_000;
     private static final int FIRST_BYTES = 150_000;
 
-    /// The snapshot that was certainly the newest before a change, and those that may be it now.
+    /// The snapshot that was certainly the latest before a change, and those that may be it now.
     private long finished;
 
     private long inProgress;
@@ -48,7 +48,7 @@ final class SnapshotWorkload {
         }
     }
 
-    /// Receives the content up to `end`, and makes it the newest snapshot if it is complete.
+    /// Receives the content up to `end`, and makes it the latest snapshot if it is complete.
     void receive(SnapshotStore store, long index, int end) throws IOException {
         var content = content(index);
         try (var incoming = store.receive(id(index), metadata(index))) {
@@ -70,21 +70,21 @@ final class SnapshotWorkload {
         receive(store, 3, CONTENT_BYTES);
     }
 
-    /// Checks that the newest snapshot is a possible one, and returns its index.
+    /// Checks that the latest snapshot is a possible one, and returns its index.
     long assertIsPossible(SnapshotStore store) throws IOException {
-        var newest = newest(store);
-        assertThat(newest).isIn(finished, inProgress);
-        return newest;
+        var latest = latest(store);
+        assertThat(latest).isIn(finished, inProgress);
+        return latest;
     }
 
-    /// The index of the newest snapshot after checking its content; 0 if there is none.
-    static long newest(SnapshotStore store) throws IOException {
+    /// The index of the latest snapshot after checking its content; 0 if there is none.
+    static long latest(SnapshotStore store) throws IOException {
         try (var file = store.open()) {
             if (file == null) {
                 return 0;
             }
             var index = file.metadata().last().index();
-            assertThat(file.metadata()).isEqualTo(metadata(index)).isEqualTo(store.newest());
+            assertThat(file.metadata()).isEqualTo(metadata(index)).isEqualTo(store.latest());
             assertThat(file.stream().readAllBytes()).isEqualTo(content(index));
             return index;
         }

@@ -176,7 +176,7 @@ final class SimulatedMember<R> {
             var stores = openStores();
             var log = stores.log();
             group.checker()
-                    .onStarted(id, log.recovery(), entries(log), stores.snapshots().newest());
+                    .onStarted(id, log.recovery(), entries(log), stores.snapshots().latest());
             return stores;
         } catch (DiskFullException full) {
             return null;

@@ -62,17 +62,17 @@ class CheckedSnapshotRulesTest {
     }
 
     @Test
-    void theNewestNeverGoesBack() throws IOException {
+    void theLatestNeverGoesBack() throws IOException {
         write();
-        unruled.forgetsTheNewest = true;
-        assertBreaks("the newest snapshot never regresses", store::newest);
-        assertBreaks("the newest snapshot never regresses", store::open);
+        unruled.forgetsTheLatest = true;
+        assertBreaks("the latest snapshot never regresses", store::latest);
+        assertBreaks("the latest snapshot never regresses", store::open);
     }
 
     @Test
-    void whatWasFinishedIsTheNewest() throws IOException {
-        unruled.forgetsTheNewest = true;
-        var rule = "a finished snapshot is the newest, or older";
+    void whatWasFinishedIsTheLatest() throws IOException {
+        unruled.forgetsTheLatest = true;
+        var rule = "a finished snapshot is the latest, or older";
         assertBreaks(rule, this::write);
         try (var incoming = receive()) {
             incoming.write(ByteBuffer.wrap(CONTENT));

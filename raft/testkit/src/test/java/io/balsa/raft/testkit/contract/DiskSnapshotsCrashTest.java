@@ -15,7 +15,7 @@ class DiskSnapshotsCrashTest extends SnapshotStoreCrashContract {
         var store = DiskSnapshots.open(disk);
         assertThat(disk.list()).doesNotContain("snapshot.draft");
         assertThat(disk.list().stream().filter(name -> name.endsWith(".snapshot")))
-                .hasSize(store.newest() == null ? 0 : 1);
+                .hasSize(store.latest() == null ? 0 : 1);
         return store;
     }
 }

@@ -4,8 +4,8 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.noise;
 import static io.balsa.raft.testkit.contract.SnapshotStoreFixture.checksum;
 import static io.balsa.raft.testkit.contract.SnapshotWorkload.CONTENT_BYTES;
 import static io.balsa.raft.testkit.contract.SnapshotWorkload.id;
+import static io.balsa.raft.testkit.contract.SnapshotWorkload.latest;
 import static io.balsa.raft.testkit.contract.SnapshotWorkload.metadata;
-import static io.balsa.raft.testkit.contract.SnapshotWorkload.newest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -65,12 +65,12 @@ class DiskSnapshotsTest {
                 assertIsFull(() -> life.write(store, 2));
                 assertIsFull(() -> life.receive(store, 2, CONTENT_BYTES));
                 assertThat(disk.usedBytes()).isEqualTo(used);
-                assertThat(newest(store)).isEqualTo(1);
+                assertThat(latest(store)).isEqualTo(1);
                 full++;
             }
             disk.limitCapacity(Long.MAX_VALUE);
             life.write(store, 2);
-            assertThat(newest(store)).isEqualTo(2);
+            assertThat(latest(store)).isEqualTo(2);
         }
         assertThat(full).isGreaterThan(100);
     }
@@ -127,7 +127,7 @@ class DiskSnapshotsTest {
         }
     }
 
-    /// The content of the newest snapshot, or null when the store reports corruption.
+    /// The content of the latest snapshot, or null when the store reports corruption.
     private byte @Nullable [] readOrNull() throws IOException {
         try (var store = DiskSnapshots.open(disk);
                 var file = requireNonNull(store.open())) {
@@ -151,7 +151,7 @@ class DiskSnapshotsTest {
                 assertThat(incoming.received()).isEqualTo(65_532);
             }
             life.receive(store, 3, CONTENT_BYTES);
-            assertThat(newest(store)).isEqualTo(3);
+            assertThat(latest(store)).isEqualTo(3);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.balsa.raft.testkit.contract;
 
 import static io.balsa.raft.testkit.contract.ExampleEntries.commandsOfSize;
+import static io.balsa.raft.testkit.contract.SnapshotWorkload.latest;
 import static io.balsa.raft.testkit.contract.SnapshotWorkload.metadata;
-import static io.balsa.raft.testkit.contract.SnapshotWorkload.newest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -77,7 +77,7 @@ class MemberStoresTest {
             throws IOException {
         assertThat(stores.log().recovery().ballot()).isEqualTo(ballot);
         assertThat(stores.log().recovery().log().lastIndex()).isEqualTo(last);
-        assertThat(newest(stores.snapshots())).isEqualTo(snapshot);
+        assertThat(latest(stores.snapshots())).isEqualTo(snapshot);
         stores.close();
     }
 

@@ -20,21 +20,21 @@ import java.util.function.UnaryOperator;
 /// A snapshot store that accepts everything, and returns what the test says.
 final class MisbehavingSnapshotStore implements SnapshotStore {
     private final MemorySnapshots snapshots = new MemorySnapshots();
-    boolean forgetsTheNewest;
+    boolean forgetsTheLatest;
     boolean movesHalfOfTheBytes;
     UnaryOperator<SnapshotId> id = UnaryOperator.identity();
     LongUnaryOperator received = LongUnaryOperator.identity();
     Runnable meanwhile = () -> {};
 
     @Override
-    public @Nullable SnapshotMetadata newest() {
-        return forgetsTheNewest ? null : snapshots.newest();
+    public @Nullable SnapshotMetadata latest() {
+        return forgetsTheLatest ? null : snapshots.latest();
     }
 
     @Override
     public @Nullable SnapshotFile open() {
         var file = snapshots.open();
-        return forgetsTheNewest || file == null ? null : new File(file);
+        return forgetsTheLatest || file == null ? null : new File(file);
     }
 
     @Override

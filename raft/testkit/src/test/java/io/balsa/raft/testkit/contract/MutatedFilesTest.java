@@ -82,7 +82,7 @@ class MutatedFilesTest {
                 assertThat(last).isGreaterThanOrEqualTo(ENTRIES.size() - 1 - mutated / ENTRY_BYTES);
                 assertThat(stores.log().read(1, last, Integer.MAX_VALUE))
                         .isEqualTo(ENTRIES.subList(0, (int) last));
-                assertThat(SnapshotWorkload.newest(stores.snapshots())).isEqualTo(SNAPSHOT);
+                assertThat(SnapshotWorkload.latest(stores.snapshots())).isEqualTo(SNAPSHOT);
                 read++;
             } catch (CorruptLogException | CorruptSnapshotException reported) {
                 rejected++;

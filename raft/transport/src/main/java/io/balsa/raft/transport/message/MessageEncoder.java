@@ -247,7 +247,7 @@ public final class MessageEncoder {
                 .setTerm(ack.term())
                 .setId(wire(ack.id()))
                 .setReceived(ack.received())
-                .setNewestIndex(ack.newestIndex())
+                .setNewestIndex(ack.latestIndex())
                 .setOutcome(
                         switch (ack.outcome()) {
                             case RECEIVED -> Wire.SnapshotAck.Outcome.RECEIVED;

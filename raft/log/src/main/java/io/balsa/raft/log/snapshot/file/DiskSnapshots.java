@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A [SnapshotStore] as files on a [Disk]: a base, and one file for each delta. The log may use the
-/// same directory. It needs space for the newest snapshot, one that is being written and one that
+/// same directory. It needs space for the latest snapshot, one that is being written and one that
 /// is being received, and for older ones while they are open. docs/internals/snapshot-format.md
 /// describes the format and the crash behavior.
 ///
@@ -42,8 +42,8 @@ public final class DiskSnapshots implements SnapshotStore {
     private final Object lock = new Object();
     private final Disk disk;
 
-    /// The files of the newest snapshot, the base first. Empty if there is none.
-    private volatile List<Finished> newest;
+    /// The files of the latest snapshot, the base first. Empty if there is none.
+    private volatile List<Finished> latest;
 
     /// Deltas that are in the base, the oldest first.
     private List<Finished> merged;
@@ -82,23 +82,23 @@ public final class DiskSnapshots implements SnapshotStore {
         }
     }
 
-    private DiskSnapshots(Disk disk, List<Finished> newest, List<Finished> merged) {
+    private DiskSnapshots(Disk disk, List<Finished> latest, List<Finished> merged) {
         this.disk = disk;
-        this.newest = newest;
+        this.latest = latest;
         this.merged = merged;
     }
 
     /// Opens the snapshots on `disk`, and deletes unfinished files that a crash left.
     ///
-    /// @throws CorruptSnapshotException when a header or footer of the newest one is corrupt, or
+    /// @throws CorruptSnapshotException when a header or footer of the latest one is corrupt, or
     ///   one of its files is missing; nothing is changed then. Corrupt content is reported when it
     ///   is read
     public static DiskSnapshots open(Disk disk) throws IOException {
-        var newest = new ArrayList<Finished>();
+        var latest = new ArrayList<Finished>();
         var merged = new ArrayList<Finished>();
         var bases = finished(disk, BASE);
         if (!bases.isEmpty()) {
-            newest.add(Finished.read(disk, bases.getLast()));
+            latest.add(Finished.read(disk, bases.getLast()));
         }
         for (var name : finished(disk, DELTA)) {
             if (!bases.isEmpty() && name.compareTo(bases.getLast()) < 0) {
@@ -106,14 +106,14 @@ public final class DiskSnapshots implements SnapshotStore {
                 continue;
             }
             var delta = Finished.read(disk, name);
-            delta.checkFollows(newest.isEmpty() ? null : newest.getLast());
-            newest.add(delta);
+            delta.checkFollows(latest.isEmpty() ? null : latest.getLast());
+            latest.add(delta);
         }
-        if (!merged.isEmpty() && !merged.getLast().id.last().equals(newest.getFirst().id.last())) {
+        if (!merged.isEmpty() && !merged.getLast().id.last().equals(latest.getFirst().id.last())) {
             merged.clear(); // A crash left them; they lead to an older snapshot.
         }
         disk.delete(DRAFT);
-        var store = new DiskSnapshots(disk, List.copyOf(newest), merged);
+        var store = new DiskSnapshots(disk, List.copyOf(latest), merged);
         store.deleteOlder();
         store.deleteUselessPartial();
         return store;
@@ -129,14 +129,14 @@ public final class DiskSnapshots implements SnapshotStore {
         }
     }
 
-    /// Quarantines all finished snapshots, because the newest one is corrupt. The member then
+    /// Quarantines all finished snapshots, because the latest one is corrupt. The member then
     /// starts without one.
     public static void quarantine(Disk disk) throws IOException {
         QuarantinedFiles.quarantine(disk, name -> name.endsWith(BASE) || name.endsWith(DELTA));
     }
 
     private void deleteUselessPartial() throws IOException {
-        var present = newest();
+        var present = latest();
         if (present == null || !disk.exists(PARTIAL)) {
             return;
         }
@@ -152,7 +152,7 @@ public final class DiskSnapshots implements SnapshotStore {
         }
     }
 
-    /// Sorted, the newest last.
+    /// Sorted, the latest last.
     static List<String> finished(Disk disk, String suffix) throws IOException {
         return disk.list().stream().filter(name -> name.endsWith(suffix)).toList();
     }
@@ -162,15 +162,15 @@ public final class DiskSnapshots implements SnapshotStore {
     }
 
     private void deleteOlder() throws IOException {
-        if (newest.isEmpty()) {
+        if (latest.isEmpty()) {
             return;
         }
-        var freeBytes = newest.getFirst().id.bytes() / MERGED_PART;
+        var freeBytes = latest.getFirst().id.bytes() / MERGED_PART;
         while (bytes(merged) > freeBytes) {
             merged = merged.subList(1, merged.size());
         }
         var used =
-                Stream.concat(newest.stream(), merged.stream())
+                Stream.concat(latest.stream(), merged.stream())
                         .map(Finished::name)
                         .collect(Collectors.toSet());
         for (var suffix : List.of(BASE, DELTA)) {
@@ -187,14 +187,14 @@ public final class DiskSnapshots implements SnapshotStore {
     }
 
     @Override
-    public @Nullable SnapshotMetadata newest() {
-        var present = newest;
+    public @Nullable SnapshotMetadata latest() {
+        var present = latest;
         return present.isEmpty() ? null : present.getLast().metadata;
     }
 
     @Override
     public SnapshotChain chain() {
-        var present = newest;
+        var present = latest;
         if (present.isEmpty()) {
             return SnapshotChain.NONE;
         }
@@ -205,7 +205,7 @@ public final class DiskSnapshots implements SnapshotStore {
     @Override
     public @Nullable SnapshotFile open() throws IOException {
         synchronized (lock) {
-            return newest.isEmpty() ? null : open(newest);
+            return latest.isEmpty() ? null : open(latest);
         }
     }
 
@@ -213,7 +213,7 @@ public final class DiskSnapshots implements SnapshotStore {
     public @Nullable SnapshotFile openAfter(long index) throws IOException {
         synchronized (lock) {
             var deltas = new ArrayList<>(merged);
-            deltas.addAll(newest.subList(Math.min(1, newest.size()), newest.size()));
+            deltas.addAll(latest.subList(Math.min(1, latest.size()), latest.size()));
             var first = deltas.size() - 1;
             while (first > 0
                     && deltas.get(first).id.after() > index
@@ -222,11 +222,11 @@ public final class DiskSnapshots implements SnapshotStore {
             }
             if (first < 0
                     || deltas.get(first).id.after() > index
-                    || !deltas.getLast().metadata.equals(newest())) {
+                    || !deltas.getLast().metadata.equals(latest())) {
                 return null;
             }
             var lacking = deltas.subList(first, deltas.size());
-            return bytes(lacking) < bytes(newest) ? open(lacking) : null;
+            return bytes(lacking) < bytes(latest) ? open(lacking) : null;
         }
     }
 
@@ -244,7 +244,7 @@ public final class DiskSnapshots implements SnapshotStore {
     @Override
     public SnapshotDraft extend(SnapshotMetadata metadata) throws IOException {
         synchronized (lock) {
-            return draft(metadata, SnapshotRules.after(newest(), metadata));
+            return draft(metadata, SnapshotRules.after(latest(), metadata));
         }
     }
 
@@ -291,7 +291,7 @@ public final class DiskSnapshots implements SnapshotStore {
         }
     }
 
-    /// Makes a written snapshot the newest one. Its content must be durable.
+    /// Makes a written snapshot the latest one. Its content must be durable.
     void publish(StoredDraft finished, SnapshotId id) throws IOException {
         synchronized (lock) {
             if (draft != finished) {
@@ -302,7 +302,7 @@ public final class DiskSnapshots implements SnapshotStore {
         }
     }
 
-    /// Makes a received snapshot the newest one. Its content must be durable.
+    /// Makes a received snapshot the latest one. Its content must be durable.
     void publish(StoredIncomingSnapshot finished) throws IOException {
         synchronized (lock) {
             if (incoming != finished) {
@@ -314,7 +314,7 @@ public final class DiskSnapshots implements SnapshotStore {
     }
 
     private void publish(String file, Finished next) throws IOException {
-        var present = newest();
+        var present = latest();
         var isMerge = present != null && present.last().equals(next.id.last());
         if (present != null
                 && (SnapshotRules.isNewer(present, next.metadata)
@@ -325,15 +325,15 @@ public final class DiskSnapshots implements SnapshotStore {
         if (next.id.isDelta()) {
             SnapshotRules.checkFollows(next.id, present);
             disk.rename(file, next.name);
-            newest = Stream.concat(newest.stream(), Stream.of(next)).toList();
+            latest = Stream.concat(latest.stream(), Stream.of(next)).toList();
             return;
         }
         disk.rename(file, next.name);
         merged =
                 isMerge
-                        ? Stream.concat(merged.stream(), newest.stream().skip(1)).toList()
+                        ? Stream.concat(merged.stream(), latest.stream().skip(1)).toList()
                         : List.of();
-        newest = List.of(next);
+        latest = List.of(next);
         try {
             deleteOlder();
         } catch (IOException _) {
