@@ -132,7 +132,7 @@ public final class AsyncLeases {
     private static boolean isRevokedBefore(Throwable cause) {
         return cause instanceof CallFailure failure
                 && failure.reason() == FailureReason.NOT_FOUND
-                && failure.mayHaveHappened();
+                && failure.mayHaveBeenApplied();
     }
 
     /// Reads a lease's TTL; empty if the lease does not exist.

@@ -8,36 +8,36 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// A failed call. The message names the last member contacted and its error. Check
-/// [#mayHaveHappened] before retrying a write.
+/// [#mayHaveBeenApplied] before retrying a write.
 public final class CallFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final FailureReason reason;
-    private final boolean mayHaveHappened;
+    private final boolean mayHaveBeenApplied;
     private final transient @Nullable MemberAddress leader;
     private final transient @Nullable Endpoint member;
 
-    public CallFailure(FailureReason reason, String message, boolean mayHaveHappened) {
-        this(reason, message, mayHaveHappened, null, null);
+    public CallFailure(FailureReason reason, String message, boolean mayHaveBeenApplied) {
+        this(reason, message, mayHaveBeenApplied, null, null);
     }
 
     public CallFailure(
             FailureReason reason,
             String message,
-            boolean mayHaveHappened,
+            boolean mayHaveBeenApplied,
             @Nullable MemberAddress leader,
             @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
-        this.mayHaveHappened = mayHaveHappened;
+        this.mayHaveBeenApplied = mayHaveBeenApplied;
         this.leader = leader;
         this.member = cause instanceof CallFailure last ? last.member : null;
     }
 
-    private CallFailure(CallFailure other, boolean mayHaveHappened, @Nullable Endpoint member) {
+    private CallFailure(CallFailure other, boolean mayHaveBeenApplied, @Nullable Endpoint member) {
         super(other.getMessage(), other.getCause());
         this.reason = other.reason;
-        this.mayHaveHappened = mayHaveHappened;
+        this.mayHaveBeenApplied = mayHaveBeenApplied;
         this.leader = other.leader;
         this.member = member;
     }
@@ -46,31 +46,31 @@ public final class CallFailure extends RuntimeException {
     ///
     /// @param lastError the most informative error from a member so far; null if there was none
     public static CallFailure timedOut(
-            Duration time, @Nullable CallFailure lastError, boolean mayHaveHappened) {
+            Duration time, @Nullable CallFailure lastError, boolean mayHaveBeenApplied) {
         return new CallFailure(
                 FailureReason.TIMED_OUT,
                 "timed out after %d ms%s"
                         .formatted(
                                 time.toMillis(),
                                 lastError == null ? "" : "; " + lastError.getMessage()),
-                mayHaveHappened,
+                mayHaveBeenApplied,
                 lastError == null ? null : lastError.leader,
                 lastError);
     }
 
     /// This failure with the last member contacted.
     public CallFailure at(Endpoint endpoint) {
-        return new CallFailure(this, mayHaveHappened, endpoint);
+        return new CallFailure(this, mayHaveBeenApplied, endpoint);
     }
 
     /// This failure for a call of which an earlier attempt may have been applied.
     public CallFailure asIndeterminate() {
-        return mayHaveHappened ? this : new CallFailure(this, true, member);
+        return mayHaveBeenApplied ? this : new CallFailure(this, true, member);
     }
 
     /// This failure for a call that was never sent, because a prerequisite step failed.
     public CallFailure asNotApplied() {
-        return mayHaveHappened ? new CallFailure(this, false, member) : this;
+        return mayHaveBeenApplied ? new CallFailure(this, false, member) : this;
     }
 
     public FailureReason reason() {
@@ -79,8 +79,8 @@ public final class CallFailure extends RuntimeException {
 
     /// Whether the request may have been applied, or may still be. If false, it was not and never
     /// will be. Always false for a read.
-    public boolean mayHaveHappened() {
-        return mayHaveHappened;
+    public boolean mayHaveBeenApplied() {
+        return mayHaveBeenApplied;
     }
 
     /// The last member contacted; empty if none was, or all were at once.

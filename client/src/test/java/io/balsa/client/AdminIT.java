@@ -111,7 +111,7 @@ class AdminIT {
         var failure = catchThrowableOfType(CallFailure.class, () -> admin.remove(request));
 
         assertThat(failure.reason()).isEqualTo(FailureReason.CHANGE_REJECTED);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
         assertThat(failure.leader().orElseThrow().getId())
                 .isEqualTo(LiveCluster.leader(servers).state().member().value());
     }
@@ -127,7 +127,7 @@ class AdminIT {
                         () -> admin.init(LiveCluster.endpointOf(server), List.of()));
 
         assertThat(failure.reason()).isEqualTo(FailureReason.ALREADY_INITIALIZED);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
     }
 
     @Test
@@ -140,7 +140,7 @@ class AdminIT {
         var failure = catchThrowableOfType(CallFailure.class, () -> admin.status(endpoint));
 
         assertThat(failure.reason()).isEqualTo(FailureReason.UNREACHABLE);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
         assertThat(failure).hasMessageStartingWith(endpoint + ": ");
     }
 

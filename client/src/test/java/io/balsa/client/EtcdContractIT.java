@@ -66,7 +66,7 @@ class EtcdContractIT {
                 .cause()
                 .isInstanceOfSatisfying(
                         CallFailure.class,
-                        failure -> assertThat(failure.mayHaveHappened()).isTrue());
+                        failure -> assertThat(failure.mayHaveBeenApplied()).isTrue());
         assertThat(client.keys().get("a").orElseThrow().version()).isEqualTo(2);
     }
 
@@ -161,7 +161,7 @@ class EtcdContractIT {
 
     private static FailureReason reason(Runnable call) {
         var failure = catchThrowableOfType(CallFailure.class, call::run);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
         return failure.reason();
     }
 

@@ -82,7 +82,7 @@ class KeysIT {
         var write = catchThrowableOfType(CallFailure.class, () -> brief.put("k", "w"));
 
         assertThat(read.reason()).isEqualTo(FailureReason.TIMED_OUT);
-        assertThat(read.mayHaveHappened()).isFalse();
+        assertThat(read.mayHaveBeenApplied()).isFalse();
         assertThat(read).hasMessageContaining(LiveCluster.endpointOf(last) + ": ");
         assertThat(write.reason()).isEqualTo(FailureReason.TIMED_OUT);
     }
@@ -136,7 +136,7 @@ class KeysIT {
         var failure = catchThrowableOfType(CallFailure.class, () -> keys.put("", "v"));
 
         assertThat(failure.reason()).isEqualTo(FailureReason.INVALID);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
     }
 
     private static KvResponse.Page read(Keys keys, Consistency consistency) {

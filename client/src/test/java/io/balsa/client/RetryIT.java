@@ -96,7 +96,7 @@ class RetryIT {
         var failure = catchThrowableOfType(CallFailure.class, () -> keys.put("k", "1"));
 
         assertThat(failure.reason()).isEqualTo(FailureReason.INVALID);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
         assertThat(member.requests).hasSize(2);
     }
 
@@ -111,7 +111,7 @@ class RetryIT {
         var failure = catchThrowableOfType(CallFailure.class, () -> keys.put("k", "1"));
 
         assertThat(failure.reason()).isEqualTo(FailureReason.SESSION_LOST);
-        assertThat(failure.mayHaveHappened()).isTrue();
+        assertThat(failure.mayHaveBeenApplied()).isTrue();
         keys.put("k", "2");
         assertThat(member.requests.getLast().once().getClientId())
                 .isNotEqualTo(member.requests.getFirst().once().getClientId());
@@ -127,7 +127,7 @@ class RetryIT {
         var failure = catchThrowableOfType(CallFailure.class, () -> brief.put("k", "1"));
 
         assertThat(failure.reason()).isEqualTo(FailureReason.TIMED_OUT);
-        assertThat(failure.mayHaveHappened()).isTrue();
+        assertThat(failure.mayHaveBeenApplied()).isTrue();
     }
 
     /// The last attempt has little time left, so its own failure is rarely the cause.
@@ -158,7 +158,7 @@ class RetryIT {
         var failure = catchThrowableOfType(CallFailure.class, () -> keys.put("k", "1"));
 
         assertThat(failure.reason()).isEqualTo(FailureReason.TIMED_OUT);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
         assertThat(failure).hasMessageContaining(endpoint);
     }
 

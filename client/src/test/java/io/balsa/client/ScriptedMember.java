@@ -100,10 +100,10 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
     }
 
     /// Fails one request with error details, like a real member.
-    ScriptedMember fails(Status status, Reason reason, boolean mayHaveHappened) {
+    ScriptedMember fails(Status status, Reason reason, boolean mayHaveBeenApplied) {
         var detail = ErrorDetail.newBuilder().setReason(reason);
         var trailers = new Metadata();
-        trailers.put(DETAIL, detail.setMayHaveHappened(mayHaveHappened).build());
+        trailers.put(DETAIL, detail.setMayHaveHappened(mayHaveBeenApplied).build());
         script.add(new Step.Error(status, trailers));
         return this;
     }

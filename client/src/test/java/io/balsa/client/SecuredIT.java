@@ -69,7 +69,7 @@ class SecuredIT {
                         failure -> {
                             assertThat(failure.reason())
                                     .isIn(FailureReason.UNREACHABLE, FailureReason.TIMED_OUT);
-                            assertThat(failure.mayHaveHappened()).isFalse();
+                            assertThat(failure.mayHaveBeenApplied()).isFalse();
                         });
     }
 
@@ -84,7 +84,7 @@ class SecuredIT {
                         CallFailure.class,
                         failure -> {
                             assertThat(failure.reason()).isEqualTo(FailureReason.UNAUTHENTICATED);
-                            assertThat(failure.mayHaveHappened()).isFalse();
+                            assertThat(failure.mayHaveBeenApplied()).isFalse();
                         })
                 .hasMessageContaining("Authorization: Bearer TOKEN");
         var token = new AdminToken(TOKEN);

@@ -37,7 +37,7 @@ import java.util.function.Consumer;
 /// changed (compare-and-set).
 ///
 /// Requesting a state that already exists succeeds, so changes are idempotent, and the client
-/// retries one whose response was lost. It fails with [CallFailure#mayHaveHappened] only if no
+/// retries one whose response was lost. It fails with [CallFailure#mayHaveBeenApplied] only if no
 /// member could tell whether the change was applied.
 public final class AsyncAdmin {
     private final CallContext callContext;

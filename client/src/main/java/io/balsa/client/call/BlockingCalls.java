@@ -32,7 +32,7 @@ public final class BlockingCalls {
                     ? new CallFailure(
                             known.reason(),
                             "" + known.getMessage(),
-                            known.mayHaveHappened(),
+                            known.mayHaveBeenApplied(),
                             known.leader().orElse(null),
                             known)
                     : new CallFailure(

@@ -9,8 +9,8 @@ import java.util.Map;
 
 /// Classifies etcd's error messages. Its status codes alone are ambiguous.
 ///
-/// @param mayHaveHappened whether a write that got this error may have been applied
-record EtcdFailure(FailureReason reason, boolean mayHaveHappened) {
+/// @param mayHaveBeenApplied whether a write that got this error may have been applied
+record EtcdFailure(FailureReason reason, boolean mayHaveBeenApplied) {
     static final String INVALID_TOKEN = "invalid auth token";
     static final String OLD_TOKEN = "revision of auth store is old";
 

@@ -21,7 +21,8 @@ import java.util.concurrent.TimeoutException;
 /// Sends writes in the client's session, which the first write opens.
 ///
 /// If the store has evicted the session, the client opens a new one. It retries the failed write if
-/// that was definitely not applied. Otherwise the write fails with [CallFailure#mayHaveHappened].
+/// that was definitely not applied. Otherwise the write fails with
+/// [CallFailure#mayHaveBeenApplied].
 ///
 /// etcd has no sessions. There, a write is retried only if it was definitely not applied.
 public final class ExactlyOnceWriter {
@@ -64,7 +65,7 @@ public final class ExactlyOnceWriter {
                     }
                     forget(current);
                     var left = time.minusNanos(callContext.runtime().nanoTime() - start);
-                    return failure.mayHaveHappened() || left.toNanos() <= 0
+                    return failure.mayHaveBeenApplied() || left.toNanos() <= 0
                             ? CompletableFuture.failedFuture(failure)
                             : send(session(), write, left);
                 });

@@ -43,7 +43,8 @@ public final class GrpcFailures {
         var message = "%s: %s".formatted(endpoint, description);
         if (detail == null) {
             var known = EtcdFailure.of(status);
-            var isIndeterminate = known == null ? mayHaveHappened(status) : known.mayHaveHappened();
+            var isIndeterminate =
+                    known == null ? mayHaveBeenApplied(status) : known.mayHaveBeenApplied();
             return new CallFailure(
                             known == null ? reason(status) : known.reason(),
                             describe(status, endpoint, message),
@@ -167,7 +168,7 @@ public final class GrpcFailures {
 
     /// Without a response from the member, only a failure to connect proves that nothing was
     /// applied.
-    private static boolean mayHaveHappened(Status status) {
+    private static boolean mayHaveBeenApplied(Status status) {
         return switch (status.getCode()) {
             case INVALID_ARGUMENT, UNIMPLEMENTED, UNAUTHENTICATED, PERMISSION_DENIED -> false;
             default -> !wasNeverSent(status.getCause());

@@ -31,7 +31,7 @@ final class RetryingCall<Q, A> {
     private final CompletableFuture<A> result = new CompletableFuture<>();
     private final FailedAttempts failedAttempts;
     private int failureCount;
-    private boolean mayHaveHappened;
+    private boolean mayHaveBeenApplied;
 
     RetryingCall(CallRequest<Q, A> request, CallContext callContext, Duration time) {
         this.request = request;
@@ -124,7 +124,7 @@ final class RetryingCall<Q, A> {
     /// @param wasCutShort whether the attempt had less than the usual timeout, which makes its
     ///   timeout uninformative
     private void onFailure(Endpoint endpoint, CallFailure failure, boolean wasCutShort) {
-        mayHaveHappened |= failure.mayHaveHappened();
+        mayHaveBeenApplied |= failure.mayHaveBeenApplied();
         if (!connections.isClosed() && !isRetryable(failure)) {
             fail(failure);
             return;
@@ -140,7 +140,9 @@ final class RetryingCall<Q, A> {
 
     private void retry(@Nullable Endpoint next) {
         if (connections.isClosed()) {
-            fail(new CallFailure(FailureReason.CLOSED, "the client was closed", mayHaveHappened));
+            fail(
+                    new CallFailure(
+                            FailureReason.CLOSED, "the client was closed", mayHaveBeenApplied));
             return;
         }
         var lastError = failedAttempts.mostInformative();
@@ -165,18 +167,18 @@ final class RetryingCall<Q, A> {
         var isAllowed =
                 switch (request.retryPolicy()) {
                     case READ, ONCE, IDEMPOTENT, LONG_POLL -> true;
-                    case IF_NOT_APPLIED -> !failure.mayHaveHappened();
+                    case IF_NOT_APPLIED -> !failure.mayHaveBeenApplied();
                     case NEVER -> false;
                 };
         return isAllowed && failure.reason().isTransient();
     }
 
     private CallFailure timedOut() {
-        return CallFailure.timedOut(time, failedAttempts.mostInformative(), mayHaveHappened);
+        return CallFailure.timedOut(time, failedAttempts.mostInformative(), mayHaveBeenApplied);
     }
 
     private void fail(CallFailure failure) {
-        result.completeExceptionally(mayHaveHappened ? failure.asIndeterminate() : failure);
+        result.completeExceptionally(mayHaveBeenApplied ? failure.asIndeterminate() : failure);
     }
 
     /// Receives the response to one attempt.

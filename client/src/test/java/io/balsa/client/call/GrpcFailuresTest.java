@@ -29,8 +29,8 @@ class GrpcFailuresTest {
         var failure = GrpcFailures.of(closed, MEMBER, true);
 
         assertThat(failure.reason()).isEqualTo(FailureReason.UNREACHABLE);
-        assertThat(failure.mayHaveHappened()).isTrue();
-        assertThat(GrpcFailures.of(closed, MEMBER, false).mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isTrue();
+        assertThat(GrpcFailures.of(closed, MEMBER, false).mayHaveBeenApplied()).isFalse();
     }
 
     @Test
@@ -41,7 +41,7 @@ class GrpcFailuresTest {
         var failure = GrpcFailures.of(refused, MEMBER, true);
 
         assertThat(failure.reason()).isEqualTo(FailureReason.UNREACHABLE);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
         assertThat(failure).hasMessageContaining("it requires a client certificate");
     }
 
@@ -64,7 +64,7 @@ class GrpcFailuresTest {
         var failure = GrpcFailures.of(refused.asRuntimeException(), MEMBER, true);
 
         assertThat(failure.reason()).isEqualTo(FailureReason.UNREACHABLE);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
     }
 
     /// gRPC enforces this itself, with a message that names no setting.
@@ -91,7 +91,7 @@ class GrpcFailuresTest {
         var failure = GrpcFailures.of(refused, MEMBER, true);
 
         assertThat(failure.reason()).isEqualTo(FailureReason.TOO_LARGE);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
     }
 
     /// The port rejects it early, without error details.
@@ -113,6 +113,6 @@ class GrpcFailuresTest {
         var failure = GrpcFailures.of(Status.UNKNOWN.asRuntimeException(), MEMBER, true);
 
         assertThat(failure.reason()).isEqualTo(FailureReason.INTERNAL);
-        assertThat(failure.mayHaveHappened()).isTrue();
+        assertThat(failure.mayHaveBeenApplied()).isTrue();
     }
 }

@@ -134,7 +134,7 @@ final class SharedKeysUser {
                     if (thrown == null) {
                         shared.checkAdded(amount, sum);
                     } else if (thrown instanceof CallFailure failure
-                            && !failure.mayHaveHappened()) {
+                            && !failure.mayHaveBeenApplied()) {
                         shared.checkRejected(amount);
                     }
                 });

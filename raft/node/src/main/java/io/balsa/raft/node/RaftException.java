@@ -6,21 +6,21 @@ import io.balsa.raft.core.ChangeRejection;
 
 import org.jspecify.annotations.Nullable;
 
-/// Why a request failed. Check [#mayHaveHappened] before retrying.
+/// Why a request failed. Check [#mayHaveBeenApplied] before retrying.
 public abstract sealed class RaftException extends Exception {
     private static final long serialVersionUID = 1;
 
-    private final boolean mayHaveHappened;
+    private final boolean mayHaveBeenApplied;
 
-    private RaftException(String message, boolean mayHaveHappened) {
+    private RaftException(String message, boolean mayHaveBeenApplied) {
         super(message);
-        this.mayHaveHappened = mayHaveHappened;
+        this.mayHaveBeenApplied = mayHaveBeenApplied;
     }
 
     /// Whether the command may have been applied, or may still be. If false, it was not applied and
     /// never will be.
-    public final boolean mayHaveHappened() {
-        return mayHaveHappened;
+    public final boolean mayHaveBeenApplied() {
+        return mayHaveBeenApplied;
     }
 
     /// No leader is currently known. Retry shortly, or try another member. A member that was
@@ -129,8 +129,8 @@ public abstract sealed class RaftException extends Exception {
     public static final class Stopped extends RaftException {
         private static final long serialVersionUID = 1;
 
-        public Stopped(String message, boolean mayHaveHappened) {
-            super(message, mayHaveHappened);
+        public Stopped(String message, boolean mayHaveBeenApplied) {
+            super(message, mayHaveBeenApplied);
         }
     }
 }

@@ -105,7 +105,7 @@ class ForwardedChangesTest {
     }
 
     @Test
-    void mayHaveHappenedWhenTheLeaderIsLost() {
+    void mayHaveBeenAppliedWhenTheLeaderIsLost() {
         group.lose(message -> message instanceof PeerMessage.ChangeResponse);
         var moved = move(2, "second");
         group.cut(1);
@@ -116,7 +116,7 @@ class ForwardedChangesTest {
         assertThat(moved.exceptionNow())
                 .isInstanceOfSatisfying(
                         RaftException.OutcomeUnknown.class,
-                        unknown -> assertThat(unknown.mayHaveHappened()).isTrue());
+                        unknown -> assertThat(unknown.mayHaveBeenApplied()).isTrue());
         assertThat(group.node(2).state().membership().addresses()).containsEntry(THREE, "second");
     }
 

@@ -76,7 +76,7 @@ class RemovedMemberTest {
         assertThat(response.exceptionNow())
                 .isInstanceOf(RaftException.NoLeader.class)
                 .hasMessage("this member was removed from its group: try another member")
-                .extracting(failure -> ((RaftException) failure).mayHaveHappened())
+                .extracting(failure -> ((RaftException) failure).mayHaveBeenApplied())
                 .isEqualTo(false);
     }
 

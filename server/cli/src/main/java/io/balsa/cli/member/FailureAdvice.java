@@ -25,7 +25,7 @@ public final class FailureAdvice {
                         failure.reason().name().toLowerCase(Locale.ROOT),
                         failure.member().map(Endpoint::toString).orElse(null),
                         hint(failure),
-                        failure.mayHaveHappened());
+                        failure.mayHaveBeenApplied());
         return CommandLineFailure.of(
                 exitCode(failure), "" + failure.getMessage(), details, failure);
     }
@@ -37,7 +37,7 @@ public final class FailureAdvice {
                         failure.reason().name().toLowerCase(Locale.ROOT),
                         failure.member().map(Endpoint::toString).orElse(null),
                         hint(FailureReason.NO_LEADER),
-                        failure.mayHaveHappened());
+                        failure.mayHaveBeenApplied());
         var message = "%s. No leader is known to %s.".formatted(failure.getMessage(), members);
         return CommandLineFailure.of(exitCode(failure), message, details, failure);
     }
@@ -91,7 +91,7 @@ public final class FailureAdvice {
     }
 
     private static int exitCode(CallFailure failure) {
-        if (failure.mayHaveHappened()) {
+        if (failure.mayHaveBeenApplied()) {
             return ExitCode.UNKNOWN;
         }
         if (failure.reason() == FailureReason.UNREACHABLE) {

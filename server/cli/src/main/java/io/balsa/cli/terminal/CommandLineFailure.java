@@ -15,9 +15,9 @@ public final class CommandLineFailure extends RuntimeException {
     /// @param code a machine-readable error code
     /// @param member the contacted member, `host:port`; null if the failure is not about one
     /// @param hint what to do; empty if the message says it
-    /// @param mayHaveHappened whether the request may have been applied, or may still be
+    /// @param mayHaveBeenApplied whether the request may have been applied, or may still be
     public record Details(
-            String code, @Nullable String member, String hint, boolean mayHaveHappened) {
+            String code, @Nullable String member, String hint, boolean mayHaveBeenApplied) {
         Details(String code) {
             this(code, null, "", false);
         }
@@ -70,13 +70,13 @@ public final class CommandLineFailure extends RuntimeException {
 
     /// This failure with a hint on what to do.
     public CommandLineFailure hint(String hint) {
-        var changed = new Details(details.code, details.member, hint, details.mayHaveHappened);
+        var changed = new Details(details.code, details.member, hint, details.mayHaveBeenApplied);
         return new CommandLineFailure(exitCode, "" + getMessage(), changed, getCause());
     }
 
     /// This failure with the member that it concerns.
     public CommandLineFailure at(String member) {
-        var changed = new Details(details.code, member, details.hint, details.mayHaveHappened);
+        var changed = new Details(details.code, member, details.hint, details.mayHaveBeenApplied);
         return new CommandLineFailure(exitCode, "" + getMessage(), changed, getCause());
     }
 
@@ -89,7 +89,7 @@ public final class CommandLineFailure extends RuntimeException {
     public String text() {
         return Terminal.sanitize("" + getMessage())
                 + (details.hint.isEmpty() ? "" : "\n" + details.hint)
-                + (details.mayHaveHappened
+                + (details.mayHaveBeenApplied
                         ? "\nThe write may have been applied. Check before retrying."
                         : "");
     }
@@ -102,7 +102,7 @@ public final class CommandLineFailure extends RuntimeException {
                 .put("message", getMessage())
                 .put("member", details.member)
                 .put("hint", details.hint)
-                .put("may_have_happened", details.mayHaveHappened)
+                .put("may_have_happened", details.mayHaveBeenApplied)
                 .toString();
     }
 }

@@ -57,7 +57,7 @@ final class ClientHistory {
         try {
             return register(client, use.key, action, () -> call.call(use.key));
         } catch (CallFailure failure) {
-            if (failure.mayHaveHappened()) {
+            if (failure.mayHaveBeenApplied()) {
                 recordOpen(use);
             }
             throw failure;
@@ -94,7 +94,7 @@ final class ClientHistory {
             end(number, result);
             return result;
         } catch (CallFailure failure) {
-            if (!failure.mayHaveHappened()) {
+            if (!failure.mayHaveBeenApplied()) {
                 discard(number);
             }
             throw failure;
@@ -109,7 +109,7 @@ final class ClientHistory {
             call.run();
             recordReceipt(acknowledged, key);
         } catch (CallFailure failure) {
-            if (failure.mayHaveHappened()) {
+            if (failure.mayHaveBeenApplied()) {
                 recordIndeterminate();
             } else {
                 recordReceipt(rejected, key);

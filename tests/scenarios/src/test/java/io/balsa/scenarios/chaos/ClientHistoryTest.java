@@ -39,7 +39,7 @@ class ClientHistoryTest {
             try {
                 history.register(1, 0, action, key -> execute(key, action, timesOut));
             } catch (CallFailure timeout) {
-                assertThat(timeout.mayHaveHappened()).isTrue();
+                assertThat(timeout.mayHaveBeenApplied()).isTrue();
             }
             if (late.size() > random.nextInt(DELAY)) {
                 late.remove().run();

@@ -11,7 +11,7 @@ final class FailureResponses {
             return JsonResponses.failure(
                     status(failure),
                     failure.getMessage()
-                            + (failure.mayHaveHappened()
+                            + (failure.mayHaveBeenApplied()
                                     ? "; it may have been applied"
                                     : "; it was not applied"));
         }

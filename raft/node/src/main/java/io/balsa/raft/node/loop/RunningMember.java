@@ -339,12 +339,12 @@ public final class RunningMember<R> {
         }
     }
 
-    private RaftException.Stopped stopped(boolean mayHaveHappened) {
+    private RaftException.Stopped stopped(boolean mayHaveBeenApplied) {
         var reason = failure.get();
         return new RaftException.Stopped(
                 "member %s has stopped%s"
                         .formatted(setup.member(), reason == null ? "" : ": " + described(reason)),
-                mayHaveHappened);
+                mayHaveBeenApplied);
     }
 
     private static String described(Throwable reason) {

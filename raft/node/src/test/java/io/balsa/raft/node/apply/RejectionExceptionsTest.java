@@ -16,7 +16,7 @@ class RejectionExceptionsTest {
         var told = RejectionExceptions.asException(rejection, LocalGroup.voters(3));
 
         assertThat(told.reason()).isEqualTo(rejection);
-        assertThat(told.mayHaveHappened()).isFalse();
+        assertThat(told.mayHaveBeenApplied()).isFalse();
         assertThat(told)
                 .hasMessageContaining("no-op changes")
                 .hasMessageContaining("noOpChangesMax = 1024")

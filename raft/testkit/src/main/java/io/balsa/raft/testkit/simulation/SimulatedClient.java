@@ -226,7 +226,7 @@ final class SimulatedClient<R> {
                     .fail(
                             new Violation(
                                     "OnlyKnownFailures", "a client request failed with " + reason));
-        } else if (rejection.mayHaveHappened()) {
+        } else if (rejection.mayHaveBeenApplied()) {
             shared.time().after(travel(), () -> request.end("outcome unknown", false, () -> {}));
         } else {
             var why = rejection.getClass().getSimpleName();

@@ -73,7 +73,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
                 code(category),
                 reason(category),
                 String.valueOf(failure.getMessage()),
-                failure.mayHaveHappened());
+                failure.mayHaveBeenApplied());
     }
 
     /// `NOT_FOUND` is reserved for unknown members, because clients rely on it to detect them.
@@ -123,9 +123,9 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
     }
 
     private StatusException exception(
-            Status code, Reason reason, String message, boolean mayHaveHappened) {
+            Status code, Reason reason, String message, boolean mayHaveBeenApplied) {
         var trailers = new Metadata();
-        trailers.put(DETAIL, detail(reason, mayHaveHappened).build());
+        trailers.put(DETAIL, detail(reason, mayHaveBeenApplied).build());
         return code.withDescription(message).asException(trailers);
     }
 
@@ -133,14 +133,15 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
     /// the request.
     ErrorDetail detail(RequestFailure failure) {
         var message = String.valueOf(failure.getMessage());
-        return detail(reason(failure.category()), failure.mayHaveHappened())
+        return detail(reason(failure.category()), failure.mayHaveBeenApplied())
                 .setMessage(message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX)))
                 .build();
     }
 
-    private ErrorDetail.Builder detail(Reason reason, boolean mayHaveHappened) {
+    private ErrorDetail.Builder detail(Reason reason, boolean mayHaveBeenApplied) {
         var now = state.get();
-        var detail = ErrorDetail.newBuilder().setReason(reason).setMayHaveHappened(mayHaveHappened);
+        var detail =
+                ErrorDetail.newBuilder().setReason(reason).setMayHaveHappened(mayHaveBeenApplied);
         @Nullable MemberId leader = now.leader();
         if (leader != null) {
             detail.setLeader(addresses.of(leader, now.membership()));

@@ -85,7 +85,7 @@ final class EtcdErrors {
                             Status.UNAVAILABLE,
                             TIMED_OUT + ", possibly due to previous leader failure");
             case OVERLOADED ->
-                    failure.mayHaveHappened()
+                    failure.mayHaveBeenApplied()
                             ? etcd(Status.UNAVAILABLE, TIMED_OUT)
                             : etcd(Status.RESOURCE_EXHAUSTED, "too many requests");
             case DISK_FULL, STORE_FULL ->
@@ -96,7 +96,7 @@ final class EtcdErrors {
     }
 
     private static Status unavailable(RequestFailure failure, String ifNotApplied) {
-        return etcd(Status.UNAVAILABLE, failure.mayHaveHappened() ? TIMED_OUT : ifNotApplied);
+        return etcd(Status.UNAVAILABLE, failure.mayHaveBeenApplied() ? TIMED_OUT : ifNotApplied);
     }
 
     /// The error for a feature of etcd that Balsa does not support (yet).

@@ -17,7 +17,7 @@ final class KeyErrors {
                 body -> {
                     body.put("error", failure.getMessage());
                     if (failure.outcome() != Outcome.REJECTED) {
-                        body.put("may_have_happened", failure.mayHaveHappened());
+                        body.put("may_have_happened", failure.mayHaveBeenApplied());
                     }
                 });
     }

@@ -68,7 +68,7 @@ final class AuditLog {
     }
 
     private void recordFailure(Call call, @Nullable AuditEvent event, Throwable failure) {
-        if (failure instanceof RequestFailure known && known.mayHaveHappened()) {
+        if (failure instanceof RequestFailure known && known.mayHaveBeenApplied()) {
             log(
                     Level.INFO,
                     call,

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
 
-/// Why a request failed, in any API. The message says what to do. Check [#mayHaveHappened] before
-/// retrying a write.
+/// Why a request failed, in any API. The message says what to do. Check [#mayHaveBeenApplied]
+/// before retrying a write.
 public final class RequestFailure extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -103,7 +103,7 @@ public final class RequestFailure extends Exception {
         return new RequestFailure(
                 category,
                 String.valueOf(failure.getMessage()),
-                failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.NOT_APPLIED);
+                failure.mayHaveBeenApplied() ? Outcome.UNKNOWN : Outcome.NOT_APPLIED);
     }
 
     /// The failure of a membership change or leadership transfer.
@@ -118,7 +118,7 @@ public final class RequestFailure extends Exception {
         return new RequestFailure(
                 category,
                 String.valueOf(failure.getMessage()),
-                failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.REJECTED,
+                failure.mayHaveBeenApplied() ? Outcome.UNKNOWN : Outcome.REJECTED,
                 failure instanceof RaftException.ChangeRejected rejected
                         ? rejected.reason()
                         : null);
@@ -152,8 +152,8 @@ public final class RequestFailure extends Exception {
     }
 
     /// This failure, with an unknown outcome if an earlier attempt may have taken effect.
-    RequestFailure withPriorAttempt(boolean mayHaveHappened) {
-        return !mayHaveHappened || mayHaveHappened()
+    RequestFailure withPriorAttempt(boolean mayHaveBeenApplied) {
+        return !mayHaveBeenApplied || mayHaveBeenApplied()
                 ? this
                 : new RequestFailure(
                         category, String.valueOf(getMessage()), Outcome.UNKNOWN, reason);
@@ -181,7 +181,7 @@ public final class RequestFailure extends Exception {
 
     /// Whether the request may have taken effect, or may still do so. If false, it did not and
     /// never will. Always false for a read.
-    public boolean mayHaveHappened() {
+    public boolean mayHaveBeenApplied() {
         return outcome == Outcome.UNKNOWN;
     }
 

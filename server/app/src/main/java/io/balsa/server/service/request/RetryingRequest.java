@@ -40,7 +40,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
 
     // Guarded by this, so that no attempt starts after the client was told that none is in flight.
     private boolean isFinished;
-    private boolean mayHaveHappened;
+    private boolean mayHaveBeenApplied;
     private @Nullable RequestFailure lastFailure;
     private long awaitsRetryUntil = since;
 
@@ -132,7 +132,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     }
 
     private synchronized boolean isInDoubt() {
-        return mayHaveHappened && kind == Kind.DEDUPLICATED_WRITE;
+        return mayHaveBeenApplied && kind == Kind.DEDUPLICATED_WRITE;
     }
 
     /// If the store rejects a retry before it consults the session, the outcome of the earlier
@@ -166,8 +166,8 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         boolean retry;
         RequestFailure combined;
         synchronized (this) {
-            mayHaveHappened |= failure.mayHaveHappened();
-            combined = failure.withPriorAttempt(mayHaveHappened);
+            mayHaveBeenApplied |= failure.mayHaveBeenApplied();
+            combined = failure.withPriorAttempt(mayHaveBeenApplied);
             lastFailure = combined;
             isFinished |= !isRetryable || deadlines.hasExpired(since);
             retry = !isFinished;
@@ -184,7 +184,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
 
     private boolean isRetryable(RequestFailure failure) {
         return switch (failure.category()) {
-            case NO_LEADER, LEADER_CHANGED -> !failure.mayHaveHappened();
+            case NO_LEADER, LEADER_CHANGED -> !failure.mayHaveBeenApplied();
             case LEADER_LOST -> kind != Kind.WRITE;
             default -> false;
         };

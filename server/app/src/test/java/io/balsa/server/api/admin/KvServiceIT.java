@@ -112,7 +112,7 @@ class KvServiceIT {
 
     /// The first write went to a leader without a quorum, so its result is unknown.
     @Test
-    void saysWhetherAWriteMayHaveHappened() throws Exception {
+    void saysWhetherAWriteMayHaveBeenApplied() throws Exception {
         var servers = members.threeWithSlowStepDown();
         var leader = TestMembers.leader(servers);
         execute(leader, put("warm", "up"));

@@ -44,7 +44,7 @@ class NotAMemberTest {
 
         assertThat(explained).hasMessageContaining("was removed from its cluster: use another");
         assertThat(explained.category()).isEqualTo(FailureCategory.TIMED_OUT);
-        assertThat(explained.mayHaveHappened()).isTrue();
+        assertThat(explained.mayHaveBeenApplied()).isTrue();
     }
 
     @ParameterizedTest

@@ -60,7 +60,7 @@ class RetryingRequestTest {
         var failure = failure(request(Kind.WRITE, noLeader, unknown));
 
         assertThat(failure.category()).isEqualTo(FailureCategory.LEADER_LOST);
-        assertThat(failure.mayHaveHappened()).isTrue();
+        assertThat(failure.mayHaveBeenApplied()).isTrue();
     }
 
     @Test
@@ -74,7 +74,7 @@ class RetryingRequestTest {
         var failure = failure(request(Kind.DEDUPLICATED_WRITE, unknown, overloaded));
 
         assertThat(failure.category()).isEqualTo(FailureCategory.OVERLOADED);
-        assertThat(failure.mayHaveHappened()).isTrue();
+        assertThat(failure.mayHaveBeenApplied()).isTrue();
     }
 
     /// Its client would send the write again, in a new session or with a new token.
@@ -90,7 +90,7 @@ class RetryingRequestTest {
                         Kind.DEDUPLICATED_WRITE,
                         UnaryOperator.identity());
 
-        assertThat(failure(request.start()).mayHaveHappened()).isTrue();
+        assertThat(failure(request.start()).mayHaveBeenApplied()).isTrue();
     }
 
     @Test
@@ -98,7 +98,7 @@ class RetryingRequestTest {
         var failure = failure(request(Kind.READ, overloaded));
 
         assertThat(failure.category()).isEqualTo(FailureCategory.OVERLOADED);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
     }
 
     /// The member itself reports this: it knows that no cluster would respond.
@@ -125,7 +125,7 @@ class RetryingRequestTest {
                                 () -> CompletableFuture.failedFuture(left.remove())));
 
         assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
-        assertThat(failure.mayHaveHappened()).isTrue();
+        assertThat(failure.mayHaveBeenApplied()).isTrue();
     }
 
     @Test
@@ -133,7 +133,7 @@ class RetryingRequestTest {
         var failure = failure(startBriefly(Kind.WRITE, () -> failed(noLeader)));
 
         assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
     }
 
     /// Without a leader an attempt is brief, but the deadline may pass during it.
@@ -157,7 +157,7 @@ class RetryingRequestTest {
         var failure = failure(self.join().start());
 
         assertThat(failure.category()).isEqualTo(FailureCategory.NO_LEADER);
-        assertThat(failure.mayHaveHappened()).isFalse();
+        assertThat(failure.mayHaveBeenApplied()).isFalse();
     }
 
     @Test
@@ -171,17 +171,17 @@ class RetryingRequestTest {
                                 Kind.WRITE,
                                 attempts::remove));
 
-        assertThat(failure.mayHaveHappened()).isEqualTo(attempts.isEmpty());
+        assertThat(failure.mayHaveBeenApplied()).isEqualTo(attempts.isEmpty());
     }
 
     @Test
     void aWriteInFlightHasAnUnknownOutcome() {
         var write = failure(startBriefly(Kind.WRITE, CompletableFuture::new));
         assertThat(write.category()).isEqualTo(FailureCategory.TIMED_OUT);
-        assertThat(write.mayHaveHappened()).isTrue();
+        assertThat(write.mayHaveBeenApplied()).isTrue();
 
         var read = failure(startBriefly(Kind.READ, CompletableFuture::new));
-        assertThat(read.mayHaveHappened()).isFalse();
+        assertThat(read.mayHaveBeenApplied()).isFalse();
     }
 
     @Test

@@ -42,7 +42,7 @@ record OpenraftErrors(Supplier<RaftState> state) implements HttpApi.ErrorFormat 
                         body.putObject("Err")
                                 .putObject(reasonName)
                                 .put("message", failure.getMessage())
-                                .put("may_have_happened", failure.mayHaveHappened()));
+                                .put("may_have_happened", failure.mayHaveBeenApplied()));
     }
 
     /// Turns `LEADER_LOST` into `LeaderLost`.
