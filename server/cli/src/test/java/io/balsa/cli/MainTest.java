@@ -39,7 +39,7 @@ class MainTest {
                     bench put --key-bytes 3       | --key-bytes 3 is too short
                     bench put --interleave a=h:1  | takes at least two targets
                     demo --members 12             | --members must be 1 to 9
-                    demo --members 2 --peer-ports 1,2,3 | --peer-ports names 3 ports for 2 members
+                    demo --members 2 --peer-ports 1,2,3 | --peer-ports lists 3 ports for 2 members
                     serve --log-level loud        | --log-level: logging.level must be one of trace
                     serve --set nonsense          | KEY=VALUE
                     serve --set node.nodeid=1     | did you mean node.node_id?

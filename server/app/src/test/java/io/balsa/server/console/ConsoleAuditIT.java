@@ -38,7 +38,7 @@ class ConsoleAuditIT {
 
             var page = BROWSER.open(TestMembers.uri(server, "/console/#/audit"));
             page.awaitText("put \"" + KEY);
-            page.awaitText("nobody");
+            page.awaitText("anonymous");
             page.fill("Filter", "no such line");
             page.awaitText("No matching lines.");
             assertThat(page.errors()).isEmpty();

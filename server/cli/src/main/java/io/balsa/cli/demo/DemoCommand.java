@@ -95,7 +95,7 @@ public final class DemoCommand implements Callable<Integer> {
         }
         if (given.size() != count) {
             throw CommandLineFailure.usage(
-                    "%s names %d ports for %d members".formatted(option, given.size(), count));
+                    "%s lists %d ports for %d members".formatted(option, given.size(), count));
         }
         return given;
     }

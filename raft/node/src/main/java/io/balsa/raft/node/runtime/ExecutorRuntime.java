@@ -73,7 +73,7 @@ public record ExecutorRuntime(ScheduledExecutorService executor) implements Node
                 }
             } catch (RuntimeException | Error e) {
                 isClosed = true;
-                LOG.error("lane {} terminated unexpectedly", name, e);
+                LOG.error("task {} terminated unexpectedly", name, e);
             } finally {
                 running.unlock();
             }

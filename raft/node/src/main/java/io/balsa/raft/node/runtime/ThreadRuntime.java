@@ -69,7 +69,7 @@ public final class ThreadRuntime implements NodeRuntime {
                 task.run();
             } catch (RuntimeException | Error e) {
                 isClosed = true;
-                LOG.error("lane {} terminated unexpectedly", Thread.currentThread().getName(), e);
+                LOG.error("thread {} terminated unexpectedly", Thread.currentThread().getName(), e);
                 throw e;
             }
         }

@@ -74,8 +74,8 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
                 victim,
                 "connections",
                 limit
-                        + ", so this one was evicted for a newer one; find out what opens"
-                        + " so many");
+                        + ", so this one was evicted for a newer one; check for a"
+                        + " connection leak or a port scan");
         victim.unsafe().close(victim.voidPromise()); // Skips TLS's close_notify, which takes time.
         return true;
     }

@@ -120,7 +120,7 @@ final class TransportRuntime implements NodeRuntime {
                 task.run();
             } catch (RuntimeException | Error e) {
                 isClosed = true;
-                LOG.error("a lane on the transport's thread terminated unexpectedly", e);
+                LOG.error("a task on the transport's thread terminated unexpectedly", e);
                 throw e;
             }
             setTimer();

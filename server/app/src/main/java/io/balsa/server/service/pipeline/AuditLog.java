@@ -129,7 +129,7 @@ final class AuditLog {
             var cost = (what.length() - FREE_CHARACTERS) * CHARACTER_NANOS;
             var _ = volume.charge(call.owner(), cost, System.nanoTime());
         }
-        var user = call.principal() instanceof Principal.User(var name, _) ? name : "nobody";
+        var user = call.principal() instanceof Principal.User(var name, _) ? name : "anonymous";
         var address = call.address();
         var from =
                 address == null ? "an unknown address" : address.toString().replaceFirst("^/", "");

@@ -89,9 +89,9 @@ class AuditLogIT {
         get(server, "grpc");
 
         assertThat(lines())
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"grpc\": allowed"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"http\": allowed"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"json\": allowed"))
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "put \"grpc\": allowed"))
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "put \"http\": allowed"))
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "put \"json\": allowed"))
                 .noneMatch(line -> line.contains("get \"grpc\""))
                 .noneMatch(line -> line.contains("hidden"));
 
@@ -103,8 +103,8 @@ class AuditLogIT {
                         .execute(ExecuteRequest.newBuilder().setHistory(history).build());
 
         assertThat(lines())
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"grpc\": allowed"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"http\": allowed"));
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "get \"grpc\": allowed"))
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "get \"http\": allowed"));
     }
 
     @Test
@@ -126,17 +126,17 @@ class AuditLogIT {
         assertThat(lines())
                 .anyMatch(line ->
                         line.matches(
-                                "nobody"
+                                "anonymous"
                                         + CLIENT
                                         + "transaction \\{delete \"victim\", .*"
                                         + " and 92 more.*: allowed"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "download a backup: allowed"))
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "download a backup: allowed"))
                 .anyMatch(line ->
                         line.matches(
-                                "nobody" + CLIENT + "POST /kv/write: rejected: invalid request"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "GET /state: allowed"))
+                                "anonymous" + CLIENT + "POST /kv/write: rejected: invalid request"))
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "GET /state: allowed"))
                 .anyMatch(line ->
-                        line.matches("nobody" + CLIENT + "search \\[\"a\", \"b\"\\): allowed"))
+                        line.matches("anonymous" + CLIENT + "search \\[\"a\", \"b\"\\): allowed"))
                 .noneMatch(line -> line.contains("hidden"));
     }
 
@@ -149,7 +149,7 @@ class AuditLogIT {
 
         assertThat(response.get("enabled").asBoolean()).isTrue();
         assertThat(response.get("lines").findValuesAsText("text"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"seen\": allowed"));
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "put \"seen\": allowed"));
     }
 
     private void get(Server server, String key) {
@@ -202,13 +202,14 @@ class AuditLogIT {
         assertThat(watch(server, "c").getCancelReason()).contains("user name");
 
         assertThat(lines())
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "AddUser root: allowed"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "log in as \"root\": allowed"))
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "AddUser root: allowed"))
+                .anyMatch(
+                        line -> line.matches("anonymous" + CLIENT + "log in as \"root\": allowed"))
                 .anyMatch(line ->
-                        line.matches("nobody" + CLIENT + "log in as \"root\": rejected: .*"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "put \"a\": rejected: .*"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "get \"b\": rejected: .*"))
-                .anyMatch(line -> line.matches("nobody" + CLIENT + "watch \"c\": rejected: .*"))
+                        line.matches("anonymous" + CLIENT + "log in as \"root\": rejected: .*"))
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "put \"a\": rejected: .*"))
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "get \"b\": rejected: .*"))
+                .anyMatch(line -> line.matches("anonymous" + CLIENT + "watch \"c\": rejected: .*"))
                 .noneMatch(line -> line.contains("hidden") || line.contains("guess"));
     }
 }
