@@ -306,7 +306,7 @@ final class Differential {
         }
     }
 
-    /// Takes the first message of an response, or its error.
+    /// Takes the first message of a response, or its error.
     private record First(CompletableFuture<Response> response) implements StreamObserver<Message> {
         @Override
         public void onNext(Message message) {

@@ -39,8 +39,8 @@ public final class AsyncKeys {
     }
 
     /// A copy with a different timeout per call.
-    public AsyncKeys withTimeout(Duration deadline) {
-        return new AsyncKeys(callContext, writer, deadline);
+    public AsyncKeys withTimeout(Duration timeout) {
+        return new AsyncKeys(callContext, writer, timeout);
     }
 
     /// Writes a key without a lease. The response contains the previous key-value.

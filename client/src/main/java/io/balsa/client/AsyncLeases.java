@@ -41,8 +41,8 @@ public final class AsyncLeases {
     }
 
     /// A copy with a different timeout per call.
-    public AsyncLeases withTimeout(Duration deadline) {
-        return new AsyncLeases(callContext, renewals, deadline);
+    public AsyncLeases withTimeout(Duration timeout) {
+        return new AsyncLeases(callContext, renewals, timeout);
     }
 
     /// Grants a lease without keeping it alive. If a response is lost, the client retries, which

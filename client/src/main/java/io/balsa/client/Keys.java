@@ -17,8 +17,8 @@ public final class Keys {
     }
 
     /// A copy with a different timeout per call.
-    public Keys withTimeout(Duration deadline) {
-        return new Keys(keys.withTimeout(deadline));
+    public Keys withTimeout(Duration timeout) {
+        return new Keys(keys.withTimeout(timeout));
     }
 
     /// Writes a key and value, both encoded as UTF-8. The response contains the previous key-value.

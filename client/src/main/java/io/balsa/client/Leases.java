@@ -19,8 +19,8 @@ public final class Leases {
     }
 
     /// A copy with a different timeout per call.
-    public Leases withTimeout(Duration deadline) {
-        return new Leases(leases.withTimeout(deadline));
+    public Leases withTimeout(Duration timeout) {
+        return new Leases(leases.withTimeout(timeout));
     }
 
     /// See [AsyncLeases#grant].

@@ -28,8 +28,8 @@ public final class Admin {
     }
 
     /// A copy with a different timeout per call.
-    public Admin withTimeout(Duration deadline) {
-        return new Admin(admin.withTimeout(deadline));
+    public Admin withTimeout(Duration timeout) {
+        return new Admin(admin.withTimeout(timeout));
     }
 
     /// See [AsyncAdmin#status].

@@ -51,8 +51,8 @@ public final class AsyncAdmin {
     }
 
     /// A copy with a different timeout per call.
-    public AsyncAdmin withTimeout(Duration deadline) {
-        return new AsyncAdmin(callContext, deadline);
+    public AsyncAdmin withTimeout(Duration timeout) {
+        return new AsyncAdmin(callContext, timeout);
     }
 
     /// The status of a member and its cluster. Not retried: if the member is down, this fails

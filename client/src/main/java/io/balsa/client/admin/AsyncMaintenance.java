@@ -31,8 +31,8 @@ public final class AsyncMaintenance {
     }
 
     /// A copy with a different timeout per call.
-    public AsyncMaintenance withTimeout(Duration deadline) {
-        return new AsyncMaintenance(callContext, deadline);
+    public AsyncMaintenance withTimeout(Duration timeout) {
+        return new AsyncMaintenance(callContext, timeout);
     }
 
     /// A member's version, store size and leader. Not retried: if the member is down, this fails

@@ -20,8 +20,8 @@ public final class Maintenance {
     }
 
     /// A copy with a different timeout per call.
-    public Maintenance withTimeout(Duration deadline) {
-        return new Maintenance(maintenance.withTimeout(deadline));
+    public Maintenance withTimeout(Duration timeout) {
+        return new Maintenance(maintenance.withTimeout(timeout));
     }
 
     /// See [AsyncMaintenance#status].

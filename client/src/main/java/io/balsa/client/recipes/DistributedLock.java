@@ -28,22 +28,22 @@ public final class DistributedLock {
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable, or the thread is
     ///   interrupted
     public HeldLock acquire() {
-        var mine = recipes.threadLocks().again(name);
-        return mine == null
+        var reentered = recipes.threadLocks().again(name);
+        return reentered == null
                 ? recipes.threadLocks().add(name, recipes.acquire(queues, "").await())
-                : mine;
+                : reentered;
     }
 
     /// Like [#acquire], but waits at most `timeout` for other holders; not at all if it is zero.
     ///
     /// @return empty on timeout
     public Optional<HeldLock> tryAcquire(Duration timeout) {
-        var mine = recipes.threadLocks().again(name);
-        return mine == null
+        var reentered = recipes.threadLocks().again(name);
+        return reentered == null
                 ? recipes.acquire(queues, "")
                         .await(timeout)
                         .map(held -> recipes.threadLocks().add(name, held))
-                : Optional.of(mine);
+                : Optional.of(reentered);
     }
 
     /// This lock as a [Lock]. Unlocking throws an [IllegalStateException] if the lock was lost,

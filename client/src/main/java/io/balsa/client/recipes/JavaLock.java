@@ -77,15 +77,15 @@ final class JavaLock implements Lock {
     /// @throws IllegalStateException if the lock was lost, so that others may have held it
     @Override
     public void unlock() {
-        var mine = held.get().poll();
-        if (mine == null) {
+        var ownLock = held.get().poll();
+        if (ownLock == null) {
             throw new IllegalMonitorStateException("this thread does not hold the lock");
         }
         if (held.get().isEmpty()) {
             held.remove();
         }
-        var state = mine.state();
-        mine.close();
+        var state = ownLock.state();
+        ownLock.close();
         if (state == LeaseState.LOST) {
             throw new IllegalStateException("the lock was lost before it was released");
         }

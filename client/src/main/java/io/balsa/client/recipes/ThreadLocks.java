@@ -29,12 +29,12 @@ final class ThreadLocks {
     ///
     /// @throws IllegalStateException if the thread would deadlock with itself
     @Nullable HeldLock again(Name name) {
-        var mine = own(name);
-        if (name.access == Access.READ && mine == null) {
-            mine = own(new Name(Access.WRITE, name.lock));
+        var ownLock = own(name);
+        if (name.access == Access.READ && ownLock == null) {
+            ownLock = own(new Name(Access.WRITE, name.lock));
         }
-        if (mine != null && mine.enterAgain()) {
-            return mine;
+        if (ownLock != null && ownLock.enterAgain()) {
+            return ownLock;
         }
         if (name.access == Access.WRITE && own(new Name(Access.READ, name.lock)) != null) {
             throw new IllegalStateException(

@@ -53,8 +53,8 @@ public final class AsyncUsers {
     }
 
     /// A copy with a different timeout per call.
-    public AsyncUsers withTimeout(Duration deadline) {
-        return new AsyncUsers(callContext, deadline);
+    public AsyncUsers withTimeout(Duration timeout) {
+        return new AsyncUsers(callContext, timeout);
     }
 
     /// Enables authentication. Requires a user `root` with the role `root`.

@@ -20,8 +20,8 @@ public final class Users {
     }
 
     /// A copy with a different timeout per call.
-    public Users withTimeout(Duration deadline) {
-        return new Users(users.withTimeout(deadline));
+    public Users withTimeout(Duration timeout) {
+        return new Users(users.withTimeout(timeout));
     }
 
     /// See [AsyncUsers#enable].

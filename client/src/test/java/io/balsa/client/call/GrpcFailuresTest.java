@@ -99,7 +99,7 @@ class GrpcFailuresTest {
     void aMemberAtCapacityIsOverloaded() {
         var refused =
                 Status.RESOURCE_EXHAUSTED
-                        .withDescription("requests under way take up all that they may")
+                        .withDescription("requests in flight have exhausted the memory budget")
                         .asRuntimeException();
 
         var failure = GrpcFailures.of(refused, MEMBER, true);

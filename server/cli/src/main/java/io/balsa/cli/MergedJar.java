@@ -111,7 +111,7 @@ public final class MergedJar {
                                 element instanceof ClassFileVersion
                                         ? ClassFileVersion.of(MODERN, 0)
                                         : element);
-        // The code has to be built anew, or it would be copied without its new stack maps.
+        // The code has to be rebuilt, or it would be copied without its new stack maps.
         var code = ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL);
         return format.transformClass(old, code.andThen(version));
     }

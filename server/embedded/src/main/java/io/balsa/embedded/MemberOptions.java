@@ -25,7 +25,7 @@ public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
     ///
     /// @param directory the data directory; created if it does not exist
     public static MemberOptions standalone(Path directory) {
-        return new MemberOptions(usual(directory), OpenPorts.NONE)
+        return new MemberOptions(defaults(directory), OpenPorts.NONE)
                 .with("node.listen_addr", ANY_PORT);
     }
 
@@ -47,13 +47,13 @@ public record MemberOptions(Map<String, String> settings, OpenPorts ports) {
         var peers = new StringBuilder();
         others.forEach((other, address) ->
                 peers.append(peers.isEmpty() ? "" : ",").append(other).append('=').append(address));
-        return new MemberOptions(usual(directory), OpenPorts.PEER_ONLY)
+        return new MemberOptions(defaults(directory), OpenPorts.PEER_ONLY)
                 .with("node.node_id", Long.toString(id))
                 .with("node.listen_addr", listen)
                 .with("cluster.peers", peers.toString());
     }
 
-    private static Map<String, String> usual(Path directory) {
+    private static Map<String, String> defaults(Path directory) {
         return Map.of(
                 "node.data_dir",
                 directory.toString(),

@@ -13,7 +13,7 @@ class GuideIT {
     private static final Path SOURCE = Path.of("src/test/java/io/balsa/embedded/Reports.java");
 
     @Test
-    void showsAProgramThatCompilesAndRuns(@TempDir Path directory) throws Exception {
+    void showsAnExampleThatCompilesAndRuns(@TempDir Path directory) throws Exception {
         var source = Files.readString(SOURCE);
         var application = source.substring(source.indexOf("class Reports"));
         assertThat(Files.readString(Path.of("../../docs/embed/member.md"))).contains(application);

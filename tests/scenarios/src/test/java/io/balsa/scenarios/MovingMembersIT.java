@@ -73,7 +73,7 @@ class MovingMembersIT {
         cluster.awaitLeader();
     }
 
-    /// Nobody is left at a known address, so only the configuration says where the others are.
+    /// No member is left at a known address, so only the configuration says where the others are.
     private void moveAllMembers() throws Exception {
         var members = cluster.running();
         var move = new ArrayList<>(List.of("cluster", "move"));

@@ -89,7 +89,7 @@ public final class MatchingEngine implements AutoCloseable {
         return member.node();
     }
 
-    /// The state machine. Only to be called in reads of the node.
+    /// The state machine. Access it only within a read on the node.
     public Exchange exchange() {
         return exchange;
     }

@@ -54,9 +54,9 @@ class GrowingIT {
     void namesWhatIsWrongWithAChange() throws Exception {
         assertThat(cluster.post(1, "/init", "").ok().isNull()).isTrue();
 
-        var nobody = cluster.post(1, "/change-membership", "[1,9]");
-        assertThat(nobody.status()).isEqualTo(400);
-        assertThat(nobody.body().get("Err").textValue()).contains("member 9");
+        var unknownMember = cluster.post(1, "/change-membership", "[1,9]");
+        assertThat(unknownMember.status()).isEqualTo(400);
+        assertThat(unknownMember.body().get("Err").textValue()).contains("member 9");
         assertThat(cluster.post(1, "/change-membership", "[]").status()).isEqualTo(400);
         assertThat(cluster.post(1, "/add-learner", "[2]").status()).isEqualTo(400);
         assertThat(cluster.post(1, "/add-learner", "[-2,'a:1']").status()).isEqualTo(400);

@@ -135,7 +135,7 @@ class BackPressureTest {
             leader.raft().step(leader.now(), read(read));
         }
 
-        leader.hear(TWO, new Message.RequestReadIndex(2, 7, false, false));
+        leader.receive(TWO, new Message.RequestReadIndex(2, 7, false, false));
 
         assertThat(leader.done(Effect.RejectRead.class)).isEmpty();
         ExampleGroups.respond(leader, TWO, 2);

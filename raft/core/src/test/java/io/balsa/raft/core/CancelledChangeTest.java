@@ -51,7 +51,7 @@ class CancelledChangeTest {
         assertThat(leader.done(Effect.RejectChange.class))
                 .containsExactly(rejected(8, new ChangeRejection.CancelledByRemoval(FOUR)));
         assertThat(leader.raft().membership().retired()).containsExactly(FOUR);
-        leader.hear(TWO, new Message.Appended(2, 4, leader.now() + 100));
+        leader.receive(TWO, new Message.Appended(2, 4, leader.now() + 100));
         assertThat(leader.done(Effect.ChangeDone.class))
                 .extracting(Effect.ChangeDone::change)
                 .containsExactly(9L);
@@ -79,7 +79,7 @@ class CancelledChangeTest {
     void outlivesTheRemovalOfAnotherLearner() {
         var leader = ExampleGroups.leaderWith(FIVE);
         change(leader, new AddVoters(at(FOUR)));
-        leader.hear(TWO, new Message.Appended(2, 4, leader.now() + 50));
+        leader.receive(TWO, new Message.Appended(2, 4, leader.now() + 50));
         leader.forget();
 
         remove(leader, ids(FIVE), null);

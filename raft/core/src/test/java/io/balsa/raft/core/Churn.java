@@ -51,7 +51,7 @@ final class Churn {
 
     private void move() {
         switch (random.nextInt(32)) {
-            case 0 -> anybody().step(new Event.Proposed(1, 1, 10, 0));
+            case 0 -> anyMember().step(new Event.Proposed(1, 1, 10, 0));
             case 1, 2 ->
                     leader().step(new Event.MembershipChangeRequested(2, randomChange(), null));
             case 3 -> leader().step(new Event.TransferRequested(3, randomMember()));
@@ -82,15 +82,15 @@ final class Churn {
     /// A member that leads or believes that it does, if there is one.
     private TraceMember leader() {
         for (var tries = 0; tries < MEMBERS; tries++) {
-            var member = anybody();
+            var member = anyMember();
             if (member.raft().role() instanceof Role.Leader) {
                 return member;
             }
         }
-        return anybody();
+        return anyMember();
     }
 
-    private TraceMember anybody() {
+    private TraceMember anyMember() {
         while (true) {
             var member = cluster.member(random.nextInt(1, MEMBERS + 1));
             if (member.isRunning()) {
@@ -217,7 +217,7 @@ final class Churn {
                 sole = cluster.member(id);
             }
         }
-        demand(sole != null, "nobody leads after all is well");
+        demand(sole != null, "no leader after all faults were healed");
         return requireNonNull(sole);
     }
 

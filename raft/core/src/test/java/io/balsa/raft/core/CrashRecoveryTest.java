@@ -32,8 +32,8 @@ class CrashRecoveryTest {
     /// A leader whose followers hold all of its log, with nothing in flight.
     private static LoneMember leaderAtRest() {
         var leader = LoneMember.leading(2, 1);
-        leader.hear(TWO, new Appended(2, 2, 0));
-        leader.hear(THREE, new Appended(2, 2, 0));
+        leader.receive(TWO, new Appended(2, 2, 0));
+        leader.receive(THREE, new Appended(2, 2, 0));
         leader.forget();
         return leader;
     }
@@ -42,7 +42,7 @@ class CrashRecoveryTest {
     void reprobesAFollowerThatForgotItsMatchIndex() {
         var leader = leaderAtRest();
 
-        leader.hear(TWO, new HeartbeatResponse(2, 0, 0));
+        leader.receive(TWO, new HeartbeatResponse(2, 0, 0));
 
         assertThat(leader.sent(TWO, AppendEntries.class).entries()).isEqualTo(slice(BLANK));
     }
@@ -53,7 +53,7 @@ class CrashRecoveryTest {
         leader.propose(1);
         leader.forget();
 
-        leader.hear(TWO, new HeartbeatResponse(2, 0, 0));
+        leader.receive(TWO, new HeartbeatResponse(2, 0, 0));
 
         assertThat(leader.sentTo(TWO)).isEmpty();
     }
@@ -61,10 +61,10 @@ class CrashRecoveryTest {
     @Test
     void doesNotKeepProbingAFollowerThatLostAcknowledgedEntries() {
         var leader = leaderAtRest();
-        leader.hear(TWO, new HeartbeatResponse(2, 0, 0));
+        leader.receive(TWO, new HeartbeatResponse(2, 0, 0));
         leader.forget();
 
-        leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, 0));
+        leader.receive(TWO, new Conflict(2, 2, EntryId.NONE, 0));
 
         assertThat(leader.sentTo(TWO)).isEmpty();
     }
@@ -89,7 +89,7 @@ class CrashRecoveryTest {
         var leader = leaderAtRest();
         leader.propose(2);
         passHalfATimeout(leader);
-        leader.hear(TWO, new Appended(2, 2, leader.now()));
+        leader.receive(TWO, new Appended(2, 2, leader.now()));
         assertThat(leader.sentTo(TWO)).hasAtLeastOneElementOfType(AppendEntries.class);
 
         passHalfATimeout(leader);
@@ -101,9 +101,9 @@ class CrashRecoveryTest {
         var leader = leaderAtRest();
         leader.propose(2);
         passHalfATimeout(leader);
-        leader.hear(TWO, new Appended(2, 4, leader.now()));
+        leader.receive(TWO, new Appended(2, 4, leader.now()));
         leader.propose(1);
-        leader.hear(TWO, new Appended(2, 5, leader.now()));
+        leader.receive(TWO, new Appended(2, 5, leader.now()));
         leader.propose(1);
         leader.forget();
 
@@ -126,19 +126,19 @@ class CrashRecoveryTest {
 
     private static void passHalfATimeout(LoneMember leader) {
         leader.pass(TIMING.electionMinNanos() / 2);
-        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now()));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, leader.now()));
     }
 
     @Test
     void acceptsALateResponseToARetriedRead() {
         var follower = new LoneMember(new Ballot(2, null), 1);
-        follower.hear(TWO, new Heartbeat(2, 0, 3));
+        follower.receive(TWO, new Heartbeat(2, 0, 3));
         follower.step(new Event.ReadRequested(5, false));
-        var asked = follower.sent(TWO, RequestReadIndex.class);
+        var request = follower.sent(TWO, RequestReadIndex.class);
 
         follower.pass(TIMING.heartbeatNanos());
-        assertThat(follower.sent(TWO, RequestReadIndex.class)).isEqualTo(asked);
-        follower.hear(TWO, new ReadIndex(2, asked.read(), 1));
+        assertThat(follower.sent(TWO, RequestReadIndex.class)).isEqualTo(request);
+        follower.receive(TWO, new ReadIndex(2, request.read(), 1));
 
         assertThat(follower.done(Effect.ReadAt.class)).containsExactly(new Effect.ReadAt(5, 1));
     }
@@ -148,7 +148,7 @@ class CrashRecoveryTest {
         var leader = leaderAtRest();
         leader.step(new Event.ReadRequested(5, false));
 
-        leader.hear(TWO, new Heartbeat(3, 0, 1));
+        leader.receive(TWO, new Heartbeat(3, 0, 1));
 
         assertThat(leader.done(Effect.RejectRead.class))
                 .containsExactly(new Effect.RejectRead(5, new Rejection.NotLeader(null)));
@@ -159,7 +159,7 @@ class CrashRecoveryTest {
         var leader = LoneMember.leading(2, 1);
         leader.raft().step(leader.now(), new Event.ReadRequested(5, false));
 
-        leader.hear(TWO, new Heartbeat(3, 0, 1));
+        leader.receive(TWO, new Heartbeat(3, 0, 1));
 
         assertThat(leader.done(Effect.RejectRead.class))
                 .containsExactly(new Effect.RejectRead(5, new Rejection.NotLeader(null)));
@@ -196,7 +196,7 @@ class CrashRecoveryTest {
     void confirmsNothingToALeaderOfAnEarlierTerm() {
         var member = new LoneMember(new Ballot(5, null), 1);
 
-        member.hear(TWO, new Heartbeat(4, 0, 777));
+        member.receive(TWO, new Heartbeat(4, 0, 777));
 
         assertThat(member.sent(TWO, HeartbeatResponse.class))
                 .isEqualTo(new HeartbeatResponse(5, 0, Message.NO_STAMP));
@@ -214,7 +214,7 @@ class CrashRecoveryTest {
     void ignoresAReadIndexResponseWithoutALeader() {
         var follower = new LoneMember(new Ballot(2, null), 1);
 
-        follower.hear(TWO, new ReadIndex(2, 7, 1));
+        follower.receive(TWO, new ReadIndex(2, 7, 1));
 
         assertThat(follower.done(Effect.class)).isEmpty();
     }
@@ -243,12 +243,12 @@ class CrashRecoveryTest {
         ExampleGroups.change(leader, same);
         assertThat(leader.done(Effect.ChangeDone.class)).isEmpty();
         var round = leader.sent(LoneMember.TWO, Message.Heartbeat.class);
-        leader.hear(LoneMember.TWO, new Message.HeartbeatResponse(2, 2, round.stamp()));
+        leader.receive(LoneMember.TWO, new Message.HeartbeatResponse(2, 2, round.stamp()));
         assertThat(leader.done(Effect.ChangeDone.class)).hasSize(1);
 
         leader.forget();
         ExampleGroups.change(leader, same);
-        leader.hear(LoneMember.THREE, new Message.Heartbeat(3, 0, 1));
+        leader.receive(LoneMember.THREE, new Message.Heartbeat(3, 0, 1));
         assertThat(leader.done(Effect.ChangeDone.class)).isEmpty();
         assertThat(leader.done(Effect.RejectChange.class))
                 .containsExactly(new Effect.RejectChange(8, new ChangeRejection.LeadershipLost()));
@@ -271,7 +271,7 @@ class CrashRecoveryTest {
                         new Effect.RejectChange(8, new ChangeRejection.TooManyNoOpChanges(1_024)));
         var last = (Message.Heartbeat) leader.sentTo(LoneMember.TWO).getLast();
         leader.forget();
-        leader.hear(LoneMember.TWO, new Message.HeartbeatResponse(2, 2, last.stamp()));
+        leader.receive(LoneMember.TWO, new Message.HeartbeatResponse(2, 2, last.stamp()));
         assertThat(leader.done(Effect.ChangeDone.class)).hasSize(1_024);
         ExampleGroups.change(leader, same);
         assertThat(leader.done(Effect.RejectChange.class)).isEmpty();

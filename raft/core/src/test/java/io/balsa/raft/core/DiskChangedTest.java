@@ -34,8 +34,8 @@ class DiskChangedTest {
         /// It has three entries. The last one is not on its disk.
         private static LoneMember leader() {
             var leader = LoneMember.leading(2, 1);
-            leader.hear(TWO, new Appended(2, 2, leader.now()));
-            leader.hear(THREE, new Appended(2, 2, leader.now()));
+            leader.receive(TWO, new Appended(2, 2, leader.now()));
+            leader.receive(THREE, new Appended(2, 2, leader.now()));
             leader.holdDisk();
             leader.propose(1);
             leader.forget();
@@ -43,11 +43,11 @@ class DiskChangedTest {
         }
 
         private static void respond(LoneMember leader, MemberId member, long matched) {
-            leader.hear(member, new HeartbeatResponse(2, matched, leader.now()));
+            leader.receive(member, new HeartbeatResponse(2, matched, leader.now()));
         }
 
         private static void reportDisk(LoneMember leader, MemberId member, DiskState disk) {
-            leader.hear(member, new HeartbeatResponse(2, 2, leader.now(), 0, disk));
+            leader.receive(member, new HeartbeatResponse(2, 2, leader.now(), 0, disk));
         }
 
         private static boolean isTold(LoneMember leader, MemberId member) {
@@ -58,7 +58,7 @@ class DiskChangedTest {
         @EnumSource(names = {"FULL", "STALLED"})
         void transfersImmediatelyToAnUpToDateVoter(DiskState disk) {
             var leader = leader();
-            leader.hear(THREE, new Appended(2, 3, leader.now()));
+            leader.receive(THREE, new Appended(2, 3, leader.now()));
 
             leader.step(becomes(disk));
 
@@ -72,7 +72,7 @@ class DiskChangedTest {
             leader.step(becomes(DiskState.FULL));
             assertThat(isTold(leader, TWO)).isFalse();
 
-            leader.hear(THREE, new Appended(2, 3, leader.now()));
+            leader.receive(THREE, new Appended(2, 3, leader.now()));
 
             assertThat(isTold(leader, THREE)).isTrue();
         }
@@ -89,7 +89,7 @@ class DiskChangedTest {
         }
 
         @Test
-        void stepsDownWhenNobodyTakesOverInAnElectionTimeout() {
+        void stepsDownWhenNoMemberTakesOverInAnElectionTimeout() {
             var leader = leader();
             leader.step(becomes(DiskState.STALLED));
 
@@ -110,7 +110,7 @@ class DiskChangedTest {
         void keepsLeadingIfNoQuorumCouldWriteWithoutIt() {
             var leader = leader();
             reportDisk(leader, THREE, DiskState.FULL);
-            leader.hear(TWO, new Appended(2, 3, leader.now()));
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
             leader.forget();
 
             leader.step(becomes(DiskState.FULL));
@@ -131,7 +131,7 @@ class DiskChangedTest {
         @Test
         void rejectsATransferIfNoQuorumCouldPersistVotes() {
             var leader = leader();
-            leader.hear(TWO, new Appended(2, 3, leader.now()));
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
             reportDisk(leader, THREE, DiskState.FULL);
             leader.step(becomes(DiskState.STALLED));
 
@@ -150,7 +150,7 @@ class DiskChangedTest {
             leader.step(new Event.TransferRequested(6, TWO));
 
             leader.step(becomes(DiskState.STALLED));
-            leader.hear(TWO, new Appended(2, 3, leader.now()));
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
 
             assertThat(leader.done(Effect.RejectTransfer.class))
                     .containsExactly(
@@ -174,7 +174,7 @@ class DiskChangedTest {
         @Test
         void transfersOnceAQuorumCanWriteAgain() {
             var leader = leader();
-            leader.hear(THREE, new Appended(2, 3, leader.now()));
+            leader.receive(THREE, new Appended(2, 3, leader.now()));
             reportDisk(leader, TWO, DiskState.FULL);
             leader.step(becomes(DiskState.FULL));
             assertThat(isTold(leader, THREE)).isFalse();
@@ -192,7 +192,7 @@ class DiskChangedTest {
 
             leader.step(becomes(DiskState.WRITABLE));
             leader.propose(1);
-            leader.hear(THREE, new Appended(2, 4, leader.now()));
+            leader.receive(THREE, new Appended(2, 4, leader.now()));
 
             assertThat(leader.done(Effect.Accept.class)).hasSize(1);
             assertThat(isTold(leader, THREE)).isFalse();
@@ -207,7 +207,7 @@ class DiskChangedTest {
 
             leader.step(new Event.ReadRequested(5, false));
             var round = leader.sent(TWO, Heartbeat.class);
-            leader.hear(TWO, new HeartbeatResponse(2, 2, round.stamp(), 0, DiskState.FULL));
+            leader.receive(TWO, new HeartbeatResponse(2, 2, round.stamp(), 0, DiskState.FULL));
 
             assertThat(leader.done(Effect.ReadAt.class)).containsExactly(new Effect.ReadAt(5, 2));
         }
@@ -215,8 +215,8 @@ class DiskChangedTest {
         @Test
         void prefersAWritableVoterForARequestedTransfer() {
             var leader = leader();
-            leader.hear(TWO, new Appended(2, 3, leader.now()));
-            leader.hear(THREE, new Appended(2, 3, leader.now()));
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
+            leader.receive(THREE, new Appended(2, 3, leader.now()));
             reportDisk(leader, TWO, DiskState.FULL);
 
             leader.step(new Event.TransferRequested(6, null));
@@ -241,7 +241,7 @@ class DiskChangedTest {
         /// Follows member 2 in term 2.
         private static LoneMember follower() {
             var member = new LoneMember(new Ballot(2, null), 1);
-            member.hear(TWO, new Heartbeat(2, 0, 5));
+            member.receive(TWO, new Heartbeat(2, 0, 5));
             member.step(becomes(DiskState.STALLED));
             member.forget();
             return member;
@@ -251,7 +251,7 @@ class DiskChangedTest {
         void reportsItToItsLeader() {
             var member = follower();
 
-            member.hear(TWO, new Heartbeat(2, 0, 6));
+            member.receive(TWO, new Heartbeat(2, 0, 6));
 
             assertThat(member.sentTo(TWO))
                     .containsExactly(new HeartbeatResponse(2, 0, 6, 0, DiskState.STALLED));
@@ -270,7 +270,7 @@ class DiskChangedTest {
         void doesNotTakeOver() {
             var member = follower();
 
-            member.hear(TWO, new TimeoutNow(2));
+            member.receive(TWO, new TimeoutNow(2));
 
             assertThat(member.raft().role()).isEqualTo(new Role.Follower(TWO));
             assertThat(member.raft().term()).isEqualTo(2);
@@ -281,12 +281,12 @@ class DiskChangedTest {
             var member = follower();
             member.pass(TIMING.electionMinNanos());
 
-            member.hear(THREE, new RequestPreVote(3, FIRST));
+            member.receive(THREE, new RequestPreVote(3, FIRST));
             assertThat(member.sent(THREE, PreVote.class).granted()).isFalse();
 
-            member.hear(THREE, new RequestVote(3, FIRST, true));
+            member.receive(THREE, new RequestVote(3, FIRST, true));
             member.step(becomes(DiskState.WRITABLE));
-            member.hear(THREE, new RequestVote(3, FIRST, true));
+            member.receive(THREE, new RequestVote(3, FIRST, true));
             assertThat(member.sent(THREE, Vote.class).granted()).isTrue();
         }
 
@@ -296,11 +296,11 @@ class DiskChangedTest {
         void letsNothingPileUpThatWouldWaitForTheDisk() {
             var member = follower();
             member.holdDisk();
-            member.hear(THREE, new Heartbeat(3, 0, 5));
+            member.receive(THREE, new Heartbeat(3, 0, 5));
             member.forget();
 
             for (var stamp = 6; stamp < 100; stamp++) {
-                member.hear(THREE, new Heartbeat(3, 0, stamp));
+                member.receive(THREE, new Heartbeat(3, 0, stamp));
             }
 
             assertThat(member.done(Effect.Persist.class)).isEmpty();
@@ -308,7 +308,7 @@ class DiskChangedTest {
 
             member.step(becomes(DiskState.WRITABLE));
             member.finishWrites();
-            member.hear(THREE, new Heartbeat(3, 0, 100));
+            member.receive(THREE, new Heartbeat(3, 0, 100));
             assertThat(member.sentTo(THREE)).containsExactly(new HeartbeatResponse(3, 0, 100));
         }
 

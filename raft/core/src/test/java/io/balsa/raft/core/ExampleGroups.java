@@ -44,8 +44,8 @@ final class ExampleGroups {
     /// A leader of term 2 with a log of two entries, which all three members have.
     static LoneMember leader() {
         var leader = LoneMember.leading(2, 1);
-        leader.hear(LoneMember.TWO, new Message.Appended(2, 2, 0));
-        leader.hear(LoneMember.THREE, new Message.Appended(2, 2, 0));
+        leader.receive(LoneMember.TWO, new Message.Appended(2, 2, 0));
+        leader.receive(LoneMember.THREE, new Message.Appended(2, 2, 0));
         leader.forget();
         return leader;
     }
@@ -54,8 +54,8 @@ final class ExampleGroups {
     static LoneMember leaderWith(MemberId... learners) {
         var leader = leader();
         change(leader, new MembershipChange.AddLearners(at(learners), false));
-        leader.hear(LoneMember.TWO, new Message.Appended(2, 3, leader.now()));
-        leader.hear(LoneMember.THREE, new Message.Appended(2, 3, leader.now()));
+        leader.receive(LoneMember.TWO, new Message.Appended(2, 3, leader.now()));
+        leader.receive(LoneMember.THREE, new Message.Appended(2, 3, leader.now()));
         for (var learner : learners) {
             respond(leader, learner, 3);
         }
@@ -67,7 +67,7 @@ final class ExampleGroups {
     static LoneMember leaderThatWaitsForFour() {
         var leader = leader();
         change(leader, new MembershipChange.AddVoters(at(FOUR)));
-        leader.hear(LoneMember.TWO, new Message.Appended(2, 3, leader.now() + 50));
+        leader.receive(LoneMember.TWO, new Message.Appended(2, 3, leader.now() + 50));
         leader.forget();
         return leader;
     }
@@ -77,7 +77,7 @@ final class ExampleGroups {
     static LoneMember leaderByLease(MemberId... voters) {
         var leader = elected(0, voters);
         if (voters.length > 1) {
-            leader.hear(LoneMember.TWO, new Message.Appended(2, 2, leader.now()));
+            leader.receive(LoneMember.TWO, new Message.Appended(2, 2, leader.now()));
         }
         leader.forget();
         return leader;
@@ -92,8 +92,8 @@ final class ExampleGroups {
         var leader = new LoneMember(options, new PersistedState(new Ballot(1, null), log));
         leader.campaign();
         if (voters.length > 1) {
-            leader.hear(LoneMember.TWO, new Message.PreVote(2, true, false, EntryId.NONE));
-            leader.hear(LoneMember.TWO, new Message.Vote(2, true, false, EntryId.NONE));
+            leader.receive(LoneMember.TWO, new Message.PreVote(2, true, false, EntryId.NONE));
+            leader.receive(LoneMember.TWO, new Message.Vote(2, true, false, EntryId.NONE));
         }
         return leader;
     }
@@ -101,7 +101,7 @@ final class ExampleGroups {
     /// `follower` responds to the leader's latest message: its disk has everything up to `matched`.
     static void respond(LoneMember leader, MemberId follower, long matched) {
         var stamp = leader.now() + 50; // Later than every stamp sent so far.
-        leader.hear(follower, new Message.Appended(2, matched, stamp));
+        leader.receive(follower, new Message.Appended(2, matched, stamp));
     }
 
     /// A member in term 2 with a log of two entries. The last one holds this membership.
@@ -119,8 +119,8 @@ final class ExampleGroups {
     /// Makes `member` the leader of `term` with the vote of member 2.
     static void elect(LoneMember member, long term) {
         member.campaign();
-        member.hear(LoneMember.TWO, new Message.PreVote(term, true, false, EntryId.NONE));
-        member.hear(LoneMember.TWO, new Message.Vote(term, true, false, EntryId.NONE));
+        member.receive(LoneMember.TWO, new Message.PreVote(term, true, false, EntryId.NONE));
+        member.receive(LoneMember.TWO, new Message.Vote(term, true, false, EntryId.NONE));
         assertThat(member.raft().role()).isEqualTo(new Role.Leader());
     }
 

@@ -24,11 +24,11 @@ class FollowerReadsTest {
 
     @BeforeEach
     void hearTheLeader() {
-        follower.hear(TWO, new Heartbeat(2, 0, 3));
+        follower.receive(TWO, new Heartbeat(2, 0, 3));
         follower.forget();
     }
 
-    private long ask(long read, boolean lease) {
+    private long requestRead(long read, boolean lease) {
         follower.step(new Event.ReadRequested(read, lease));
         return follower.sent(TWO, RequestReadIndex.class).read();
     }
@@ -39,22 +39,22 @@ class FollowerReadsTest {
 
     @Test
     void completeWithAllEarlierReadsAndNoLaterOnes() {
-        ask(5, false);
-        var second = ask(6, false);
-        var third = ask(7, false);
+        requestRead(5, false);
+        var second = requestRead(6, false);
+        var third = requestRead(7, false);
         assertThat(third).isEqualTo(second + 1);
 
-        follower.hear(TWO, new ReadIndex(2, second, 9));
+        follower.receive(TWO, new ReadIndex(2, second, 9));
 
         assertThat(follower.done(ReadAt.class)).containsExactly(new ReadAt(5, 9), new ReadAt(6, 9));
     }
 
     @Test
     void completeEvenWhereALeaseWouldSuffice() {
-        ask(5, true);
-        var requestId = ask(6, false);
+        requestRead(5, true);
+        var requestId = requestRead(6, false);
 
-        follower.hear(TWO, new ReadIndex(2, requestId, 9));
+        follower.receive(TWO, new ReadIndex(2, requestId, 9));
 
         assertThat(follower.done(ReadAt.class))
                 .containsExactlyInAnyOrder(new ReadAt(5, 9), new ReadAt(6, 9));
@@ -64,20 +64,20 @@ class FollowerReadsTest {
     /// to see.
     @Test
     void areNotServedByALeaseWhenAQuorumIsRequired() {
-        ask(5, false);
-        var requestId = ask(6, true);
+        requestRead(5, false);
+        var requestId = requestRead(6, true);
 
-        follower.hear(TWO, new ReadIndex(2, requestId, 9));
+        follower.receive(TWO, new ReadIndex(2, requestId, 9));
 
         assertThat(follower.done(ReadAt.class)).containsExactly(new ReadAt(6, 9));
     }
 
     @Test
     void areRejectedOnALeaderChangeWhetherSentOrNot() {
-        ask(5, false);
+        requestRead(5, false);
         collect(6);
 
-        follower.hear(THREE, new Heartbeat(3, 0, 1));
+        follower.receive(THREE, new Heartbeat(3, 0, 1));
 
         assertThat(follower.done(RejectRead.class))
                 .containsExactlyInAnyOrder(
@@ -86,13 +86,13 @@ class FollowerReadsTest {
 
     @Test
     void areRejectedOnceWhenTheMemberHearsThatItWasRemoved() {
-        var requestId = ask(5, false);
+        var requestId = requestRead(5, false);
         collect(6);
 
-        follower.hear(TWO, new Removed(2, 4));
-        follower.hear(TWO, new ReadIndex(2, requestId, 9));
+        follower.receive(TWO, new Removed(2, 4));
+        follower.receive(TWO, new ReadIndex(2, requestId, 9));
         follower.pass(TIMING.heartbeatNanos());
-        follower.hear(THREE, new Heartbeat(3, 0, 1));
+        follower.receive(THREE, new Heartbeat(3, 0, 1));
 
         assertThat(follower.done(RejectRead.class))
                 .containsExactlyInAnyOrder(

@@ -28,15 +28,15 @@ class IsolatedMemberTest {
     private final LoneMember member = new LoneMember(new Ballot(2, null), 1);
 
     private void isolate() {
-        member.hear(TWO, new Isolate(2));
+        member.receive(TWO, new Isolate(2));
         member.forget();
     }
 
     @Test
     void isNotIsolatedByALeaderOfAnEarlierTerm() {
-        member.hear(TWO, new Isolate(1));
+        member.receive(TWO, new Isolate(1));
 
-        member.hear(TWO, new Heartbeat(2, 0, 7));
+        member.receive(TWO, new Heartbeat(2, 0, 7));
 
         assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(2, 0, 7));
     }
@@ -44,16 +44,16 @@ class IsolatedMemberTest {
     /// A leader may have proven the member just before it found the lost entries.
     @Test
     void isNotProvenWhileItIsIsolated() {
-        member.hear(TWO, new Isolate(2));
-        member.hear(TWO, new Readmit(2));
-        member.hear(TWO, new Heartbeat(2, 0, 5));
+        member.receive(TWO, new Isolate(2));
+        member.receive(TWO, new Readmit(2));
+        member.receive(TWO, new Heartbeat(2, 0, 5));
         var unprovenId = member.sent(TWO, HeartbeatResponse.class).unprovenId();
         assertThat(unprovenId).isNotEqualTo(Message.NO_UNPROVEN_ID);
 
-        member.hear(TWO, new Isolate(2));
-        member.hear(TWO, new Proven(2, unprovenId));
+        member.receive(TWO, new Isolate(2));
+        member.receive(TWO, new Proven(2, unprovenId));
         member.pass(TIMING.electionMinNanos());
-        member.hear(THREE, new RequestVote(3, new EntryId(2, 9), false));
+        member.receive(THREE, new RequestVote(3, new EntryId(2, 9), false));
 
         assertThat(member.sent(THREE, Vote.class).unproven()).isTrue();
     }
@@ -67,8 +67,8 @@ class IsolatedMemberTest {
 
     private long unprovenIdAfterIsolation(long stamp) {
         isolate();
-        member.hear(TWO, new Readmit(2));
-        member.hear(TWO, new Heartbeat(2, 0, stamp));
+        member.receive(TWO, new Readmit(2));
+        member.receive(TWO, new Heartbeat(2, 0, stamp));
         var unprovenId = member.sent(TWO, HeartbeatResponse.class).unprovenId();
         assertThat(unprovenId).isNotEqualTo(Message.NO_UNPROVEN_ID);
         return unprovenId;
@@ -76,10 +76,10 @@ class IsolatedMemberTest {
 
     @Test
     void respondsToItsLeaderAgainOnceAnOperatorHasVouchedForIt() {
-        member.hear(TWO, new Isolate(2));
+        member.receive(TWO, new Isolate(2));
 
         member.step(new Event.VouchedFor(9));
-        member.hear(TWO, new Heartbeat(2, 0, 7));
+        member.receive(TWO, new Heartbeat(2, 0, 7));
 
         assertThat(member.done(Effect.RevertNoted.class))
                 .containsExactly(new Effect.RevertNoted(9));
@@ -90,16 +90,16 @@ class IsolatedMemberTest {
     void waitsBeforeCheckingAgainWhenNotifiedOfItsRemoval() {
         member.campaign();
 
-        member.hear(TWO, new Removed(2, 4));
+        member.receive(TWO, new Removed(2, 4));
 
         assertThat(member.raft().deadline()).isGreaterThan(member.now());
     }
 
     @Test
-    void followsNobodyWhileItIsIsolated() {
-        member.hear(TWO, new Isolate(2));
+    void hasNoLeaderWhileIsolated() {
+        member.receive(TWO, new Isolate(2));
 
-        member.hear(TWO, new CommitNotice(2, 1));
+        member.receive(TWO, new CommitNotice(2, 1));
 
         assertThat(member.raft().leader()).isNull();
         assertThat(member.raft().commitIndex()).isZero();
@@ -111,8 +111,8 @@ class IsolatedMemberTest {
         member.campaign();
         assertThat(member.raft().role()).isEqualTo(new Role.PreCandidate());
 
-        member.hear(TWO, new Vote(3, true, false, EntryId.NONE));
-        member.hear(THREE, new Vote(3, true, false, EntryId.NONE));
+        member.receive(TWO, new Vote(3, true, false, EntryId.NONE));
+        member.receive(THREE, new Vote(3, true, false, EntryId.NONE));
 
         assertThat(member.raft().role()).isEqualTo(new Role.PreCandidate());
     }
@@ -121,8 +121,8 @@ class IsolatedMemberTest {
     void reportsItsIsolationToALeader() {
         isolate();
 
-        member.hear(THREE, new Heartbeat(3, 0, 7));
-        member.hear(THREE, new AppendEntries(3, slice(new EntryId(1, 1), 3), 0, 8));
+        member.receive(THREE, new Heartbeat(3, 0, 7));
+        member.receive(THREE, new AppendEntries(3, slice(new EntryId(1, 1), 3), 0, 8));
 
         var response = new Isolated(3, new EntryId(1, 1));
         assertThat(member.sentTo(THREE)).containsExactly(response, response);
@@ -136,8 +136,8 @@ class IsolatedMemberTest {
 
         member.pass(10 * TIMING.electionMaxNanos());
         member.step(new Event.ElectionRequested(false));
-        member.hear(THREE, new RequestPreVote(3, complete));
-        member.hear(THREE, new RequestVote(3, complete, false));
+        member.receive(THREE, new RequestPreVote(3, complete));
+        member.receive(THREE, new RequestVote(3, complete, false));
 
         assertThat(member.sentTo(TWO)).isEmpty();
         assertThat(member.sentTo(THREE))
@@ -164,18 +164,18 @@ class IsolatedMemberTest {
     void isAnOrdinaryMemberOnceReadmitted() {
         isolate();
 
-        member.hear(TWO, new Readmit(1)); // Of an earlier term: late.
-        member.hear(TWO, new Heartbeat(2, 0, 5));
+        member.receive(TWO, new Readmit(1)); // Of an earlier term: late.
+        member.receive(TWO, new Heartbeat(2, 0, 5));
         assertThat(member.raft().logTrust()).isEqualTo(LogTrust.ISOLATED);
         assertThat(member.sent(TWO, Isolated.class).term()).isEqualTo(2);
 
-        member.hear(TWO, new Readmit(2));
-        member.hear(TWO, new Heartbeat(2, 0, 6));
+        member.receive(TWO, new Readmit(2));
+        member.receive(TWO, new Heartbeat(2, 0, 6));
         var response = member.sent(TWO, HeartbeatResponse.class);
         assertThat(response.unprovenId()).isNotEqualTo(Message.NO_UNPROVEN_ID);
 
-        member.hear(TWO, new Proven(2, response.unprovenId()));
-        member.hear(TWO, new Heartbeat(2, 0, 7));
+        member.receive(TWO, new Proven(2, response.unprovenId()));
+        member.receive(TWO, new Heartbeat(2, 0, 7));
         assertThat(member.raft().logTrust()).isEqualTo(LogTrust.PROVEN);
         assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(2, 0, 7));
     }
@@ -187,7 +187,7 @@ class IsolatedMemberTest {
 
         member.step(new Event.VouchedFor(9));
         member.pass(TIMING.electionMinNanos());
-        member.hear(THREE, new RequestVote(3, new EntryId(2, 9), false));
+        member.receive(THREE, new RequestVote(3, new EntryId(2, 9), false));
 
         assertThat(member.sent(THREE, Vote.class))
                 .isEqualTo(new Vote(3, true, false, new EntryId(1, 1)));
@@ -203,10 +203,10 @@ class IsolatedMemberTest {
 
         assertThat(member.sent(TWO, RequestPreVote.class).term()).isEqualTo(3);
         member.forget();
-        member.hear(TWO, new PreVote(3, true, false, EntryId.NONE));
-        member.hear(THREE, new PreVote(3, true, false, EntryId.NONE));
+        member.receive(TWO, new PreVote(3, true, false, EntryId.NONE));
+        member.receive(THREE, new PreVote(3, true, false, EntryId.NONE));
         assertThat(member.sentTo(TWO)).isEmpty();
-        member.hear(TWO, new Removed(3, 9));
+        member.receive(TWO, new Removed(3, 9));
         assertThat(member.raft().membershipStatus()).isEqualTo(MembershipStatus.REMOVED);
     }
 }

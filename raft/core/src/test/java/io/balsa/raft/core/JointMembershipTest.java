@@ -42,7 +42,7 @@ class JointMembershipTest {
     }
 
     @Test
-    void nobodyDecidesWhereNobodyVotes() {
+    void hasNoQuorumWithoutVoters() {
         assertThat(Membership.NONE.isQuorum(ExampleGroups.ids(1, 2, 3))).isFalse();
     }
 

@@ -23,12 +23,12 @@ class LastLeaderContactTest {
     void isWhenAFollowerHeardIt() {
         var member = new LoneMember(new Ballot(2, null), 1);
 
-        member.hear(TWO, new Heartbeat(2, 0, 5));
+        member.receive(TWO, new Heartbeat(2, 0, 5));
         var heard = member.now();
         member.pass(10);
 
         assertThat(member.raft().heardAt()).isEqualTo(heard);
-        member.hear(TWO, new Heartbeat(2, 0, 6));
+        member.receive(TWO, new Heartbeat(2, 0, 6));
         assertThat(member.raft().heardAt()).isEqualTo(member.now());
     }
 
@@ -39,13 +39,13 @@ class LastLeaderContactTest {
         var round = leader.sent(TWO, Heartbeat.class).stamp();
         leader.pass(10);
 
-        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, round));
         assertThat(leader.raft().heardAt()).isEqualTo(round);
-        leader.hear(THREE, new HeartbeatResponse(2, 2, round - 20));
+        leader.receive(THREE, new HeartbeatResponse(2, 2, round - 20));
         assertThat(leader.raft().heardAt()).isEqualTo(round);
 
-        leader.hear(TWO, new Heartbeat(1, 0, 5)); // Of an earlier term.
-        leader.hear(TWO, new HeartbeatResponse(3, 0, Message.NO_STAMP));
+        leader.receive(TWO, new Heartbeat(1, 0, 5)); // Of an earlier term.
+        leader.receive(TWO, new HeartbeatResponse(3, 0, Message.NO_STAMP));
         assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
         assertThat(leader.raft().heardAt()).isEqualTo(round);
     }
@@ -55,9 +55,9 @@ class LastLeaderContactTest {
         var leader = LoneMember.leading(2, 1);
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(TWO, Heartbeat.class).stamp();
-        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, round));
 
-        leader.hear(TWO, new HeartbeatResponse(3, 0, Message.NO_STAMP));
+        leader.receive(TWO, new HeartbeatResponse(3, 0, Message.NO_STAMP));
 
         assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
         assertThat(leader.raft().heardAt()).isEqualTo(round);
@@ -68,7 +68,7 @@ class LastLeaderContactTest {
     void isNeverAheadOfTheClock() {
         var leader = LoneMember.leading(2, 1);
 
-        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now() + 50));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, leader.now() + 50));
 
         assertThat(leader.raft().heardAt()).isEqualTo(leader.now());
     }

@@ -67,14 +67,14 @@ class LeaderPriorityTest {
         var deadline = member.raft().deadline();
 
         var term = member.raft().term();
-        member.hear(TWO, new PreVote(term, false, false, member.raft().lastEntry()));
-        member.hear(TWO, new PreVote(term, true, false, new EntryId(term, 9)));
+        member.receive(TWO, new PreVote(term, false, false, member.raft().lastEntry()));
+        member.receive(TWO, new PreVote(term, true, false, new EntryId(term, 9)));
         assertThat(member.raft().deadline()).isEqualTo(deadline);
 
         member.campaign();
         var next = member.raft().deadline();
-        member.hear(TWO, new PreVote(term, false, false, new EntryId(term, 9)));
-        member.hear(THREE, new PreVote(term, false, false, new EntryId(term, 9)));
+        member.receive(TWO, new PreVote(term, false, false, new EntryId(term, 9)));
+        member.receive(THREE, new PreVote(term, false, false, new EntryId(term, 9)));
         assertThat(member.raft().deadline()).isEqualTo(next + TIMING.electionMaxNanos());
     }
 
@@ -85,8 +85,8 @@ class LeaderPriorityTest {
         var deadline = member.raft().deadline();
 
         var term = member.raft().term();
-        member.hear(TWO, new Vote(term, false, false, new EntryId(term, 9)));
-        member.hear(THREE, new Vote(term, false, false, new EntryId(term, 9)));
+        member.receive(TWO, new Vote(term, false, false, new EntryId(term, 9)));
+        member.receive(THREE, new Vote(term, false, false, new EntryId(term, 9)));
 
         assertThat(member.raft().deadline()).isEqualTo(deadline + TIMING.electionMaxNanos());
     }
@@ -97,8 +97,8 @@ class LeaderPriorityTest {
         member.campaign();
 
         var term = member.raft().term();
-        member.hear(TWO, new PreVote(term, true, false, EntryId.NONE));
-        member.hear(THREE, new PreVote(term, true, false, EntryId.NONE));
+        member.receive(TWO, new PreVote(term, true, false, EntryId.NONE));
+        member.receive(THREE, new PreVote(term, true, false, EntryId.NONE));
 
         assertThat(member.raft().role()).isEqualTo(new Role.PreCandidate());
     }
@@ -118,9 +118,9 @@ class LeaderPriorityTest {
     void preVotesAfterTheElectionChangeNothing() {
         var leader = leader();
 
-        leader.hear(THREE, new PreVote(2, true, false, FIRST));
-        leader.hear(THREE, new PreVote(3, true, false, FIRST));
-        leader.hear(THREE, new Vote(2, true, false, FIRST));
+        leader.receive(THREE, new PreVote(2, true, false, FIRST));
+        leader.receive(THREE, new PreVote(3, true, false, FIRST));
+        leader.receive(THREE, new Vote(2, true, false, FIRST));
 
         assertThat(leader.raft().role()).isEqualTo(new Role.Leader());
         assertThat(leader.raft().term()).isEqualTo(2);
@@ -130,8 +130,8 @@ class LeaderPriorityTest {
     void aLeaderWithHeartbeatsDisabledSendsThemOnlyOnRequest() {
         var leader = leader();
         leader.step(new Event.SwitchesSet(new Switches(true, false)));
-        leader.hear(TWO, new Appended(2, 3, leader.now()));
-        leader.hear(THREE, new Appended(2, 3, leader.now()));
+        leader.receive(TWO, new Appended(2, 3, leader.now()));
+        leader.receive(THREE, new Appended(2, 3, leader.now()));
         leader.forget();
 
         leader.pass(TIMING.heartbeatNanos() * 3);

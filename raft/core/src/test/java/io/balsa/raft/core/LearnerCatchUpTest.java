@@ -34,7 +34,7 @@ class LearnerCatchUpTest {
     void arePromotedAutomaticallyWhenCaughtUpAndResponsive() {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR, FIVE), true));
-        leader.hear(TWO, new Appended(2, 3, 0));
+        leader.receive(TWO, new Appended(2, 3, 0));
         leader.forget();
         assertThat(configured(leader)).isEmpty();
 
@@ -51,7 +51,7 @@ class LearnerCatchUpTest {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR), true));
         leader.propose(1_000);
-        leader.hear(TWO, new Appended(2, 1_003, leader.now()));
+        leader.receive(TWO, new Appended(2, 1_003, leader.now()));
         leader.forget();
 
         respond(leader, FOUR, 2);
@@ -65,7 +65,7 @@ class LearnerCatchUpTest {
     void becomeVotersOnlyOnceTheyKnowWhatWasCommittedWhenTheTermBegan() {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR), true));
-        leader.hear(TWO, new Appended(2, 3, leader.now()));
+        leader.receive(TWO, new Appended(2, 3, leader.now()));
         leader.forget();
 
         respond(leader, FOUR, 1);
@@ -89,16 +89,16 @@ class LearnerCatchUpTest {
         var leader = memberWith(membership);
         elect(leader, 3);
         var entries = leader.sent(FOUR, Message.AppendEntries.class);
-        leader.hear(FOUR, new Appended(3, 3, entries.stamp()));
+        leader.receive(FOUR, new Appended(3, 3, entries.stamp()));
         leader.forget();
 
         leader.raft().step(leader.now(), new Event.HeartbeatRequested());
-        leader.hear(TWO, new Appended(3, 3, leader.now()));
+        leader.receive(TWO, new Appended(3, 3, leader.now()));
         assertThat(configured(leader)).isEmpty();
 
         var output = leader.sent(FOUR, Message.Heartbeat.class);
         assertThat(output.commit()).isEqualTo(3);
-        leader.hear(FOUR, new Message.HeartbeatResponse(3, 3, output.stamp()));
+        leader.receive(FOUR, new Message.HeartbeatResponse(3, 3, output.stamp()));
         assertThat(configured(leader)).hasSize(1);
     }
 
@@ -118,7 +118,7 @@ class LearnerCatchUpTest {
     @Test
     void stayLearnersWhileTheirDisksTakeNoWrites() {
         var leader = leaderWith(FOUR);
-        leader.hear(
+        leader.receive(
                 FOUR,
                 new Message.HeartbeatResponse(
                         2, 3, leader.now(), Message.NO_UNPROVEN_ID, DiskState.FULL));
@@ -127,13 +127,13 @@ class LearnerCatchUpTest {
         assertThat(configured(leader)).isEmpty();
 
         respond(leader, FOUR, 3);
-        leader.hear(FOUR, new Message.HeartbeatResponse(2, 3, leader.now()));
+        leader.receive(FOUR, new Message.HeartbeatResponse(2, 3, leader.now()));
         assertThat(configured(leader)).hasSize(1);
     }
 
     /// The rest of the change waits until they are voters.
     @Test
-    void areAddedAsLearnersAndNobodyElseIs() {
+    void areTheOnlyOnesAddedAsLearners() {
         var leader = leader();
         var add = new MembershipChange.AddVoters(at(FOUR));
 
@@ -147,10 +147,10 @@ class LearnerCatchUpTest {
     void stayLearnersWhileTheyAreSilent() {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR), false));
-        leader.hear(TWO, new Appended(2, 3, leader.now()));
+        leader.receive(TWO, new Appended(2, 3, leader.now()));
         respond(leader, FOUR, 3);
         leader.pass(TIMING.electionMinNanos());
-        leader.hear(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
+        leader.receive(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
         leader.pass(50);
 
         change(leader, new MembershipChange.Promote(ids(FOUR)));
@@ -169,7 +169,7 @@ class LearnerCatchUpTest {
         var add = new MembershipChange.AddVoters(at(FOUR));
 
         change(leader, new MembershipChange.Batch(List.of(add, move)));
-        leader.hear(TWO, new Appended(2, 3, leader.now()));
+        leader.receive(TWO, new Appended(2, 3, leader.now()));
 
         assertThat(leader.done(Effect.RejectChange.class))
                 .containsExactly(
@@ -180,8 +180,8 @@ class LearnerCatchUpTest {
     private static void keepSilent(LoneMember leader) {
         for (var passed = 0L; passed <= 10 * TIMING.electionMaxNanos(); passed += 500) {
             leader.pass(500);
-            leader.hear(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
-            leader.hear(THREE, new Message.HeartbeatResponse(2, 2, leader.now()));
+            leader.receive(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
+            leader.receive(THREE, new Message.HeartbeatResponse(2, 2, leader.now()));
         }
     }
 
@@ -205,7 +205,7 @@ class LearnerCatchUpTest {
 
         respond(leader, FOUR, 3);
         leader.propose(1);
-        leader.hear(TWO, new Appended(2, 4, leader.now()));
+        leader.receive(TWO, new Appended(2, 4, leader.now()));
 
         assertThat(leader.raft().commitIndex()).isEqualTo(4);
         assertThat(leader.raft().membership().isVoter(FOUR)).isFalse();
@@ -216,7 +216,7 @@ class LearnerCatchUpTest {
     void stayLearnersWhileLeadershipIsTransferred() {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR), true));
-        leader.hear(TWO, new Appended(2, 3, leader.now()));
+        leader.receive(TWO, new Appended(2, 3, leader.now()));
         leader.forget();
 
         leader.step(new Event.TransferRequested(6, THREE));
@@ -232,8 +232,8 @@ class LearnerCatchUpTest {
 
         for (var passed = 0L; passed <= 20 * TIMING.electionMaxNanos(); passed += 500) {
             leader.pass(500);
-            leader.hear(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
-            leader.hear(FOUR, new Message.HeartbeatResponse(2, 1, leader.now()));
+            leader.receive(TWO, new Message.HeartbeatResponse(2, 3, leader.now()));
+            leader.receive(FOUR, new Message.HeartbeatResponse(2, 1, leader.now()));
         }
 
         assertThat(leader.done(Effect.RejectChange.class)).isEmpty();

@@ -40,7 +40,7 @@ class LeaseTest {
         var round = leader.sent(TWO, Heartbeat.class).stamp();
         assertThat(round).isEqualTo(leader.now());
         leader.pass(10);
-        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, round));
 
         leader.pass(LEASE - 10 - STEPS);
         assertThat(servesFromLease(leader)).isTrue();
@@ -56,7 +56,7 @@ class LeaseTest {
         runAhead(leader, STEPS);
         var round = leader.sent(TWO, Heartbeat.class).stamp();
         assertThat(round).isGreaterThan(sent);
-        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, round));
 
         leader.pass(LEASE - 2 * STEPS);
         assertThat(servesFromLease(leader)).isTrue();
@@ -80,9 +80,9 @@ class LeaseTest {
         assertThat(servesFromLease(leader)).isTrue();
         runAhead(leader, 2 * LEASE);
 
-        leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now()));
+        leader.receive(TWO, new HeartbeatResponse(2, 0, leader.now()));
         var probe = leader.sent(TWO, Message.AppendEntries.class).stamp();
-        leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probe));
+        leader.receive(TWO, new Conflict(2, 2, EntryId.NONE, probe));
 
         assertThat(leader.sentTo(TWO)).contains(new Message.Isolate(2));
         assertThat(servesFromLease(leader)).isFalse();
@@ -95,10 +95,10 @@ class LeaseTest {
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(TWO, Heartbeat.class).stamp();
 
-        leader.hear(TWO, new HeartbeatResponse(2, 1, round));
+        leader.receive(TWO, new HeartbeatResponse(2, 1, round));
         assertThat(servesFromLease(leader)).isFalse();
 
-        leader.hear(TWO, new Appended(2, 2, round));
+        leader.receive(TWO, new Appended(2, 2, round));
         assertThat(servesFromLease(leader)).isTrue();
     }
 
@@ -106,7 +106,7 @@ class LeaseTest {
     void neverHoldsWhereItIsTurnedOff() {
         var leader = ExampleGroups.elected(-0.5, SELF, TWO, THREE);
 
-        leader.hear(TWO, new Appended(2, 2, leader.now()));
+        leader.receive(TWO, new Appended(2, 2, leader.now()));
 
         assertThat(servesFromLease(leader)).isFalse();
     }

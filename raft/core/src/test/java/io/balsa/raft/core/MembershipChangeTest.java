@@ -26,7 +26,7 @@ import java.util.TreeSet;
 
 /// Checks the result of each change of a membership, and which changes are invalid.
 class MembershipChangeTest {
-    private static final SortedSet<MemberId> NOBODY = new TreeSet<>();
+    private static final SortedSet<MemberId> NO_MEMBERS = new TreeSet<>();
 
     /// Voters 1 to 3, learners 4 and 5. 5 is to become a voter, and 9 was removed.
     static final Membership CURRENT =
@@ -103,7 +103,7 @@ class MembershipChangeTest {
                                     CURRENT.voterSets(),
                                     ids(4),
                                     at(1, 2, 3, 4),
-                                    NOBODY,
+                                    NO_MEMBERS,
                                     ids(5, 9)));
         }
 
@@ -124,7 +124,7 @@ class MembershipChangeTest {
                                     List.of(ids(1, 2, 3, 5, 6)),
                                     ids(4),
                                     at(1, 2, 3, 4, 5, 6),
-                                    NOBODY,
+                                    NO_MEMBERS,
                                     ids(9)));
         }
 
@@ -146,9 +146,9 @@ class MembershipChangeTest {
                     .isEqualTo(
                             new Membership(
                                     List.of(ids(1, 2, 3, 4, 5)),
-                                    NOBODY,
+                                    NO_MEMBERS,
                                     at(1, 2, 3, 4, 5),
-                                    NOBODY,
+                                    NO_MEMBERS,
                                     ids(9)));
         }
 
@@ -257,9 +257,9 @@ class MembershipChangeTest {
                     .isEqualTo(
                             new Membership(
                                     List.of(ids(5, 6)),
-                                    NOBODY,
+                                    NO_MEMBERS,
                                     at(5, 6),
-                                    NOBODY,
+                                    NO_MEMBERS,
                                     ids(1, 2, 3, 4, 9)));
         }
 

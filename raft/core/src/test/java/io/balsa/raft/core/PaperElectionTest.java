@@ -33,7 +33,7 @@ class PaperElectionTest {
         void figure2_convertToFollowerWhenAMessageHasALaterTerm() {
             var leader = LoneMember.leading(2, 1);
 
-            leader.hear(TWO, new HeartbeatResponse(5, 0, 0));
+            leader.receive(TWO, new HeartbeatResponse(5, 0, 0));
 
             assertThat(leader.raft().role()).isEqualTo(new Role.Follower(null));
             assertThat(leader.raft().term()).isEqualTo(5);
@@ -44,8 +44,8 @@ class PaperElectionTest {
             var leader = LoneMember.leading(2, 1);
             leader.propose(3);
 
-            leader.hear(TWO, new Appended(2, 3, 0));
-            leader.hear(TWO, new Appended(2, 5, 0));
+            leader.receive(TWO, new Appended(2, 3, 0));
+            leader.receive(TWO, new Appended(2, 5, 0));
 
             assertThat(leader.done(Effect.Commit.class))
                     .containsExactly(new Effect.Commit(3), new Effect.Commit(5));
@@ -55,8 +55,8 @@ class PaperElectionTest {
         void section51_rejectsARequestOfAStaleTerm() {
             var member = new LoneMember(new Ballot(4, null), 1);
 
-            member.hear(TWO, new AppendEntries(3, slice(FIRST, 3), 1, 9));
-            member.hear(TWO, new RequestVote(3, new EntryId(3, 9), false));
+            member.receive(TWO, new AppendEntries(3, slice(FIRST, 3), 1, 9));
+            member.receive(TWO, new RequestVote(3, new EntryId(3, 9), false));
 
             assertThat(member.sentTo(TWO))
                     .containsExactly(
@@ -73,7 +73,7 @@ class PaperElectionTest {
             var member = new LoneMember(new Ballot(1, null), 1);
 
             member.campaign();
-            member.hear(TWO, new PreVote(2, true, false, FIRST));
+            member.receive(TWO, new PreVote(2, true, false, FIRST));
 
             assertThat(member.raft().role()).isEqualTo(new Role.Candidate());
             assertThat(member.raft().term()).isEqualTo(2);
@@ -86,7 +86,7 @@ class PaperElectionTest {
             var member = new LoneMember(new Ballot(1, null), 1);
 
             for (var stamp = 1; stamp < 20; stamp++) {
-                member.hear(TWO, new Heartbeat(1, 0, stamp));
+                member.receive(TWO, new Heartbeat(1, 0, stamp));
                 member.pass(500);
             }
 
@@ -100,7 +100,7 @@ class PaperElectionTest {
 
             member.campaign();
             member.sentTo(TWO);
-            member.hear(TWO, new PreVote(2, true, false, FIRST));
+            member.receive(TWO, new PreVote(2, true, false, FIRST));
 
             assertThat(member.sentTo(TWO)).isEmpty();
             var persist = member.done(Effect.Persist.class).getLast();
@@ -113,9 +113,9 @@ class PaperElectionTest {
         void section52_votesForOneCandidatePerTermFirstComeFirstServed() {
             var member = new LoneMember(new Ballot(1, null), 1);
 
-            member.hear(TWO, new RequestVote(2, FIRST, false));
-            member.hear(THREE, new RequestVote(2, FIRST, false));
-            member.hear(TWO, new RequestVote(2, FIRST, false));
+            member.receive(TWO, new RequestVote(2, FIRST, false));
+            member.receive(THREE, new RequestVote(2, FIRST, false));
+            member.receive(TWO, new RequestVote(2, FIRST, false));
 
             assertThat(member.sentTo(TWO))
                     .containsExactly(
@@ -129,7 +129,7 @@ class PaperElectionTest {
             var member = new LoneMember(new Ballot(3, null), 1);
             member.holdDisk();
 
-            member.hear(TWO, new RequestVote(3, FIRST, false));
+            member.receive(TWO, new RequestVote(3, FIRST, false));
             assertThat(member.sentTo(TWO)).isEmpty();
 
             assertThat(member.done(Effect.Persist.class).getLast().then()).hasSize(1);
@@ -141,7 +141,7 @@ class PaperElectionTest {
             var deadline = member.raft().deadline();
             member.pass(deadline - member.now() - 1);
 
-            member.hear(TWO, new RequestVote(3, FIRST, false));
+            member.receive(TWO, new RequestVote(3, FIRST, false));
 
             assertThat(member.raft().deadline())
                     .isGreaterThanOrEqualTo(member.now() + TIMING.electionMinNanos());
@@ -151,12 +151,12 @@ class PaperElectionTest {
         /// unused. If it gave the vote away, and one of the leader's voters lost its disk, a second
         /// leader could be elected.
         @Test
-        void section52_votesForNobodyElseOnceItKnowsTheLeaderOfItsTerm() {
+        void section52_votesForNoOtherCandidateOnceItKnowsTheLeaderOfItsTerm() {
             var member = new LoneMember(new Ballot(1, null), 1);
-            member.hear(TWO, new Heartbeat(2, 0, 1));
+            member.receive(TWO, new Heartbeat(2, 0, 1));
 
-            member.hear(THREE, new RequestVote(2, FIRST, false));
-            member.hear(TWO, new RequestVote(2, FIRST, false));
+            member.receive(THREE, new RequestVote(2, FIRST, false));
+            member.receive(TWO, new RequestVote(2, FIRST, false));
 
             assertThat(member.sent(THREE, Vote.class).granted()).isFalse();
             assertThat(member.sent(TWO, Vote.class).granted()).isTrue();
@@ -167,7 +167,7 @@ class PaperElectionTest {
             var member = new LoneMember(new Ballot(1, null), 1);
             member.holdDisk();
 
-            member.hear(TWO, new RequestVote(2, FIRST, false));
+            member.receive(TWO, new RequestVote(2, FIRST, false));
             assertThat(member.sentTo(TWO)).isEmpty();
 
             var persist = member.done(Effect.Persist.class).getLast();
@@ -180,9 +180,9 @@ class PaperElectionTest {
         void section52_winsWithTheVotesOfAMajority() {
             var member = new LoneMember(new Ballot(1, null), 1);
             member.campaign();
-            member.hear(TWO, new PreVote(2, true, false, FIRST));
+            member.receive(TWO, new PreVote(2, true, false, FIRST));
 
-            member.hear(TWO, new Vote(2, true, false, FIRST));
+            member.receive(TWO, new Vote(2, true, false, FIRST));
 
             assertThat(member.raft().role()).isEqualTo(new Role.Leader());
             assertThat(member.sentTo(THREE)).anyMatch(Heartbeat.class::isInstance);
@@ -193,9 +193,9 @@ class PaperElectionTest {
             var member = new LoneMember(new Ballot(1, null), 1);
             member.campaign();
             member.holdDisk();
-            member.hear(TWO, new PreVote(2, true, false, FIRST));
+            member.receive(TWO, new PreVote(2, true, false, FIRST));
 
-            member.hear(TWO, new Vote(2, true, false, FIRST));
+            member.receive(TWO, new Vote(2, true, false, FIRST));
             assertThat(member.raft().role()).isEqualTo(new Role.Candidate());
 
             member.finishWrites();
@@ -222,9 +222,9 @@ class PaperElectionTest {
         void section52_aCandidateRecognisesTheLeaderOfItsTerm() {
             var member = new LoneMember(new Ballot(1, null), 1);
             member.campaign();
-            member.hear(TWO, new PreVote(2, true, false, FIRST));
+            member.receive(TWO, new PreVote(2, true, false, FIRST));
 
-            member.hear(THREE, new AppendEntries(2, slice(FIRST, 2), 1, 1));
+            member.receive(THREE, new AppendEntries(2, slice(FIRST, 2), 1, 1));
 
             assertThat(member.raft().role()).isEqualTo(new Role.Follower(THREE));
         }
@@ -233,9 +233,9 @@ class PaperElectionTest {
         void section52_aCandidateIgnoresALeaderOfAnEarlierTerm() {
             var member = new LoneMember(new Ballot(1, null), 1);
             member.campaign();
-            member.hear(TWO, new PreVote(2, true, false, FIRST));
+            member.receive(TWO, new PreVote(2, true, false, FIRST));
 
-            member.hear(THREE, new AppendEntries(1, slice(FIRST, 1), 1, 1));
+            member.receive(THREE, new AppendEntries(1, slice(FIRST, 1), 1, 1));
 
             assertThat(member.raft().role()).isEqualTo(new Role.Candidate());
         }
@@ -244,10 +244,10 @@ class PaperElectionTest {
         void section52_startsANewElectionWhenVotesAreSplit() {
             var member = new LoneMember(new Ballot(1, null), 1);
             member.campaign();
-            member.hear(TWO, new PreVote(2, true, false, FIRST));
+            member.receive(TWO, new PreVote(2, true, false, FIRST));
 
             member.campaign();
-            member.hear(TWO, new PreVote(3, true, false, FIRST));
+            member.receive(TWO, new PreVote(3, true, false, FIRST));
 
             assertThat(member.raft().term()).isEqualTo(3);
         }
@@ -256,7 +256,7 @@ class PaperElectionTest {
         void section541_deniesItsVoteToALogWithAnEarlierLastTerm() {
             var member = new LoneMember(new Ballot(3, null), 1, 3);
 
-            member.hear(TWO, new RequestVote(4, new EntryId(2, 9), false));
+            member.receive(TWO, new RequestVote(4, new EntryId(2, 9), false));
 
             assertThat(member.sent(TWO, Vote.class).granted()).isFalse();
         }
@@ -265,8 +265,8 @@ class PaperElectionTest {
         void section541_deniesItsVoteToAShorterLogOfTheSameTerm() {
             var member = new LoneMember(new Ballot(3, null), 1, 3, 3);
 
-            member.hear(TWO, new RequestVote(4, new EntryId(3, 2), false));
-            member.hear(THREE, new RequestVote(4, new EntryId(3, 3), false));
+            member.receive(TWO, new RequestVote(4, new EntryId(3, 2), false));
+            member.receive(THREE, new RequestVote(4, new EntryId(3, 3), false));
 
             assertThat(member.sent(TWO, Vote.class).granted()).isFalse();
             assertThat(member.sent(THREE, Vote.class).granted()).isTrue();

@@ -36,8 +36,8 @@ class PaperLearnerTest {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR, FIVE), false));
 
-        leader.hear(FOUR, new Appended(2, 3, 0));
-        leader.hear(FIVE, new Appended(2, 3, 0));
+        leader.receive(FOUR, new Appended(2, 3, 0));
+        leader.receive(FIVE, new Appended(2, 3, 0));
 
         assertThat(leader.sentTo(FOUR)).anyMatch(AppendEntries.class::isInstance);
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
@@ -54,8 +54,8 @@ class PaperLearnerTest {
         member.campaign();
         assertThat(member.sentTo(FOUR)).isEmpty();
 
-        member.hear(FOUR, new PreVote(3, true, false, EntryId.NONE));
-        member.hear(FIVE, new PreVote(3, true, false, EntryId.NONE));
+        member.receive(FOUR, new PreVote(3, true, false, EntryId.NONE));
+        member.receive(FIVE, new PreVote(3, true, false, EntryId.NONE));
 
         assertThat(member.raft().role()).isEqualTo(new Role.PreCandidate());
     }
@@ -66,7 +66,7 @@ class PaperLearnerTest {
 
         learner.step(new Event.ElectionRequested(true));
         learner.step(new Event.ElectionRequested(false));
-        learner.hear(TWO, new TimeoutNow(2));
+        learner.receive(TWO, new TimeoutNow(2));
 
         assertThat(learner.sentTo(TWO)).isEmpty();
         assertThat(learner.raft().membershipStatus()).isEqualTo(MembershipStatus.LEARNER);
@@ -80,8 +80,8 @@ class PaperLearnerTest {
 
         learner.campaign();
         assertThat(learner.sentTo(TWO)).containsExactly(new RequestPreVote(3, new EntryId(2, 2)));
-        learner.hear(TWO, new PreVote(3, true, false, EntryId.NONE));
-        learner.hear(TWO, new PreVote(5, false, false, new EntryId(4, 9)));
+        learner.receive(TWO, new PreVote(3, true, false, EntryId.NONE));
+        learner.receive(TWO, new PreVote(5, false, false, new EntryId(4, 9)));
 
         assertThat(learner.sentTo(TWO)).isEmpty();
         assertThat(learner.raft().role()).isEqualTo(new Role.Follower(null));
@@ -109,7 +109,7 @@ class PaperLearnerTest {
 
         for (var passed = 0L; passed <= 4 * TIMING.electionMaxNanos(); passed += 500) {
             learner.pass(500);
-            learner.hear(TWO, new Message.Heartbeat(2, 0, passed));
+            learner.receive(TWO, new Message.Heartbeat(2, 0, passed));
         }
 
         assertThat(learner.sentTo(TWO)).noneMatch(RequestPreVote.class::isInstance);
@@ -121,7 +121,7 @@ class PaperLearnerTest {
         learner.campaign();
         learner.forget();
 
-        learner.hear(TWO, new Message.Removed(2, 9));
+        learner.receive(TWO, new Message.Removed(2, 9));
         learner.campaign();
 
         assertThat(learner.sentTo(TWO)).isEmpty();
@@ -137,8 +137,8 @@ class PaperLearnerTest {
         assertThat(nonMember.sentTo(TWO)).isEmpty();
         nonMember.campaign();
         assertThat(nonMember.sentTo(TWO)).hasSize(1);
-        nonMember.hear(TWO, new PreVote(3, true, false, EntryId.NONE));
-        nonMember.hear(THREE, new PreVote(3, true, false, EntryId.NONE));
+        nonMember.receive(TWO, new PreVote(3, true, false, EntryId.NONE));
+        nonMember.receive(THREE, new PreVote(3, true, false, EntryId.NONE));
 
         assertThat(nonMember.sentTo(TWO)).isEmpty();
         assertThat(nonMember.raft().membershipStatus()).isEqualTo(MembershipStatus.NOT_A_MEMBER);
@@ -151,7 +151,7 @@ class PaperLearnerTest {
         assertThat(leader.raft().membership().learners()).isEqualTo(ids(FOUR));
         assertThat(leader.raft().membership().isJoint()).isFalse();
 
-        leader.hear(TWO, new Appended(2, 3, leader.now()));
+        leader.receive(TWO, new Appended(2, 3, leader.now()));
         assertThat(configured(leader)).hasSize(1);
         assertThat(leader.done(Effect.ChangeDone.class)).isEmpty();
 

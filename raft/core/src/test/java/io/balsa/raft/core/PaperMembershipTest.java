@@ -56,11 +56,11 @@ class PaperMembershipTest {
             var leader = leaderWith(FOUR, FIVE);
             change(leader, new MembershipChange.ReplaceVoters(at(SELF, FOUR, FIVE), false));
 
-            leader.hear(TWO, new Appended(2, 4, 0));
-            leader.hear(THREE, new Appended(2, 4, 0));
+            leader.receive(TWO, new Appended(2, 4, 0));
+            leader.receive(THREE, new Appended(2, 4, 0));
             assertThat(leader.raft().commitIndex()).isEqualTo(3);
 
-            leader.hear(FOUR, new Appended(2, 4, 0));
+            leader.receive(FOUR, new Appended(2, 4, 0));
             assertThat(leader.raft().commitIndex()).isEqualTo(4);
         }
 
@@ -69,11 +69,11 @@ class PaperMembershipTest {
             var member = memberWith(voters(SELF, TWO, THREE).jointWith(voters(SELF, FOUR, FIVE)));
             member.campaign();
 
-            member.hear(TWO, new PreVote(3, true, false, EntryId.NONE));
-            member.hear(THREE, new PreVote(3, true, false, EntryId.NONE));
+            member.receive(TWO, new PreVote(3, true, false, EntryId.NONE));
+            member.receive(THREE, new PreVote(3, true, false, EntryId.NONE));
             assertThat(member.raft().role()).isEqualTo(new Role.PreCandidate());
 
-            member.hear(FIVE, new PreVote(3, true, false, EntryId.NONE));
+            member.receive(FIVE, new PreVote(3, true, false, EntryId.NONE));
             assertThat(member.raft().role()).isEqualTo(new Role.Candidate());
         }
 
@@ -94,7 +94,7 @@ class PaperMembershipTest {
             var member = new LoneMember(new Ballot(2, null), 1);
             var entry = new MembershipEntry(new EntryId(2, 2), voters(SELF, FOUR));
 
-            member.hear(TWO, appendOf(new EntryId(1, 1), entry));
+            member.receive(TWO, appendOf(new EntryId(1, 1), entry));
 
             assertThat(member.raft().commitIndex()).isZero();
             assertThat(member.raft().membership()).isEqualTo(voters(SELF, FOUR));
@@ -106,9 +106,9 @@ class PaperMembershipTest {
         void section6_anOverwrittenConfigurationIsRolledBack() {
             var member = new LoneMember(new Ballot(2, null), 1);
             var entry = new MembershipEntry(new EntryId(2, 2), voters(SELF, FOUR));
-            member.hear(TWO, appendOf(new EntryId(1, 1), entry));
+            member.receive(TWO, appendOf(new EntryId(1, 1), entry));
 
-            member.hear(THREE, new AppendEntries(3, slice(new EntryId(1, 1), 3), 1, 0));
+            member.receive(THREE, new AppendEntries(3, slice(new EntryId(1, 1), 3), 1, 0));
 
             assertThat(member.raft().membership()).isEqualTo(voters(SELF, TWO, THREE));
         }
@@ -119,7 +119,7 @@ class PaperMembershipTest {
             change(leader, new RemoveVoters(ids(THREE), false));
             assertThat(configured(leader)).hasSize(1);
 
-            leader.hear(TWO, new Appended(2, 3, 0));
+            leader.receive(TWO, new Appended(2, 3, 0));
 
             assertThat(configured(leader)).hasSize(2);
             assertThat(configured(leader).getLast().voterSets()).containsExactly(ids(SELF, TWO));
@@ -130,12 +130,12 @@ class PaperMembershipTest {
         void section6_theChangeIsCompleteOnceTheNewConfigurationIsCommitted() {
             var leader = leader();
             change(leader, new RemoveVoters(ids(THREE), false));
-            leader.hear(TWO, new Appended(2, 3, 0));
+            leader.receive(TWO, new Appended(2, 3, 0));
 
-            leader.hear(THREE, new Appended(2, 4, 0));
+            leader.receive(THREE, new Appended(2, 4, 0));
             assertThat(leader.done(Effect.ChangeDone.class)).isEmpty();
 
-            leader.hear(TWO, new Appended(2, 4, 0));
+            leader.receive(TWO, new Appended(2, 4, 0));
             assertThat(leader.done(Effect.ChangeDone.class))
                     .containsExactly(
                             new Effect.ChangeDone(
@@ -147,7 +147,7 @@ class PaperMembershipTest {
             var leader = leader();
 
             change(leader, new AddLearners(at(FOUR), false));
-            leader.hear(TWO, new Appended(2, 3, 0));
+            leader.receive(TWO, new Appended(2, 3, 0));
 
             assertThat(configured(leader)).hasSize(1);
             assertThat(leader.done(Effect.ChangeDone.class)).hasSize(1);
@@ -160,7 +160,7 @@ class PaperMembershipTest {
             elect(member, 3);
             member.forget();
 
-            member.hear(TWO, new Appended(3, 3, 0));
+            member.receive(TWO, new Appended(3, 3, 0));
 
             assertThat(configured(member)).containsExactly(joint.settled());
             assertThat(joint.settled().retired()).isEqualTo(ids(THREE));
@@ -197,8 +197,8 @@ class PaperMembershipTest {
         void notBetweenTheStepsOfOne() {
             var leader = leaderWith(FOUR);
             change(leader, new AddVoters(at(FOUR)));
-            leader.hear(TWO, new Appended(2, 4, 0));
-            leader.hear(FOUR, new Appended(2, 4, 0));
+            leader.receive(TWO, new Appended(2, 4, 0));
+            leader.receive(FOUR, new Appended(2, 4, 0));
 
             change(leader, new AddVoters(at(FIVE)));
 
@@ -222,7 +222,7 @@ class PaperMembershipTest {
         @Test
         void onlyOnTheLeader() {
             var follower = new LoneMember(new Ballot(2, null), 1);
-            follower.hear(TWO, new Heartbeat(2, 0, 5));
+            follower.receive(TWO, new Heartbeat(2, 0, 5));
 
             change(follower, new AddVoters(at(FOUR)));
 
@@ -234,7 +234,7 @@ class PaperMembershipTest {
             var leader = leader();
             change(leader, new AddVoters(at(FOUR)));
 
-            leader.hear(TWO, new HeartbeatResponse(3, 0, 0));
+            leader.receive(TWO, new HeartbeatResponse(3, 0, 0));
 
             assertThat(leader.done(Effect.RejectChange.class))
                     .containsExactly(
@@ -251,7 +251,7 @@ class PaperMembershipTest {
         leader.step(new Event.ReadRequested(5, false));
         change(leader, new MembershipChange.ReplaceVoters(at(SELF, FOUR), false));
 
-        leader.hear(TWO, new HeartbeatResponse(2, 3, leader.now() + 10));
+        leader.receive(TWO, new HeartbeatResponse(2, 3, leader.now() + 10));
 
         assertThat(leader.done(Effect.ReadAt.class)).isEmpty();
     }

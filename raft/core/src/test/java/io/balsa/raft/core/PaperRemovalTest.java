@@ -34,8 +34,8 @@ class PaperRemovalTest {
         private static LoneMember removed() {
             var leader = leader();
             change(leader, new RemoveVoters(ids(SELF), false));
-            leader.hear(TWO, new Appended(2, 3, 0));
-            leader.hear(THREE, new Appended(2, 3, 0));
+            leader.receive(TWO, new Appended(2, 3, 0));
+            leader.receive(THREE, new Appended(2, 3, 0));
             assertThat(configured(leader)).hasSize(2);
             leader.forget();
             return leader;
@@ -45,30 +45,30 @@ class PaperRemovalTest {
         void section6_leadAGroupThatTheyDoNotCountThemselvesIn() {
             var leader = removed();
 
-            leader.hear(TWO, new Appended(2, 4, leader.now()));
+            leader.receive(TWO, new Appended(2, 4, leader.now()));
             assertThat(leader.raft().commitIndex()).isEqualTo(3);
 
-            leader.hear(THREE, new Appended(2, 4, leader.now()));
+            leader.receive(THREE, new Appended(2, 4, leader.now()));
             assertThat(leader.raft().commitIndex()).isEqualTo(4);
         }
 
         @Test
         void section6_transferOnceTheNewConfigurationIsCommitted() {
             var leader = removed();
-            leader.hear(TWO, new Appended(2, 4, leader.now()));
+            leader.receive(TWO, new Appended(2, 4, leader.now()));
             assertThat(leader.sentTo(TWO)).doesNotHaveAnyElementsOfTypes(TimeoutNow.class);
 
-            leader.hear(THREE, new Appended(2, 4, leader.now()));
+            leader.receive(THREE, new Appended(2, 4, leader.now()));
 
             assertThat(leader.sent(TWO, TimeoutNow.class)).isEqualTo(new TimeoutNow(2));
             assertThat(leader.sentTo(THREE)).doesNotHaveAnyElementsOfTypes(TimeoutNow.class);
         }
 
         @Test
-        void section6_stepDownEvenWhenNobodyTakesOver() {
+        void section6_stepDownEvenWhenNoMemberTakesOver() {
             var leader = removed();
-            leader.hear(TWO, new Appended(2, 4, leader.now()));
-            leader.hear(THREE, new Appended(2, 4, leader.now()));
+            leader.receive(TWO, new Appended(2, 4, leader.now()));
+            leader.receive(THREE, new Appended(2, 4, leader.now()));
 
             leader.pass(TIMING.electionMinNanos());
 
@@ -83,8 +83,8 @@ class PaperRemovalTest {
         private static LoneMember leaderWithoutThree() {
             var leader = leader();
             change(leader, new RemoveVoters(ids(THREE), false));
-            leader.hear(TWO, new Appended(2, 3, 0));
-            leader.hear(TWO, new Appended(2, 4, 0));
+            leader.receive(TWO, new Appended(2, 3, 0));
+            leader.receive(TWO, new Appended(2, 4, 0));
             leader.forget();
             return leader;
         }
@@ -92,13 +92,13 @@ class PaperRemovalTest {
         @Test
         void section6_learnOfTheirRemovalFromTheLog() {
             var leader = leaderWithoutThree();
-            leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now()));
-            leader.hear(THREE, new Appended(2, 4, leader.now()));
+            leader.receive(THREE, new HeartbeatResponse(2, 2, leader.now()));
+            leader.receive(THREE, new Appended(2, 4, leader.now()));
             leader.pass(TIMING.heartbeatNanos());
             var output = leader.sent(THREE, Heartbeat.class);
             assertThat(output.commit()).isEqualTo(4);
 
-            leader.hear(THREE, new HeartbeatResponse(2, 4, output.stamp()));
+            leader.receive(THREE, new HeartbeatResponse(2, 4, output.stamp()));
             leader.pass(TIMING.heartbeatNanos());
 
             assertThat(leader.sentTo(THREE)).isEmpty();
@@ -109,15 +109,15 @@ class PaperRemovalTest {
         void section6_areNotifiedByTheMessageThatCarriesTheCommit() {
             var leader = leader();
             change(leader, new RemoveVoters(ids(THREE), false));
-            leader.hear(TWO, new Appended(2, 3, 0));
-            leader.hear(THREE, new Appended(2, 4, 0));
+            leader.receive(TWO, new Appended(2, 3, 0));
+            leader.receive(THREE, new Appended(2, 4, 0));
             leader.forget();
             leader.raft().step(leader.now(), new Event.HeartbeatRequested());
-            leader.hear(TWO, new Appended(2, 4, 0));
+            leader.receive(TWO, new Appended(2, 4, 0));
             var output = leader.sent(THREE, Heartbeat.class);
             assertThat(output.commit()).isEqualTo(4);
 
-            leader.hear(THREE, new HeartbeatResponse(2, 4, output.stamp()));
+            leader.receive(THREE, new HeartbeatResponse(2, 4, output.stamp()));
 
             assertThat(leader.raft().matched()).doesNotContainKey(THREE);
         }
@@ -128,7 +128,7 @@ class PaperRemovalTest {
             leader.pass(TIMING.heartbeatNanos());
             var output = leader.sent(THREE, Heartbeat.class);
 
-            leader.hear(THREE, new HeartbeatResponse(2, 3, output.stamp()));
+            leader.receive(THREE, new HeartbeatResponse(2, 3, output.stamp()));
 
             assertThat(leader.raft().matched()).containsEntry(THREE, 3L);
         }
@@ -139,7 +139,7 @@ class PaperRemovalTest {
 
             for (var passed = 100L; passed < TIMING.electionMaxNanos(); passed += 100) {
                 leader.pass(100);
-                leader.hear(TWO, new HeartbeatResponse(2, 4, leader.now()));
+                leader.receive(TWO, new HeartbeatResponse(2, 4, leader.now()));
             }
             assertThat(leader.raft().matched()).containsKey(THREE);
             leader.pass(100);
@@ -153,7 +153,7 @@ class PaperRemovalTest {
             var leader = leaderWithoutThree();
 
             leader.propose(1);
-            leader.hear(TWO, new Appended(2, 5, 0));
+            leader.receive(TWO, new Appended(2, 5, 0));
 
             assertThat(leader.raft().commitIndex()).isEqualTo(5);
         }
@@ -162,9 +162,9 @@ class PaperRemovalTest {
         void seeNothingThatIsWrittenAfterTheirRemoval() {
             var leader = leader();
             change(leader, new RemoveVoters(ids(THREE), false));
-            leader.hear(TWO, new Appended(2, 3, 0));
-            leader.hear(THREE, new Appended(2, 4, 0));
-            leader.hear(TWO, new Appended(2, 4, 0));
+            leader.receive(TWO, new Appended(2, 3, 0));
+            leader.receive(THREE, new Appended(2, 4, 0));
+            leader.receive(TWO, new Appended(2, 4, 0));
             leader.forget();
 
             leader.propose(1);
@@ -185,7 +185,7 @@ class PaperRemovalTest {
             assertThat(leader.raft().purged()).isEqualTo(snapshot.last());
 
             leader.step(new Event.Unreachable(THREE));
-            leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now()));
+            leader.receive(THREE, new HeartbeatResponse(2, 2, leader.now()));
             leader.pass(TIMING.heartbeatNanos());
 
             assertThat(leader.raft().matched()).containsEntry(THREE, 2L);
@@ -196,14 +196,14 @@ class PaperRemovalTest {
         void section6_areNotifiedWhenTheySendARequest() {
             var leader = leaderWithoutThree();
 
-            leader.hear(THREE, new RequestPreVote(3, new EntryId(2, 2)));
+            leader.receive(THREE, new RequestPreVote(3, new EntryId(2, 2)));
             assertThat(leader.sent(THREE, Removed.class)).isEqualTo(new Removed(2, 4));
 
-            leader.hear(THREE, new RequestVote(9, new EntryId(2, 2), false));
+            leader.receive(THREE, new RequestVote(9, new EntryId(2, 2), false));
             assertThat(leader.sent(THREE, Removed.class)).isEqualTo(new Removed(2, 4));
             assertThat(leader.raft().term()).isEqualTo(2);
 
-            leader.hear(THREE, new Message.RequestReadIndex(2, 77, false, true));
+            leader.receive(THREE, new Message.RequestReadIndex(2, 77, false, true));
             assertThat(leader.sent(THREE, Removed.class)).isEqualTo(new Removed(2, 4));
         }
 
@@ -212,7 +212,7 @@ class PaperRemovalTest {
             var leader = leaderWithoutThree();
             var nonMember = MemberId.of(9);
 
-            leader.hear(nonMember, new Message.RequestReadIndex(2, 77, false, true));
+            leader.receive(nonMember, new Message.RequestReadIndex(2, 77, false, true));
 
             assertThat(leader.sentTo(nonMember)).isEmpty();
         }
@@ -223,7 +223,7 @@ class PaperRemovalTest {
             member.campaign();
             assertThat(member.sentTo(TWO)).isNotEmpty();
 
-            member.hear(TWO, new Removed(2, 4));
+            member.receive(TWO, new Removed(2, 4));
             assertThat(member.raft().role()).isEqualTo(new Role.Follower(null));
             member.campaign();
             member.campaign();
@@ -236,11 +236,11 @@ class PaperRemovalTest {
         @Test
         void waitForNoReadOnceTheyAreNotified() {
             var member = new LoneMember(new Ballot(2, null), 1);
-            member.hear(TWO, new Heartbeat(2, 0, 5));
+            member.receive(TWO, new Heartbeat(2, 0, 5));
             member.step(new Event.ReadRequested(1, false));
             member.step(new Event.ReadRequested(2, true));
 
-            member.hear(TWO, new Removed(2, 4));
+            member.receive(TWO, new Removed(2, 4));
 
             assertThat(member.done(Effect.RejectRead.class))
                     .extracting(Effect.RejectRead::read)
@@ -256,7 +256,7 @@ class PaperRemovalTest {
         void doNotStopLeadingWhenTheyAreNotified() {
             var leader = leader();
 
-            leader.hear(TWO, new Removed(2, 4));
+            leader.receive(TWO, new Removed(2, 4));
 
             assertThat(leader.raft().role()).isEqualTo(new Role.Leader());
         }
@@ -264,9 +264,9 @@ class PaperRemovalTest {
         @Test
         void section6_doNotDisruptALiveLeader() {
             var member = new LoneMember(new Ballot(2, null), 1);
-            member.hear(TWO, new Heartbeat(2, 0, 5));
+            member.receive(TWO, new Heartbeat(2, 0, 5));
 
-            member.hear(FOUR, new RequestVote(9, new EntryId(2, 9), false));
+            member.receive(FOUR, new RequestVote(9, new EntryId(2, 9), false));
 
             assertThat(member.sentTo(FOUR)).isEmpty();
             assertThat(member.raft().term()).isEqualTo(2);

@@ -26,7 +26,7 @@ class PaperReplicationTest {
         void section53_rejectsEntriesWhosePreviousEntryItLacks() {
             var member = new LoneMember(new Ballot(2, null), 1);
 
-            member.hear(TWO, new AppendEntries(2, slice(new EntryId(2, 5), 2), 0, 3));
+            member.receive(TWO, new AppendEntries(2, slice(new EntryId(2, 5), 2), 0, 3));
 
             assertThat(member.sentTo(TWO)).containsExactly(new Conflict(2, 5, FIRST, 3));
         }
@@ -35,7 +35,7 @@ class PaperReplicationTest {
         void section53_rejectsEntriesWhosePreviousEntryHasAnotherTerm() {
             var member = new LoneMember(new Ballot(3, null), 1, 2, 2);
 
-            member.hear(TWO, new AppendEntries(3, slice(new EntryId(3, 3), 3), 0, 3));
+            member.receive(TWO, new AppendEntries(3, slice(new EntryId(3, 3), 3), 0, 3));
 
             assertThat(member.sentTo(TWO))
                     .containsExactly(new Conflict(3, 3, new EntryId(2, 3), 3));
@@ -46,7 +46,7 @@ class PaperReplicationTest {
         void figure2_deletesAConflictingEntryAndAllThatFollowIt() {
             var member = new LoneMember(new Ballot(3, null), 1, 2, 2, 2);
 
-            member.hear(TWO, new AppendEntries(3, slice(new EntryId(2, 2), 3), 0, 3));
+            member.receive(TWO, new AppendEntries(3, slice(new EntryId(2, 2), 3), 0, 3));
 
             assertThat(member.raft().lastEntry()).isEqualTo(new EntryId(3, 3));
             assertThat(member.sentTo(TWO)).containsExactly(new Appended(3, 3, 3));
@@ -56,7 +56,7 @@ class PaperReplicationTest {
         void figure2_keepsWhatItHasWhenAnOldMessageArrivesLate() {
             var member = new LoneMember(new Ballot(2, null), 1, 2, 2, 2);
 
-            member.hear(TWO, new AppendEntries(2, slice(FIRST, 2), 0, 3));
+            member.receive(TWO, new AppendEntries(2, slice(FIRST, 2), 0, 3));
 
             assertThat(member.raft().lastEntry()).isEqualTo(new EntryId(2, 4));
             assertThat(member.done(Effect.Persist.class)).isEmpty();
@@ -67,7 +67,7 @@ class PaperReplicationTest {
             var member = new LoneMember(new Ballot(2, null), 1);
             member.holdDisk();
 
-            member.hear(TWO, new AppendEntries(2, slice(FIRST, 2), 0, 3));
+            member.receive(TWO, new AppendEntries(2, slice(FIRST, 2), 0, 3));
 
             assertThat(member.sentTo(TWO)).isEmpty();
             assertThat(member.done(Effect.Persist.class).getLast().then())
@@ -81,14 +81,14 @@ class PaperReplicationTest {
             var member = new LoneMember(new Ballot(2, null), 1);
             member.holdDisk();
 
-            member.hear(TWO, new AppendEntries(3, slice(FIRST), 0, 3));
+            member.receive(TWO, new AppendEntries(3, slice(FIRST), 0, 3));
 
             assertThat(member.sentTo(TWO)).isEmpty();
             assertThat(member.done(Effect.Persist.class).getLast().then())
                     .containsExactly(new Effect.Send(TWO, new Appended(3, 1, 3)));
         }
 
-        /// The leader may have asked for the vote again while it sent the entries.
+        /// The leader may have requested the vote again while it sent the entries.
         @Test
         void figure2_acknowledgesEntriesWhenItAlsoVotesInTheSameBatch() {
             var member = new LoneMember(new Ballot(2, null), 1);
@@ -97,20 +97,20 @@ class PaperReplicationTest {
                     .step(
                             member.now(),
                             new Event.Received(TWO, new AppendEntries(2, slice(FIRST, 2), 0, 3)));
-            member.hear(TWO, new Message.RequestVote(2, new EntryId(2, 2), false));
+            member.receive(TWO, new Message.RequestVote(2, new EntryId(2, 2), false));
 
             assertThat(member.sentTo(TWO)).contains(new Appended(2, 2, 3));
         }
 
-        /// A group's loop passes all waiting events to the core before it carries out any effect.
+        /// A group's loop passes all waiting events to the core before it executes any effect.
         @Test
         void figure2_doesNotAcknowledgeEntriesTruncatedInTheSameBatch() {
             var member = new LoneMember(new Ballot(2, null), 1, 2, 2);
-            member.hear(TWO, new AppendEntries(2, slice(new EntryId(2, 3)), 0, 3));
+            member.receive(TWO, new AppendEntries(2, slice(new EntryId(2, 3)), 0, 3));
             member.forget();
 
             member.raft().step(member.now(), new Event.Received(TWO, new Heartbeat(2, 0, 4)));
-            member.hear(THREE, new AppendEntries(3, slice(FIRST, 3), 0, 5));
+            member.receive(THREE, new AppendEntries(3, slice(FIRST, 3), 0, 5));
 
             assertThat(member.sentTo(TWO)).isEmpty();
             assertThat(member.sentTo(THREE)).containsExactly(new Appended(3, 2, 5));
@@ -120,7 +120,7 @@ class PaperReplicationTest {
         void figure2_commitsNoFurtherThanTheLastNewEntry() {
             var member = new LoneMember(new Ballot(2, null), 1, 1, 1);
 
-            member.hear(TWO, new AppendEntries(2, slice(FIRST), 9, 3));
+            member.receive(TWO, new AppendEntries(2, slice(FIRST), 9, 3));
 
             assertThat(member.raft().commitIndex()).isEqualTo(1);
         }
@@ -129,7 +129,7 @@ class PaperReplicationTest {
         void section53_takesNoCommitIndexForWhatItHasNotCompared() {
             var member = new LoneMember(new Ballot(2, null), 1, 1, 1);
 
-            member.hear(TWO, new Heartbeat(2, 3, 3));
+            member.receive(TWO, new Heartbeat(2, 3, 3));
 
             assertThat(member.raft().commitIndex()).isZero();
         }
@@ -137,10 +137,10 @@ class PaperReplicationTest {
         @Test
         void section54_neverDropsWhatIsCommitted() {
             var member = new LoneMember(new Ballot(2, null), 1);
-            member.hear(TWO, new AppendEntries(2, slice(FIRST, 2, 2), 3, 3));
+            member.receive(TWO, new AppendEntries(2, slice(FIRST, 2, 2), 3, 3));
 
-            assertThatThrownBy(
-                            () -> member.hear(THREE, new AppendEntries(3, slice(FIRST, 3), 1, 4)))
+            assertThatThrownBy(() ->
+                            member.receive(THREE, new AppendEntries(3, slice(FIRST, 3), 1, 4)))
                     .isInstanceOf(Check.BrokenInvariant.class)
                     .hasMessageContaining("committed entries are never truncated");
         }
@@ -162,8 +162,8 @@ class PaperReplicationTest {
         @Test
         void section53_appendsAProposalAndSendsItToAll() {
             var leader = LoneMember.leading(2, 1);
-            leader.hear(TWO, new Appended(2, 2, 0));
-            leader.hear(THREE, new Appended(2, 2, 0));
+            leader.receive(TWO, new Appended(2, 2, 0));
+            leader.receive(THREE, new Appended(2, 2, 0));
             leader.forget();
 
             leader.propose(1);
@@ -180,7 +180,8 @@ class PaperReplicationTest {
         void section53_neverOverwritesItsOwnLog() {
             var leader = LoneMember.leading(2, 1, 1);
 
-            assertThatThrownBy(() -> leader.hear(TWO, new AppendEntries(2, slice(FIRST, 2), 0, 3)))
+            assertThatThrownBy(
+                            () -> leader.receive(TWO, new AppendEntries(2, slice(FIRST, 2), 0, 3)))
                     .hasMessageContaining("one leader per term");
         }
 
@@ -190,7 +191,7 @@ class PaperReplicationTest {
             assertThat(leader.sent(TWO, AppendEntries.class).entries().previous())
                     .isEqualTo(new EntryId(3, 3));
 
-            leader.hear(TWO, new Conflict(4, 3, new EntryId(1, 1), 0));
+            leader.receive(TWO, new Conflict(4, 3, new EntryId(1, 1), 0));
 
             assertThat(leader.sent(TWO, AppendEntries.class).entries())
                     .isEqualTo(slice(FIRST, 2, 3, 4));
@@ -201,7 +202,7 @@ class PaperReplicationTest {
             var leader = LoneMember.leading(2, 1);
             leader.propose(2);
 
-            leader.hear(THREE, new Appended(2, 4, 0));
+            leader.receive(THREE, new Appended(2, 4, 0));
 
             assertThat(leader.raft().commitIndex()).isEqualTo(4);
         }
@@ -219,10 +220,10 @@ class PaperReplicationTest {
         void section542_doesNotCommitEntriesOfEarlierTermsByCounting() {
             var leader = LoneMember.leading(4, 1, 2, 2);
 
-            leader.hear(TWO, new Appended(4, 3, 0));
+            leader.receive(TWO, new Appended(4, 3, 0));
             assertThat(leader.raft().commitIndex()).isZero();
 
-            leader.hear(TWO, new Appended(4, 4, 0));
+            leader.receive(TWO, new Appended(4, 4, 0));
             assertThat(leader.raft().commitIndex()).isEqualTo(4);
         }
 
@@ -230,7 +231,7 @@ class PaperReplicationTest {
         void section542_ignoresResponsesOfEarlierTerms() {
             var leader = LoneMember.leading(4, 1);
 
-            leader.hear(TWO, new Appended(3, 2, 0));
+            leader.receive(TWO, new Appended(3, 2, 0));
 
             assertThat(leader.raft().commitIndex()).isZero();
         }

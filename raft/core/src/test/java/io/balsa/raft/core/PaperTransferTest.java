@@ -26,8 +26,8 @@ class PaperTransferTest {
     /// A leader of term 2 with three entries. The last one is on no other member.
     private static LoneMember leader() {
         var leader = LoneMember.leading(2, 1);
-        leader.hear(TWO, new Appended(2, 2, leader.now()));
-        leader.hear(THREE, new Appended(2, 2, leader.now()));
+        leader.receive(TWO, new Appended(2, 2, leader.now()));
+        leader.receive(THREE, new Appended(2, 2, leader.now()));
         leader.propose(1);
         leader.forget();
         return leader;
@@ -60,10 +60,10 @@ class PaperTransferTest {
 
             transfer(leader, TWO);
             assertThat(isTold(leader, TWO)).isFalse();
-            leader.hear(THREE, new Appended(2, 3, leader.now()));
+            leader.receive(THREE, new Appended(2, 3, leader.now()));
             assertThat(isTold(leader, TWO)).isFalse();
 
-            leader.hear(TWO, new Appended(2, 3, leader.now()));
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
             assertThat(isTold(leader, TWO)).isTrue();
         }
 
@@ -72,7 +72,7 @@ class PaperTransferTest {
             var leader = leader();
             leader.step(new Event.SwitchesSet(new Switches(true, false)));
             transfer(leader, TWO);
-            leader.hear(TWO, new Appended(2, 3, leader.now()));
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
             assertThat(isTold(leader, TWO)).isTrue();
             assertThat(leader.raft().deadline()).isEqualTo(leader.now() + TIMING.heartbeatNanos());
 
@@ -89,7 +89,7 @@ class PaperTransferTest {
 
             for (var i = 0; i < 10; i++) {
                 leader.pass(TIMING.electionMinNanos() / 10);
-                leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now()));
+                leader.receive(THREE, new HeartbeatResponse(2, 2, leader.now()));
             }
             leader.propose(1);
 
@@ -98,7 +98,7 @@ class PaperTransferTest {
                             new Effect.RejectTransfer(
                                     6, new ChangeRejection.TransferTimedOut(TWO)));
             assertThat(leader.done(Effect.Accept.class)).hasSize(1);
-            leader.hear(TWO, new Appended(2, 4, leader.now()));
+            leader.receive(TWO, new Appended(2, 4, leader.now()));
             assertThat(isTold(leader, TWO)).isFalse();
         }
 
@@ -106,11 +106,11 @@ class PaperTransferTest {
         @Test
         void sendsTimeoutNowImmediatelyAfterAnAbortedTransfer() {
             var leader = leader();
-            leader.hear(TWO, new Appended(2, 3, leader.now()));
-            leader.hear(THREE, new Appended(2, 3, leader.now()));
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
+            leader.receive(THREE, new Appended(2, 3, leader.now()));
             transfer(leader, TWO);
             leader.pass(TIMING.electionMinNanos() - 1);
-            leader.hear(THREE, new HeartbeatResponse(2, 3, leader.now()));
+            leader.receive(THREE, new HeartbeatResponse(2, 3, leader.now()));
             leader.pass(1);
             assertThat(leader.done(Effect.RejectTransfer.class)).hasSize(1);
 
@@ -124,14 +124,14 @@ class PaperTransferTest {
         void acceptsProposalsUntilTheTargetHasNearlyCaughtUp() {
             var leader = leader();
             leader.pass(TIMING.electionMinNanos() / 2);
-            leader.hear(THREE, new HeartbeatResponse(2, 3, leader.now()));
+            leader.receive(THREE, new HeartbeatResponse(2, 3, leader.now()));
             leader.pass(TIMING.electionMinNanos() / 2);
 
             transfer(leader, TWO);
             leader.propose(1);
             assertThat(leader.done(Effect.Accept.class)).hasSize(1);
 
-            leader.hear(TWO, new Appended(2, 3, leader.now()));
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
             leader.propose(1);
             assertThat(leader.done(Effect.Reject.class))
                     .containsExactly(new Effect.Reject(7, new Rejection.Transferring(TWO)));
@@ -141,11 +141,11 @@ class PaperTransferTest {
         void reportsATargetThatNeverCaughtUpAsTooFarBehind() {
             var leader = leader();
             leader.pass(TIMING.electionMinNanos() / 2);
-            leader.hear(THREE, new HeartbeatResponse(2, 3, leader.now()));
+            leader.receive(THREE, new HeartbeatResponse(2, 3, leader.now()));
             leader.pass(TIMING.electionMinNanos() / 2);
             transfer(leader, TWO);
             leader.pass(TIMING.electionMinNanos() / 2);
-            leader.hear(THREE, new HeartbeatResponse(2, 3, leader.now()));
+            leader.receive(THREE, new HeartbeatResponse(2, 3, leader.now()));
 
             leader.pass(TIMING.electionMinNanos() / 2);
 
@@ -158,9 +158,9 @@ class PaperTransferTest {
         void isDoneWhenItStepsDownForALaterTerm() {
             var leader = leader();
             transfer(leader, TWO);
-            leader.hear(TWO, new Appended(2, 3, leader.now()));
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
 
-            leader.hear(TWO, new RequestVote(3, new EntryId(2, 3), true));
+            leader.receive(TWO, new RequestVote(3, new EntryId(2, 3), true));
 
             assertThat(leader.done(Effect.TransferDone.class))
                     .containsExactly(new Effect.TransferDone(6));
@@ -184,7 +184,7 @@ class PaperTransferTest {
         @Test
         void choosesTheResponsiveVoterWithTheLongestLog() {
             var leader = leader();
-            leader.hear(THREE, new Appended(2, 3, leader.now()));
+            leader.receive(THREE, new Appended(2, 3, leader.now()));
 
             transfer(leader, null);
 
@@ -204,7 +204,7 @@ class PaperTransferTest {
         }
 
         @Test
-        void keepsLeadershipWhereNobodyElseVotes() {
+        void keepsLeadershipAsTheOnlyVoter() {
             var leader = ExampleGroups.leaderByLease(SELF);
 
             transfer(leader, null);
@@ -227,7 +227,7 @@ class PaperTransferTest {
         @Test
         void transfersOnlyAsTheLeader() {
             var follower = new LoneMember(new Ballot(2, null), 1);
-            follower.hear(TWO, new Heartbeat(2, 0, 5));
+            follower.receive(TWO, new Heartbeat(2, 0, 5));
 
             transfer(follower, THREE);
 
@@ -240,7 +240,7 @@ class PaperTransferTest {
     class TheTarget {
         private static LoneMember follower() {
             var member = new LoneMember(new Ballot(2, null), 1);
-            member.hear(TWO, new Heartbeat(2, 0, 5));
+            member.receive(TWO, new Heartbeat(2, 0, 5));
             member.forget();
             return member;
         }
@@ -249,7 +249,7 @@ class PaperTransferTest {
         void thesis310_campaignsImmediatelyWithoutAPreVote() {
             var member = follower();
 
-            member.hear(TWO, new TimeoutNow(2));
+            member.receive(TWO, new TimeoutNow(2));
 
             assertThat(member.raft().role()).isEqualTo(new Role.Candidate());
             assertThat(member.sentTo(THREE)).containsExactly(new RequestVote(3, FIRST, true));
@@ -258,10 +258,10 @@ class PaperTransferTest {
         @Test
         void campaignsOnceDespiteDuplicates() {
             var member = follower();
-            member.hear(TWO, new TimeoutNow(2));
+            member.receive(TWO, new TimeoutNow(2));
             member.forget();
 
-            member.hear(TWO, new TimeoutNow(2));
+            member.receive(TWO, new TimeoutNow(2));
 
             assertThat(member.raft().term()).isEqualTo(3);
             assertThat(member.sentTo(THREE)).isEmpty();
@@ -271,7 +271,7 @@ class PaperTransferTest {
         void ignoresTimeoutNowOfAnEarlierTerm() {
             var member = follower();
 
-            member.hear(THREE, new TimeoutNow(1));
+            member.receive(THREE, new TimeoutNow(1));
 
             assertThat(member.raft().role()).isEqualTo(new Role.Follower(TWO));
         }
@@ -281,7 +281,7 @@ class PaperTransferTest {
             var member = follower();
             member.step(new Event.SwitchesSet(new Switches(false, true)));
 
-            member.hear(TWO, new TimeoutNow(2));
+            member.receive(TWO, new TimeoutNow(2));
 
             assertThat(member.raft().role()).isEqualTo(new Role.Candidate());
         }
@@ -289,7 +289,7 @@ class PaperTransferTest {
         @Test
         void returnsToPreVotesWhenItIsNotElected() {
             var member = follower();
-            member.hear(TWO, new TimeoutNow(2));
+            member.receive(TWO, new TimeoutNow(2));
             member.forget();
 
             member.campaign();
@@ -303,10 +303,10 @@ class PaperTransferTest {
         @Test
         void thesis423_ignoreLeaderStickinessInATransfer() {
             var voter = new LoneMember(new Ballot(2, null), 1);
-            voter.hear(TWO, new Heartbeat(2, 0, 5));
+            voter.receive(TWO, new Heartbeat(2, 0, 5));
             voter.forget();
 
-            voter.hear(THREE, new RequestVote(3, FIRST, true));
+            voter.receive(THREE, new RequestVote(3, FIRST, true));
 
             assertThat(voter.sent(THREE, Vote.class)).isEqualTo(new Vote(3, true, false, FIRST));
         }
@@ -314,14 +314,14 @@ class PaperTransferTest {
         @Test
         void stillVoteOnceAndOnlyForAnUpToDateLog() {
             var voter = new LoneMember(new Ballot(2, null), 1, 2);
-            voter.hear(TWO, new Heartbeat(2, 0, 5));
+            voter.receive(TWO, new Heartbeat(2, 0, 5));
             voter.forget();
 
-            voter.hear(THREE, new RequestVote(3, FIRST, true));
+            voter.receive(THREE, new RequestVote(3, FIRST, true));
             assertThat(voter.sent(THREE, Vote.class).granted()).isFalse();
 
-            voter.hear(TWO, new RequestVote(3, new EntryId(2, 2), true));
-            voter.hear(THREE, new RequestVote(3, new EntryId(2, 2), true));
+            voter.receive(TWO, new RequestVote(3, new EntryId(2, 2), true));
+            voter.receive(THREE, new RequestVote(3, new EntryId(2, 2), true));
             assertThat(voter.sent(TWO, Vote.class).granted()).isTrue();
             assertThat(voter.sent(THREE, Vote.class).granted()).isFalse();
         }

@@ -23,7 +23,7 @@ class ProcessPauseTest {
 
     private static LoneMember follower() {
         var follower = new LoneMember(new Ballot(2, null), 1);
-        follower.hear(TWO, new Heartbeat(2, 0, 5));
+        follower.receive(TWO, new Heartbeat(2, 0, 5));
         follower.forget();
         return follower;
     }
@@ -33,7 +33,7 @@ class ProcessPauseTest {
         var leader = ExampleGroups.leaderByLease(SELF, TWO, THREE);
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(TWO, Heartbeat.class).stamp();
-        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, round));
         leader.forget();
         return leader;
     }
@@ -56,7 +56,7 @@ class ProcessPauseTest {
     void expiresStickinessBeforeAFollowerRespondsToACandidate() {
         var follower = follower();
         var campaignPolicy = new Message.RequestVote(3, new EntryId(1, 1), false);
-        follower.hear(THREE, campaignPolicy);
+        follower.receive(THREE, campaignPolicy);
         assertThat(follower.sentTo(THREE)).noneMatch(ProcessPauseTest::isGranted);
 
         follower.step(LATE, new Event.Received(THREE, campaignPolicy));
@@ -115,7 +115,7 @@ class ProcessPauseTest {
         var round = leader.sent(TWO, Heartbeat.class).stamp();
 
         leader.step(LATE, new Event.ReadRequested(1, true));
-        leader.hear(TWO, new HeartbeatResponse(2, 2, round));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, round));
         leader.pass(0);
         leader.step(new Event.ReadRequested(2, true));
 
@@ -129,7 +129,7 @@ class ProcessPauseTest {
         var leader = leader();
         leader.pass(TIMING.heartbeatNanos());
         var response = new HeartbeatResponse(2, 2, leader.sent(TWO, Heartbeat.class).stamp());
-        leader.hear(TWO, response);
+        leader.receive(TWO, response);
 
         leader.step(LATE, new Event.Received(TWO, response));
         leader.pass(0);
@@ -147,7 +147,7 @@ class ProcessPauseTest {
             leader.pass(TIMING.heartbeatNanos());
             rounds.add(leader.sent(TWO, Heartbeat.class).stamp());
             if (round % 2 == 0) {
-                leader.hear(TWO, new HeartbeatResponse(2, 2, rounds.removeFirst()));
+                leader.receive(TWO, new HeartbeatResponse(2, 2, rounds.removeFirst()));
             }
         }
 

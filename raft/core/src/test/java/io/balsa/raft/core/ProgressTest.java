@@ -32,7 +32,7 @@ class ProgressTest {
         var leader = LoneMember.leading(2, 1, 1, 1);
         leader.forget();
 
-        leader.hear(TWO, new HeartbeatResponse(2, 1, leader.now()));
+        leader.receive(TWO, new HeartbeatResponse(2, 1, leader.now()));
 
         assertThat(leader.sent(TWO, AppendEntries.class).entries())
                 .isEqualTo(slice(new EntryId(1, 1), 1, 1, 2));
@@ -44,8 +44,8 @@ class ProgressTest {
         leader.step(new Event.Unreachable(TWO));
         assertThat(two(leader).phase()).isEqualTo(Phase.PROBING);
 
-        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now()));
-        leader.hear(TWO, new Appended(2, 2, leader.now()));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, leader.now()));
+        leader.receive(TWO, new Appended(2, 2, leader.now()));
 
         assertThat(two(leader).phase()).isEqualTo(Phase.REPLICATING);
     }
@@ -59,7 +59,7 @@ class ProgressTest {
 
         var late = new Event.Received(TWO, new Appended(2, 3, leader.now()));
         leader.raft().step(leader.now(), late);
-        leader.hear(TWO, new Appended(2, 5, leader.now()));
+        leader.receive(TWO, new Appended(2, 5, leader.now()));
 
         assertThat(leader.sentTo(TWO)).noneMatch(AppendEntries.class::isInstance);
     }
@@ -70,7 +70,7 @@ class ProgressTest {
         var leader = LoneMember.leading(4, 1, 2, 3);
         leader.forget();
 
-        leader.hear(TWO, new Conflict(4, 3, new EntryId(3, 3), leader.now()));
+        leader.receive(TWO, new Conflict(4, 3, new EntryId(3, 3), leader.now()));
 
         assertThat(leader.sent(TWO, AppendEntries.class).entries().previous())
                 .isEqualTo(new EntryId(2, 2));
@@ -80,10 +80,10 @@ class ProgressTest {
     void goesBackOnceForAConflictThatArrivesTwice() {
         var leader = LoneMember.leading(4, 1, 2, 3);
         var denial = new Conflict(4, 3, new EntryId(1, 1), leader.now());
-        leader.hear(TWO, denial);
+        leader.receive(TWO, denial);
         leader.forget();
 
-        leader.hear(TWO, denial);
+        leader.receive(TWO, denial);
 
         assertThat(leader.sentTo(TWO)).isEmpty();
     }
@@ -93,19 +93,19 @@ class ProgressTest {
         var leader = LoneMember.leading(2, 1);
         assertThat(two(leader).counts()).isFalse();
 
-        leader.hear(TWO, new Appended(2, 2, leader.now()));
+        leader.receive(TWO, new Appended(2, 2, leader.now()));
         assertThat(two(leader).counts()).isTrue();
 
-        leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now() + 50, 77));
+        leader.receive(TWO, new HeartbeatResponse(2, 0, leader.now() + 50, 77));
         assertThat(two(leader).counts()).isFalse();
     }
 
     @Test
     void forgetsAllThatAnIsolatedFollowerHasSaid() {
         var leader = ExampleGroups.leader();
-        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now()));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, leader.now()));
 
-        leader.hear(TWO, new Message.Isolated(2, EntryId.NONE));
+        leader.receive(TWO, new Message.Isolated(2, EntryId.NONE));
 
         assertThat(two(leader))
                 .isEqualTo(
@@ -137,7 +137,7 @@ class ProgressTest {
 
     /// Commits both entries with member 2, and then purges them because a snapshot covers them.
     private static void purgeAll(LoneMember leader) {
-        leader.hear(TWO, new Appended(2, 2, leader.now()));
+        leader.receive(TWO, new Appended(2, 2, leader.now()));
         var snapshot = new SnapshotMetadata(new EntryId(2, 2), leader.raft().committedMembership());
         leader.step(new Event.SnapshotSaved(snapshot));
         leader.step(new Event.PurgeRequested(2));
@@ -146,12 +146,12 @@ class ProgressTest {
     @Test
     void sendsASnapshotAlsoWhereOnlyTheLastPurgedEntryIsMissing() {
         var leader = LoneMember.leading(2, 1);
-        leader.hear(THREE, new Appended(2, 1, leader.now()));
+        leader.receive(THREE, new Appended(2, 1, leader.now()));
         purgeAll(leader);
         leader.step(new Event.Unreachable(THREE));
         assertThat(leader.done(Effect.SendSnapshot.class)).isEmpty();
 
-        leader.hear(THREE, new HeartbeatResponse(2, 1, leader.now()));
+        leader.receive(THREE, new HeartbeatResponse(2, 1, leader.now()));
 
         assertThat(leader.done(Effect.SendSnapshot.class))
                 .containsExactly(new Effect.SendSnapshot(THREE, 2));
@@ -161,7 +161,7 @@ class ProgressTest {
     private static LoneMember leaderThatSendsASnapshotToThree() {
         var leader = LoneMember.leading(2, 1);
         purgeAll(leader);
-        leader.hear(THREE, new Conflict(2, 1, EntryId.NONE, leader.now()));
+        leader.receive(THREE, new Conflict(2, 1, EntryId.NONE, leader.now()));
         assertThat(leader.done(Effect.SendSnapshot.class)).hasSize(1);
         leader.forget();
         return leader;
@@ -171,7 +171,7 @@ class ProgressTest {
     void continuesWithASnapshotWhenALateConflictArrives() {
         var leader = leaderThatSendsASnapshotToThree();
 
-        leader.hear(THREE, new Conflict(2, 1, EntryId.NONE, leader.now()));
+        leader.receive(THREE, new Conflict(2, 1, EntryId.NONE, leader.now()));
 
         assertThat(progress(leader, THREE).phase()).isEqualTo(Phase.SNAPSHOT);
         assertThat(leader.done(Effect.SendSnapshot.class)).isEmpty();
@@ -197,14 +197,14 @@ class ProgressTest {
     void pausesAfterASnapshotThatDidNotGetThrough() {
         var leader = leaderThatSendsASnapshotToThree();
         leader.pass(TIMING.electionMinNanos() - 100);
-        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now()));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, leader.now()));
 
         leader.step(new Event.SnapshotFailed(THREE));
-        leader.hear(THREE, new HeartbeatResponse(2, 0, leader.now()));
+        leader.receive(THREE, new HeartbeatResponse(2, 0, leader.now()));
         assertThat(leader.done(Effect.SendSnapshot.class)).isEmpty();
 
         leader.pass(TIMING.electionMinNanos() / 2);
-        leader.hear(THREE, new HeartbeatResponse(2, 0, leader.now()));
+        leader.receive(THREE, new HeartbeatResponse(2, 0, leader.now()));
         assertThat(leader.done(Effect.SendSnapshot.class)).hasSize(1);
     }
 }

@@ -41,7 +41,7 @@ class PurgeTest {
                                         log.termStarts(),
                                         log.lastIndex(),
                                         List.of(MEMBERSHIP))));
-        member.hear(TWO, new AppendEntries(2, LogSlice.empty(new EntryId(2, 10)), 10, 1));
+        member.receive(TWO, new AppendEntries(2, LogSlice.empty(new EntryId(2, 10)), 10, 1));
         member.forget();
         return member;
     }
@@ -137,7 +137,7 @@ class PurgeTest {
         var member = memberThatKeeps(new Retention(0, 0));
         member.step(new Event.SnapshotSaved(snapshot(10)));
 
-        member.hear(TWO, new AppendEntries(2, slice(new EntryId(2, 10), 2, 2), 12, 2));
+        member.receive(TWO, new AppendEntries(2, slice(new EntryId(2, 10), 2, 2), 12, 2));
 
         assertThat(member.sent(TWO, Appended.class)).isEqualTo(new Appended(2, 12, 2));
         assertThat(member.done(Effect.Commit.class)).containsExactly(new Effect.Commit(12));
@@ -149,8 +149,8 @@ class PurgeTest {
         var member = memberThatKeeps(new Retention(0, 0));
         member.step(new Event.SnapshotSaved(snapshot(10)));
 
-        member.hear(TWO, new AppendEntries(2, slice(new EntryId(2, 4), 2, 2), 10, 2));
-        member.hear(TWO, new AppendEntries(2, slice(new EntryId(2, 8), 2, 2, 2), 10, 3));
+        member.receive(TWO, new AppendEntries(2, slice(new EntryId(2, 4), 2, 2), 10, 2));
+        member.receive(TWO, new AppendEntries(2, slice(new EntryId(2, 8), 2, 2, 2), 10, 3));
 
         assertThat(member.sent(TWO, Appended.class)).isEqualTo(new Appended(2, 11, 3));
         assertThat(member.raft().lastEntry()).isEqualTo(new EntryId(2, 11));

@@ -84,7 +84,7 @@ class RaftLogTest {
     }
 
     @Test
-    void asksTheShellForSizesAfterwards() {
+    void queriesTheShellForSizesAfterwards() {
         log.append(2, 2, 20);
         log.takeChange();
         assertThat(log.bytesAt(8)).isEqualTo(3);

@@ -19,7 +19,7 @@ class RetiringLeaderTest {
 
     private void commit(long index, MemberId... voters) {
         for (var voter : voters) {
-            leader.hear(voter, new Appended(2, index, leader.now()));
+            leader.receive(voter, new Appended(2, index, leader.now()));
         }
     }
 

@@ -23,20 +23,20 @@ class RevertTest {
     /// A leader of term 2 whose followers have its log of two entries.
     private static LoneMember leader() {
         var leader = LoneMember.leading(2, 1);
-        leader.hear(TWO, new Appended(2, 2, leader.now()));
-        leader.hear(THREE, new Appended(2, 2, leader.now()));
+        leader.receive(TWO, new Appended(2, 2, leader.now()));
+        leader.receive(THREE, new Appended(2, 2, leader.now()));
         leader.forget();
         return leader;
     }
 
     /// The probe that member 2 gets when it seems not to know the last common entry.
     private static AppendEntries probeOfTwo(LoneMember leader) {
-        leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now()));
+        leader.receive(TWO, new HeartbeatResponse(2, 0, leader.now()));
         return leader.sent(TWO, AppendEntries.class);
     }
 
     private static void isolateTwo(LoneMember leader) {
-        leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probeOfTwo(leader).stamp()));
+        leader.receive(TWO, new Conflict(2, 2, EntryId.NONE, probeOfTwo(leader).stamp()));
         assertThat(leader.done(Effect.ReportRevert.class)).hasSize(1);
         leader.forget();
     }
@@ -46,7 +46,7 @@ class RevertTest {
         var leader = leader();
         var probe = probeOfTwo(leader);
 
-        leader.hear(TWO, new Conflict(2, 2, new EntryId(1, 1), probe.stamp()));
+        leader.receive(TWO, new Conflict(2, 2, new EntryId(1, 1), probe.stamp()));
 
         assertThat(leader.done(Effect.ReportRevert.class))
                 .containsExactly(new Effect.ReportRevert(TWO, 2, new EntryId(1, 1)));
@@ -58,10 +58,10 @@ class RevertTest {
     void ignoresAConflictOfWhatWasSentBeforeTheAcknowledgementCame() {
         var leader = LoneMember.leading(2, 1);
         var probe = leader.sent(TWO, AppendEntries.class);
-        leader.hear(TWO, new Appended(2, 2, probe.stamp()));
+        leader.receive(TWO, new Appended(2, 2, probe.stamp()));
 
-        leader.hear(TWO, new Conflict(2, 1, EntryId.NONE, probe.stamp()));
-        leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
+        leader.receive(TWO, new Conflict(2, 1, EntryId.NONE, probe.stamp()));
+        leader.receive(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
 
         assertThat(leader.done(Effect.ReportRevert.class)).isEmpty();
         assertThat(leader.raft().matched()).containsEntry(TWO, 2L);
@@ -73,8 +73,8 @@ class RevertTest {
         leader.propose(1);
         var entries = leader.sent(TWO, AppendEntries.class);
 
-        leader.hear(TWO, new Appended(2, 2, Message.NO_STAMP));
-        leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, entries.stamp()));
+        leader.receive(TWO, new Appended(2, 2, Message.NO_STAMP));
+        leader.receive(TWO, new Conflict(2, 2, EntryId.NONE, entries.stamp()));
 
         assertThat(leader.done(Effect.ReportRevert.class)).hasSize(1);
     }
@@ -83,9 +83,9 @@ class RevertTest {
     void ignoresAConflictOfWhatWasSentLastBeforeTheAcknowledgementCame() {
         var leader = leader();
         var probe = probeOfTwo(leader);
-        leader.hear(TWO, new Appended(2, 2, probe.stamp()));
+        leader.receive(TWO, new Appended(2, 2, probe.stamp()));
 
-        leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
+        leader.receive(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
 
         assertThat(leader.done(Effect.ReportRevert.class)).isEmpty();
     }
@@ -96,9 +96,9 @@ class RevertTest {
         assertThat(new LoneMember(new Ballot(2, null), 1).raft().matchedByAll())
                 .isEqualTo(Long.MAX_VALUE);
         var leader = LoneMember.leading(2, 1);
-        leader.hear(TWO, new Appended(2, 2, leader.now()));
+        leader.receive(TWO, new Appended(2, 2, leader.now()));
         assertThat(leader.raft().matchedByAll()).isZero();
-        leader.hear(THREE, new Appended(2, 2, leader.now()));
+        leader.receive(THREE, new Appended(2, 2, leader.now()));
         assertThat(leader.raft().matchedByAll()).isEqualTo(2);
         leader.forget();
 
@@ -124,11 +124,11 @@ class RevertTest {
         isolateTwo(leader);
 
         leader.propose(1);
-        leader.hear(TWO, new Appended(2, 3, leader.now()));
-        leader.hear(TWO, new HeartbeatResponse(2, 3, leader.now()));
+        leader.receive(TWO, new Appended(2, 3, leader.now()));
+        leader.receive(TWO, new HeartbeatResponse(2, 3, leader.now()));
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
 
-        leader.hear(THREE, new Appended(2, 3, leader.now()));
+        leader.receive(THREE, new Appended(2, 3, leader.now()));
         assertThat(leader.raft().commitIndex()).isEqualTo(3);
     }
 
@@ -139,7 +139,7 @@ class RevertTest {
 
         leader.step(new Event.ReadRequested(1, false));
         var round = leader.sent(THREE, Heartbeat.class);
-        leader.hear(TWO, new HeartbeatResponse(2, 0, round.stamp()));
+        leader.receive(TWO, new HeartbeatResponse(2, 0, round.stamp()));
         assertThat(leader.done(Effect.ReadAt.class)).isEmpty();
     }
 
@@ -149,18 +149,18 @@ class RevertTest {
         var leader = leader();
         leader.propose(1);
         var entries = leader.sent(TWO, AppendEntries.class);
-        leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, entries.stamp()));
+        leader.receive(TWO, new Conflict(2, 2, EntryId.NONE, entries.stamp()));
         leader.step(new Event.RevertAllowed(9, TWO, true));
         assertThat(leader.sentTo(TWO)).contains(new Readmit(2));
 
-        leader.hear(TWO, new Appended(2, 3, entries.stamp()));
-        leader.hear(TWO, new Appended(2, 3, Message.NO_STAMP));
+        leader.receive(TWO, new Appended(2, 3, entries.stamp()));
+        leader.receive(TWO, new Appended(2, 3, Message.NO_STAMP));
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
         assertThat(leader.raft().matched()).containsEntry(TWO, 0L);
 
         leader.pass(TIMING.heartbeatNanos());
         var later = leader.sent(TWO, Heartbeat.class);
-        leader.hear(TWO, new HeartbeatResponse(2, 3, later.stamp()));
+        leader.receive(TWO, new HeartbeatResponse(2, 3, later.stamp()));
         assertThat(leader.raft().commitIndex()).isEqualTo(3);
     }
 
@@ -168,10 +168,10 @@ class RevertTest {
     void ignoresAlsoALateResponseToWhatWasSentLastBeforeTheReadmission() {
         var leader = leader();
         var probe = probeOfTwo(leader);
-        leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
+        leader.receive(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
         leader.step(new Event.RevertAllowed(9, TWO, true));
 
-        leader.hear(TWO, new HeartbeatResponse(2, 2, probe.stamp()));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, probe.stamp()));
 
         assertThat(leader.raft().matched()).containsEntry(TWO, 0L);
     }
@@ -183,7 +183,7 @@ class RevertTest {
         leader.step(new Event.RevertAllowed(9, TWO, true));
         leader.forget();
 
-        leader.hear(TWO, new Isolated(2, EntryId.NONE));
+        leader.receive(TWO, new Isolated(2, EntryId.NONE));
 
         assertThat(leader.sentTo(TWO)).containsExactly(new Readmit(2));
         assertThat(leader.done(Effect.ReportRevert.class)).isEmpty();
@@ -193,7 +193,7 @@ class RevertTest {
     void isolatesAMemberThatAnEarlierLeaderHadIsolated() {
         var leader = leader();
 
-        leader.hear(THREE, new Isolated(2, new EntryId(1, 1)));
+        leader.receive(THREE, new Isolated(2, new EntryId(1, 1)));
 
         assertThat(leader.done(Effect.ReportRevert.class))
                 .containsExactly(new Effect.ReportRevert(THREE, 2, new EntryId(1, 1)));
@@ -204,7 +204,7 @@ class RevertTest {
         var leader = leader();
         leader.step(new Event.RevertAllowed(9, THREE, true));
 
-        leader.hear(THREE, new Isolated(2, new EntryId(1, 1)));
+        leader.receive(THREE, new Isolated(2, new EntryId(1, 1)));
 
         assertThat(leader.sentTo(THREE)).contains(new Readmit(2));
         assertThat(leader.done(Effect.ReportRevert.class)).isEmpty();
@@ -216,7 +216,7 @@ class RevertTest {
         isolateTwo(leader);
         leader.step(new Event.RevertAllowed(9, TWO, true));
         leader.pass(TIMING.heartbeatNanos());
-        leader.hear(TWO, new Appended(2, 2, leader.now()));
+        leader.receive(TWO, new Appended(2, 2, leader.now()));
 
         isolateTwo(leader);
     }
@@ -225,7 +225,7 @@ class RevertTest {
     void ignoresAnIsolationReportFromANonMember() {
         var leader = leader();
 
-        leader.hear(MemberId.of(9), new Isolated(2, EntryId.NONE));
+        leader.receive(MemberId.of(9), new Isolated(2, EntryId.NONE));
 
         assertThat(leader.done(Effect.ReportRevert.class)).isEmpty();
     }
@@ -244,7 +244,7 @@ class RevertTest {
         var leader = leader();
         leader.step(new Event.RevertAllowed(5, MemberId.of(9), true));
         var follower = new LoneMember(new Ballot(2, null), 1);
-        follower.hear(TWO, new Isolate(2));
+        follower.receive(TWO, new Isolate(2));
         follower.step(new Event.RevertAllowed(6, THREE, true));
         follower.step(new Event.RevertAllowed(7, LoneMember.SELF, true));
 

@@ -34,7 +34,7 @@ class SnapshotInstallationTest {
     /// A follower in term 3 with a log of three entries, two of which are committed.
     private static LoneMember follower() {
         var member = new LoneMember(new Ballot(3, null), 1, 2, 2);
-        member.hear(TWO, new AppendEntries(3, LogSlice.empty(new EntryId(2, 2)), 2, 1));
+        member.receive(TWO, new AppendEntries(3, LogSlice.empty(new EntryId(2, 2)), 2, 1));
         member.forget();
         return member;
     }
@@ -83,13 +83,13 @@ class SnapshotInstallationTest {
         member.holdDisk();
 
         member.step(received(SNAPSHOT));
-        member.hear(TWO, new Heartbeat(3, 9, 5));
+        member.receive(TWO, new Heartbeat(3, 9, 5));
         assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(3, 2, 5));
         assertThat(member.done(Effect.Restore.class)).isEmpty();
 
         member.finishWrites();
         assertThat(member.done(Effect.Restore.class)).hasSize(1);
-        member.hear(TWO, new Heartbeat(3, 9, 6));
+        member.receive(TWO, new Heartbeat(3, 9, 6));
         assertThat(member.sentTo(TWO)).containsExactly(new HeartbeatResponse(3, 9, 6));
     }
 
@@ -99,10 +99,10 @@ class SnapshotInstallationTest {
     void isNotMisledByAnEarlierWriteThatCompletesLate() {
         var member = follower();
         member.holdDisk();
-        member.hear(TWO, new AppendEntries(3, slice(new EntryId(2, 3), 3, 3, 3), 5, 2));
+        member.receive(TWO, new AppendEntries(3, slice(new EntryId(2, 3), 3, 3, 3), 5, 2));
         var earlier = member.done(Effect.Persist.class).getLast().sequence();
         member.step(received(SNAPSHOT));
-        member.hear(TWO, new AppendEntries(3, slice(new EntryId(3, 9), 3, 3), 10, 3));
+        member.receive(TWO, new AppendEntries(3, slice(new EntryId(3, 9), 3, 3), 10, 3));
         member.forget();
 
         member.step(new Event.Persisted(earlier));
@@ -119,7 +119,7 @@ class SnapshotInstallationTest {
         var member = follower();
         member.holdDisk();
         member.step(received(SNAPSHOT));
-        member.hear(TWO, new AppendEntries(3, slice(new EntryId(3, 9), 3, 3), 11, 3));
+        member.receive(TWO, new AppendEntries(3, slice(new EntryId(3, 9), 3, 3), 11, 3));
         member.forget();
 
         member.finishWrites();
@@ -240,7 +240,7 @@ class SnapshotInstallationTest {
         var member = new LoneMember(new Ballot(3, null), 1, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2);
 
         member.step(received(SNAPSHOT));
-        member.hear(TWO, new AppendEntries(3, slice(new EntryId(3, 9), 3), 10, 7));
+        member.receive(TWO, new AppendEntries(3, slice(new EntryId(3, 9), 3), 10, 7));
 
         assertThat(member.raft().lastEntry()).isEqualTo(new EntryId(3, 10));
         assertThat(member.done(Effect.Commit.class)).containsExactly(new Effect.Commit(10));

@@ -22,11 +22,11 @@ class StaleAcknowledgementTest {
     @Test
     void isNotProvenByWhatItHadAcknowledgedBeforeItForgot() {
         var leader = leader();
-        leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now(), 77));
+        leader.receive(TWO, new HeartbeatResponse(2, 0, leader.now(), 77));
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(THREE, Heartbeat.class);
 
-        leader.hear(THREE, new HeartbeatResponse(2, 2, round.stamp()));
+        leader.receive(THREE, new HeartbeatResponse(2, 2, round.stamp()));
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
     }
@@ -38,13 +38,13 @@ class StaleAcknowledgementTest {
         var leader = leader();
         leader.holdDisk();
         leader.propose(1);
-        leader.hear(TWO, new Appended(2, 3, leader.now()));
-        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now(), 77));
-        leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now() + 50));
+        leader.receive(TWO, new Appended(2, 3, leader.now()));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, leader.now(), 77));
+        leader.receive(THREE, new HeartbeatResponse(2, 2, leader.now() + 50));
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
 
-        leader.hear(TWO, new Appended(2, 3, leader.now(), 77));
+        leader.receive(TWO, new Appended(2, 3, leader.now(), 77));
         assertThat(leader.sentTo(TWO)).contains(new Proven(2, 77));
     }
 
@@ -54,16 +54,16 @@ class StaleAcknowledgementTest {
         var leader = leader();
         leader.propose(1);
         var entries = leader.sent(TWO, AppendEntries.class);
-        leader.hear(TWO, new HeartbeatResponse(2, 2, entries.stamp(), 77));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, entries.stamp(), 77));
         leader.pass(TIMING.heartbeatNanos());
-        leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now()));
+        leader.receive(THREE, new HeartbeatResponse(2, 2, leader.now()));
         assertThat(leader.sentTo(TWO)).contains(new Proven(2, 77));
-        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now() + 50));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, leader.now() + 50));
 
-        leader.hear(TWO, new Appended(2, 3, entries.stamp()));
+        leader.receive(TWO, new Appended(2, 3, entries.stamp()));
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
 
-        leader.hear(TWO, new Appended(2, 3, leader.now() + 50));
+        leader.receive(TWO, new Appended(2, 3, leader.now() + 50));
         assertThat(leader.raft().commitIndex()).isEqualTo(3);
     }
 
@@ -73,9 +73,9 @@ class StaleAcknowledgementTest {
         var leader = leader();
         leader.propose(1);
         var entries = leader.sent(TWO, AppendEntries.class);
-        leader.hear(TWO, new HeartbeatResponse(2, 2, entries.stamp(), 77));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, entries.stamp(), 77));
 
-        leader.hear(TWO, new Appended(2, 3, entries.stamp()));
+        leader.receive(TWO, new Appended(2, 3, entries.stamp()));
 
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
     }

@@ -78,12 +78,12 @@ final class TraceCluster {
     }
 
     /// A group whose members know only its membership. This member starts the first election.
-    void bootstrap(long size, long founder) {
+    void bootstrap(long size, long bootstrapper) {
         var addresses = new TreeMap<MemberId, String>();
         for (var id = 1; id <= size; id++) {
             addresses.put(MemberId.of(id), "m" + id);
         }
-        member(founder).step(new Event.Bootstrapped(Membership.ofVoters(addresses)));
+        member(bootstrapper).step(new Event.Bootstrapped(Membership.ofVoters(addresses)));
     }
 
     void runQuietly(Runnable steps) {

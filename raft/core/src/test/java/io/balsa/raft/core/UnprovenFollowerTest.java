@@ -12,43 +12,43 @@ class UnprovenFollowerTest {
 
     private final FollowerLogTrust.Unproven unproven = new FollowerLogTrust.Unproven();
 
-    private boolean hear(long stamp, long number) {
+    private boolean receive(long stamp, long number) {
         return unproven.onResponse(new Appended(2, 1, stamp, number), SENT, 5);
     }
 
     @Test
     void beginsWithTheFollowersReportAndEndsWithALaterResponse() {
-        assertThat(hear(90, 77)).isTrue();
+        assertThat(receive(90, 77)).isTrue();
         assertThat(unproven.isActive()).isTrue();
 
-        assertThat(hear(SENT + 1, Message.NO_UNPROVEN_ID)).isTrue();
+        assertThat(receive(SENT + 1, Message.NO_UNPROVEN_ID)).isTrue();
         assertThat(unproven.isActive()).isFalse();
     }
 
     /// Such a response was sent before the follower lost its disk.
     @Test
     void isNotEndedByAResponseToWhatWasSentBefore() {
-        hear(90, 77);
+        receive(90, 77);
 
-        assertThat(hear(SENT, Message.NO_UNPROVEN_ID)).isFalse();
+        assertThat(receive(SENT, Message.NO_UNPROVEN_ID)).isFalse();
 
         assertThat(unproven.isActive()).isTrue();
     }
 
     @Test
     void isNotBegunAgainByItsLateResponsesHoweverManyCameSince() {
-        hear(90, 77);
-        hear(SENT + 1, Message.NO_UNPROVEN_ID);
-        hear(SENT + 2, Message.NO_UNPROVEN_ID);
+        receive(90, 77);
+        receive(SENT + 1, Message.NO_UNPROVEN_ID);
+        receive(SENT + 2, Message.NO_UNPROVEN_ID);
 
-        assertThat(hear(95, 77)).isTrue();
+        assertThat(receive(95, 77)).isTrue();
 
         assertThat(unproven.isActive()).isFalse();
     }
 
     @Test
     void isAnotherOneInAnotherRunOfTheFollower() {
-        hear(90, 77);
+        receive(90, 77);
         assertThat(unproven.takeRound()).isTrue();
         assertThat(unproven.takeRound()).isFalse();
 
@@ -76,12 +76,12 @@ class UnprovenFollowerTest {
 
     @Test
     void isNotRevivedByEarlierResponses() {
-        hear(90, 77);
-        hear(SENT + 1, Message.NO_UNPROVEN_ID);
+        receive(90, 77);
+        receive(SENT + 1, Message.NO_UNPROVEN_ID);
 
-        assertThat(hear(SENT, Message.NO_UNPROVEN_ID)).isFalse();
-        assertThat(hear(SENT, 76)).isFalse();
-        assertThat(hear(SENT + 1, Message.NO_UNPROVEN_ID)).isTrue();
+        assertThat(receive(SENT, Message.NO_UNPROVEN_ID)).isFalse();
+        assertThat(receive(SENT, 76)).isFalse();
+        assertThat(receive(SENT + 1, Message.NO_UNPROVEN_ID)).isTrue();
 
         assertThat(unproven.isActive()).isFalse();
     }
@@ -89,13 +89,13 @@ class UnprovenFollowerTest {
     /// Responses to a snapshot have no stamp.
     @Test
     void countsASnapshotResponseOnceTheFollowerIsProven() {
-        assertThat(hear(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isTrue();
-        hear(90, 77);
-        assertThat(hear(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isFalse();
+        assertThat(receive(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isTrue();
+        receive(90, 77);
+        assertThat(receive(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isFalse();
         assertThat(unproven.isActive()).isTrue();
-        hear(SENT + 1, Message.NO_UNPROVEN_ID);
+        receive(SENT + 1, Message.NO_UNPROVEN_ID);
 
-        assertThat(hear(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isTrue();
+        assertThat(receive(Message.NO_STAMP, Message.NO_UNPROVEN_ID)).isTrue();
     }
 
     /// The follower was isolated in between, and returns with the same number.
@@ -113,11 +113,11 @@ class UnprovenFollowerTest {
 
     @Test
     void isForgottenWithTheOneBefore() {
-        hear(90, 77);
-        hear(SENT + 1, Message.NO_UNPROVEN_ID);
+        receive(90, 77);
+        receive(SENT + 1, Message.NO_UNPROVEN_ID);
         unproven.forget();
 
-        hear(200, 77);
+        receive(200, 77);
 
         assertThat(unproven.isActive()).isTrue();
     }

@@ -28,8 +28,8 @@ class UnprovenMemberTest {
     /// A leader of term 2 whose followers have its log of two entries.
     private static LoneMember leader() {
         var leader = LoneMember.leading(2, 1);
-        leader.hear(TWO, new Appended(2, 2, leader.now()));
-        leader.hear(THREE, new Appended(2, 2, leader.now()));
+        leader.receive(TWO, new Appended(2, 2, leader.now()));
+        leader.receive(THREE, new Appended(2, 2, leader.now()));
         leader.forget();
         return leader;
     }
@@ -39,9 +39,9 @@ class UnprovenMemberTest {
     void saysWithItsVoteThatItHoldsNothing() {
         var member = new LoneMember(Ballot.NONE);
 
-        member.hear(TWO, new RequestVote(2, new EntryId(2, 5), false));
+        member.receive(TWO, new RequestVote(2, new EntryId(2, 5), false));
         member.pass(100 * TIMING.electionMaxNanos());
-        member.hear(TWO, new RequestVote(3, new EntryId(2, 5), false));
+        member.receive(TWO, new RequestVote(3, new EntryId(2, 5), false));
 
         assertThat(member.sentTo(TWO))
                 .contains(
@@ -52,16 +52,16 @@ class UnprovenMemberTest {
     @Test
     void isProvenInThisRunAloneAndByTheLeaderOfThisTerm() {
         var member = new LoneMember(Ballot.NONE);
-        member.hear(TWO, new AppendEntries(5, slice(EntryId.NONE, 1, 2, 5), 2, 1));
+        member.receive(TWO, new AppendEntries(5, slice(EntryId.NONE, 1, 2, 5), 2, 1));
         var number = member.sent(TWO, Appended.class).unprovenId();
 
-        member.hear(TWO, new Proven(5, number + 1));
-        member.hear(TWO, new Proven(4, number));
-        member.hear(TWO, new Heartbeat(5, 2, 2));
+        member.receive(TWO, new Proven(5, number + 1));
+        member.receive(TWO, new Proven(4, number));
+        member.receive(TWO, new Heartbeat(5, 2, 2));
         assertThat(member.sent(TWO, HeartbeatResponse.class).unprovenId()).isEqualTo(number);
 
-        member.hear(TWO, new Proven(5, number));
-        member.hear(TWO, new Heartbeat(5, 2, 3));
+        member.receive(TWO, new Proven(5, number));
+        member.receive(TWO, new Heartbeat(5, 2, 3));
         assertThat(member.sent(TWO, HeartbeatResponse.class).unprovenId())
                 .isEqualTo(Message.NO_UNPROVEN_ID);
     }
@@ -70,15 +70,15 @@ class UnprovenMemberTest {
     void doesNotCountVotesOfUnprovenMembersTowardsAMajority() {
         var candidate = new LoneMember(new Ballot(1, null), 1);
         candidate.campaign();
-        candidate.hear(TWO, new PreVote(2, true, true, EntryId.NONE));
+        candidate.receive(TWO, new PreVote(2, true, true, EntryId.NONE));
         assertThat(candidate.raft().role()).isEqualTo(new Role.PreCandidate());
 
-        candidate.hear(THREE, new PreVote(2, true, true, EntryId.NONE));
+        candidate.receive(THREE, new PreVote(2, true, true, EntryId.NONE));
         assertThat(candidate.raft().role()).isEqualTo(new Role.Candidate());
-        candidate.hear(TWO, new Vote(2, true, true, EntryId.NONE));
+        candidate.receive(TWO, new Vote(2, true, true, EntryId.NONE));
         assertThat(candidate.raft().role()).isEqualTo(new Role.Candidate());
 
-        candidate.hear(THREE, new Vote(2, true, true, EntryId.NONE));
+        candidate.receive(THREE, new Vote(2, true, true, EntryId.NONE));
         assertThat(candidate.raft().role()).isEqualTo(new Role.Leader());
     }
 
@@ -91,13 +91,13 @@ class UnprovenMemberTest {
         assertThat(request.unprovenId()).isNotEqualTo(Message.NO_UNPROVEN_ID);
 
         for (var late : List.of(Message.NO_UNPROVEN_ID, request.unprovenId() + 1)) {
-            candidate.hear(TWO, new Vote(3, true, false, new EntryId(2, 2), late));
-            candidate.hear(THREE, new Vote(3, true, false, new EntryId(2, 2), late));
+            candidate.receive(TWO, new Vote(3, true, false, new EntryId(2, 2), late));
+            candidate.receive(THREE, new Vote(3, true, false, new EntryId(2, 2), late));
             assertThat(candidate.raft().role()).isEqualTo(new Role.Candidate());
         }
 
-        candidate.hear(TWO, new Vote(3, true, false, new EntryId(2, 2), request.unprovenId()));
-        candidate.hear(THREE, new Vote(3, true, false, new EntryId(2, 2), request.unprovenId()));
+        candidate.receive(TWO, new Vote(3, true, false, new EntryId(2, 2), request.unprovenId()));
+        candidate.receive(THREE, new Vote(3, true, false, new EntryId(2, 2), request.unprovenId()));
         assertThat(candidate.raft().role()).isEqualTo(new Role.Leader());
     }
 
@@ -106,9 +106,9 @@ class UnprovenMemberTest {
         var voter = new LoneMember(new Ballot(2, null), 1, 2);
         var last = new EntryId(2, 2);
 
-        voter.hear(TWO, new RequestVote(3, last, false));
-        voter.hear(TWO, new RequestVote(3, last, false));
-        voter.hear(TWO, new RequestVote(3, last, false, 77));
+        voter.receive(TWO, new RequestVote(3, last, false));
+        voter.receive(TWO, new RequestVote(3, last, false));
+        voter.receive(TWO, new RequestVote(3, last, false, 77));
 
         assertThat(voter.sentTo(TWO))
                 .containsExactly(
@@ -118,10 +118,10 @@ class UnprovenMemberTest {
     }
 
     @Test
-    void getsAVoteInATermInWhichItWasGivenToNobody() {
+    void getsAVoteThatIsUnusedInTheTerm() {
         var voter = new LoneMember(new Ballot(2, null), 1, 2);
 
-        voter.hear(TWO, new RequestVote(3, new EntryId(2, 2), false, 77));
+        voter.receive(TWO, new RequestVote(3, new EntryId(2, 2), false, 77));
 
         assertThat(voter.sent(TWO, Vote.class))
                 .isEqualTo(new Vote(3, true, false, new EntryId(2, 2), 77));
@@ -134,10 +134,10 @@ class UnprovenMemberTest {
         var leader = LoneMember.leading(2, 1);
         var entries = leader.sent(TWO, AppendEntries.class);
 
-        leader.hear(TWO, new Appended(2, 2, entries.stamp(), 77));
+        leader.receive(TWO, new Appended(2, 2, entries.stamp(), 77));
         assertThat(leader.raft().commitIndex()).isZero();
 
-        leader.hear(THREE, new Appended(2, 2, entries.stamp()));
+        leader.receive(THREE, new Appended(2, 2, entries.stamp()));
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
     }
 
@@ -147,10 +147,10 @@ class UnprovenMemberTest {
         leader.step(new Event.ReadRequested(1, false));
         var round = leader.sent(TWO, Heartbeat.class);
 
-        leader.hear(TWO, new HeartbeatResponse(2, 2, round.stamp(), 77));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, round.stamp(), 77));
         assertThat(leader.done(Effect.ReadAt.class)).isEmpty();
 
-        leader.hear(THREE, new HeartbeatResponse(2, 2, round.stamp()));
+        leader.receive(THREE, new HeartbeatResponse(2, 2, round.stamp()));
         assertThat(leader.done(Effect.ReadAt.class)).hasSize(1);
     }
 
@@ -159,11 +159,11 @@ class UnprovenMemberTest {
     void doesNotCountAConflictTowardsAQuorum() {
         var leader = LoneMember.leading(2, 1);
         var probe = leader.sent(TWO, AppendEntries.class);
-        leader.hear(THREE, new Appended(2, 2, probe.stamp()));
+        leader.receive(THREE, new Appended(2, 2, probe.stamp()));
         leader.step(new Event.ReadRequested(1, false));
         var round = leader.sent(TWO, Heartbeat.class);
 
-        leader.hear(TWO, new Conflict(2, 1, EntryId.NONE, round.stamp()));
+        leader.receive(TWO, new Conflict(2, 1, EntryId.NONE, round.stamp()));
 
         assertThat(leader.done(Effect.ReadAt.class)).isEmpty();
     }
@@ -171,12 +171,12 @@ class UnprovenMemberTest {
     @Test
     void provesAMemberThatHasAllOnceAQuorumHasConfirmedTheLeaderSince() {
         var leader = leader();
-        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now(), 77));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, leader.now(), 77));
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
 
         leader.pass(TIMING.heartbeatNanos());
         var round = leader.sent(THREE, Heartbeat.class);
-        leader.hear(THREE, new HeartbeatResponse(2, 2, round.stamp()));
+        leader.receive(THREE, new HeartbeatResponse(2, 2, round.stamp()));
 
         assertThat(leader.sent(TWO, Proven.class)).isEqualTo(new Proven(2, 77));
     }
@@ -185,9 +185,9 @@ class UnprovenMemberTest {
     @Test
     void isNotifiedWithEachHeartbeatUntilItRespondsAsProven() {
         var leader = leader();
-        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now(), 77));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, leader.now(), 77));
         leader.pass(TIMING.heartbeatNanos());
-        leader.hear(THREE, new HeartbeatResponse(2, 2, leader.now() + 50));
+        leader.receive(THREE, new HeartbeatResponse(2, 2, leader.now() + 50));
         assertThat(leader.sentTo(TWO)).contains(new Proven(2, 77));
 
         leader.propose(1);
@@ -195,7 +195,7 @@ class UnprovenMemberTest {
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).contains(new Proven(2, 77));
 
-        leader.hear(TWO, new HeartbeatResponse(2, 2, leader.now() + 50));
+        leader.receive(TWO, new HeartbeatResponse(2, 2, leader.now() + 50));
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
     }
@@ -207,15 +207,15 @@ class UnprovenMemberTest {
         var leader = new LoneMember(new Ballot(1, null, true), 1);
         leader.campaign();
         for (var voter : List.of(TWO, THREE)) {
-            leader.hear(voter, new PreVote(2, true, true, EntryId.NONE));
+            leader.receive(voter, new PreVote(2, true, true, EntryId.NONE));
         }
         var unprovenId = leader.sent(TWO, RequestVote.class).unprovenId();
         for (var voter : List.of(TWO, THREE)) {
-            leader.hear(voter, new Vote(2, true, true, EntryId.NONE, unprovenId));
+            leader.receive(voter, new Vote(2, true, true, EntryId.NONE, unprovenId));
         }
         leader.holdDisk();
-        leader.hear(TWO, new Appended(2, 2, leader.now(), 77));
-        leader.hear(THREE, new Appended(2, 2, leader.now(), 78));
+        leader.receive(TWO, new Appended(2, 2, leader.now(), 77));
+        leader.receive(THREE, new Appended(2, 2, leader.now(), 78));
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
         leader.forget();
 
@@ -230,12 +230,12 @@ class UnprovenMemberTest {
     void isNotProvenBeforeItHoldsTheFirstEntryOfTheLeadersTerm() {
         var leader = LoneMember.leading(2, 1);
 
-        leader.hear(TWO, new Appended(2, 1, leader.now(), 77));
-        leader.hear(THREE, new HeartbeatResponse(2, 1, leader.now() + 50));
+        leader.receive(TWO, new Appended(2, 1, leader.now(), 77));
+        leader.receive(THREE, new HeartbeatResponse(2, 1, leader.now() + 50));
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
 
-        leader.hear(TWO, new Appended(2, 2, leader.now(), 77));
+        leader.receive(TWO, new Appended(2, 2, leader.now(), 77));
         assertThat(leader.sentTo(TWO)).contains(new Proven(2, 77));
     }
 
@@ -243,15 +243,15 @@ class UnprovenMemberTest {
     void isNotProvenBeforeItHoldsAllThatWasCommittedWhenItWasHeardFirst() {
         var leader = leader();
         leader.propose(3);
-        leader.hear(THREE, new Appended(2, 5, leader.now()));
+        leader.receive(THREE, new Appended(2, 5, leader.now()));
         assertThat(leader.raft().commitIndex()).isEqualTo(5);
 
-        leader.hear(TWO, new Appended(2, 4, leader.now(), 77));
-        leader.hear(THREE, new HeartbeatResponse(2, 5, leader.now() + 50));
+        leader.receive(TWO, new Appended(2, 4, leader.now(), 77));
+        leader.receive(THREE, new HeartbeatResponse(2, 5, leader.now() + 50));
         leader.pass(TIMING.heartbeatNanos());
         assertThat(leader.sentTo(TWO)).noneMatch(Proven.class::isInstance);
 
-        leader.hear(TWO, new Appended(2, 5, leader.now(), 77));
+        leader.receive(TWO, new Appended(2, 5, leader.now(), 77));
         assertThat(leader.sentTo(TWO)).contains(new Proven(2, 77));
     }
 
@@ -259,13 +259,13 @@ class UnprovenMemberTest {
     void isNotReprobedForWhatItDeniedBeforeItsReadmission() {
         var leader = leader();
         var early = leader.now();
-        leader.hear(TWO, new HeartbeatResponse(2, 0, leader.now()));
+        leader.receive(TWO, new HeartbeatResponse(2, 0, leader.now()));
         var probe = leader.sent(TWO, AppendEntries.class);
-        leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
+        leader.receive(TWO, new Conflict(2, 2, EntryId.NONE, probe.stamp()));
         leader.step(new Event.RevertAllowed(9, TWO, true));
         assertThat(leader.sentTo(TWO)).contains(new Message.Readmit(2));
 
-        leader.hear(TWO, new Conflict(2, 2, EntryId.NONE, early));
+        leader.receive(TWO, new Conflict(2, 2, EntryId.NONE, early));
 
         assertThat(leader.sentTo(TWO)).isEmpty();
     }
@@ -274,8 +274,8 @@ class UnprovenMemberTest {
     void isIgnoredIfTheLeaderKnowsNoSuchMember() {
         var leader = leader();
 
-        leader.hear(ExampleGroups.FOUR, new Conflict(2, 2, EntryId.NONE, leader.now()));
-        leader.hear(ExampleGroups.FOUR, new Appended(2, 2, leader.now(), 77));
+        leader.receive(ExampleGroups.FOUR, new Conflict(2, 2, EntryId.NONE, leader.now()));
+        leader.receive(ExampleGroups.FOUR, new Appended(2, 2, leader.now(), 77));
 
         assertThat(leader.sentTo(ExampleGroups.FOUR)).isEmpty();
     }

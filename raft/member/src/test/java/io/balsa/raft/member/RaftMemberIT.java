@@ -145,11 +145,11 @@ class RaftMemberIT {
 
     @Test
     void reportsWhatIsMissing() {
-        var nobody = RaftMember.of(new CommandSet());
+        var withoutId = RaftMember.of(new CommandSet());
         var withoutDirectory = RaftMember.of(new CommandSet()).id(1);
         var nowhere = RaftMember.of(new CommandSet()).id(1).log(new MemoryLog());
 
-        assertThatThrownBy(nobody::start).hasMessage("a member needs an id");
+        assertThatThrownBy(withoutId::start).hasMessage("a member needs an id");
         assertThatThrownBy(withoutDirectory::start).hasMessageContaining("a data directory");
         assertThatThrownBy(nowhere::start).hasMessageContaining("an address");
     }
@@ -186,8 +186,8 @@ class RaftMemberIT {
     /// messages.
     @Test
     void stopsWhenACheckedCustomComponentViolatesItsContract() throws Exception {
-        var handedOver = UTF_8.encode("a");
-        StateMachine<Integer> greedy = (_, _) -> handedOver.put(0, (byte) '?').remaining();
+        var uncopiedBuffer = UTF_8.encode("a");
+        StateMachine<Integer> greedy = (_, _) -> uncopiedBuffer.put(0, (byte) '?').remaining();
         try (var member =
                 RaftMember.of(greedy)
                         .id(1)
@@ -198,7 +198,7 @@ class RaftMemberIT {
             member.node().await().leader(Duration.ofSeconds(60)).join();
             var uncopied = RequestOptions.DEFAULT.uncopied();
 
-            assertThatThrownBy(() -> member.node().propose(handedOver, uncopied).join())
+            assertThatThrownBy(() -> member.node().propose(uncopiedBuffer, uncopied).join())
                     .isInstanceOf(CompletionException.class);
             assertThatThrownBy(() -> member.node().termination().get(60, TimeUnit.SECONDS))
                     .hasRootCauseInstanceOf(ContractViolation.class)
@@ -302,7 +302,7 @@ class RaftMemberIT {
             return new Link() {
                 @Override
                 public void send(MemberId to, PeerMessage message) {
-                    throw new AssertionError("nobody else is there");
+                    throw new AssertionError("there is no other member");
                 }
 
                 @Override

@@ -82,9 +82,14 @@ public record SnapshotTransferLimits(
     }
 
     /// Returns a copy with a different number of attempts before a transfer is aborted.
-    public SnapshotTransferLimits withAttemptsMax(int tries) {
+    public SnapshotTransferLimits withAttemptsMax(int attempts) {
         return new SnapshotTransferLimits(
-                chunkBytes, windowBytes, bytesPerSecondMax, chunkTimeoutNanos, tries, transfersMax);
+                chunkBytes,
+                windowBytes,
+                bytesPerSecondMax,
+                chunkTimeoutNanos,
+                attempts,
+                transfersMax);
     }
 
     /// Returns a copy with a different number of concurrent transfers.

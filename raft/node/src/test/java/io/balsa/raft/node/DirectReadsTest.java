@@ -36,7 +36,7 @@ class DirectReadsTest {
     void runOnTheReaderWhileNothingIsApplied(Consistency consistency) throws Exception {
         Thread reader;
         do { // The lane has some work of its own.
-            var read = handedOver(consistency, Thread::currentThread);
+            var read = submitRead(consistency, Thread::currentThread);
             tasks.remove().run();
             reader = read.get(60, SECONDS);
         } while (!reader.equals(Thread.currentThread()) && isInTime());
@@ -46,7 +46,7 @@ class DirectReadsTest {
 
     @Test
     void areLeftToTheLaneIfThatHasBecomeBusy() throws Exception {
-        var read = handedOver(Consistency.LOCAL, Thread::currentThread);
+        var read = submitRead(Consistency.LOCAL, Thread::currentThread);
         var lane = new CompletableFuture<Thread>();
         var goOn = new CompletableFuture<Boolean>();
         var _ =
@@ -84,7 +84,7 @@ class DirectReadsTest {
 
     @Test
     void failIfTheMemberEndsBeforeTheReaderGetsToThem() throws Exception {
-        var read = handedOver(Consistency.LINEARIZABLE, () -> "read");
+        var read = submitRead(Consistency.LINEARIZABLE, () -> "read");
 
         node.close();
 
@@ -121,7 +121,7 @@ class DirectReadsTest {
     }
 
     /// A read that waits for the reader.
-    private <T> CompletableFuture<T> handedOver(Consistency consistency, Supplier<T> query) {
+    private <T> CompletableFuture<T> submitRead(Consistency consistency, Supplier<T> query) {
         CompletableFuture<T> read;
         do {
             read = node.read(consistency, query, here);

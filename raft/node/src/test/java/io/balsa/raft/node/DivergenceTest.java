@@ -204,7 +204,7 @@ class DivergenceTest {
     }
 
     @Test
-    void aMemberThatLiesStopsNobody() {
+    void aMemberThatLiesStopsNoOtherMember() {
         start(3, new Hash(false, true));
         network.alter((from, _, message) ->
                 from.equals(LAST) && message instanceof AppliedDigest digest

@@ -157,7 +157,7 @@ final class DurableGroup implements AutoCloseable {
         }
 
         /// The next snapshot does not finish until it is cancelled.
-        void writeSnapshotsForEver() {
+        void writeSnapshotsForever() {
             isEndless = true;
         }
 

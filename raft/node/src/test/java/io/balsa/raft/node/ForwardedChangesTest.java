@@ -25,8 +25,8 @@ class ForwardedChangesTest {
 
     @AutoClose private final ManualClockGroup group = new ManualClockGroup(3, 4);
 
-    private CompletableFuture<MembershipEntry> move(int asked, String address) {
-        var response = group.node(asked).membership().move(THREE, address);
+    private CompletableFuture<MembershipEntry> move(int via, String address) {
+        var response = group.node(via).membership().move(THREE, address);
         group.run();
         return response;
     }

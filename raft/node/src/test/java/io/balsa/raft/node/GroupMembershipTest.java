@@ -256,7 +256,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void stopsImmediatelyWhenNobodyElseCanLead() {
+    void stopsImmediatelyWhenNoOtherMemberCanLead() {
         var runtime = new ManualRuntime();
         try (var alone = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             runtime.pass(LocalGroup.LONG.toNanos());
@@ -270,7 +270,7 @@ class GroupMembershipTest {
     }
 
     @Test
-    void stopsAnywayWhenNobodyTakesOver() {
+    void stopsAnywayWhenNoMemberTakesOver() {
         var leader = group.leader();
         group.network().cut(leader.state().member());
 

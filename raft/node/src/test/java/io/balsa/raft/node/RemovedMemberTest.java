@@ -57,7 +57,7 @@ class RemovedMemberTest {
 
     /// The member that it contacts only responds that it was removed.
     @Test
-    void waitsForNoReadThatItAskedForBeforeItKnew() {
+    void doesNotWaitForReadsRequestedBeforeItLearnedOfItsRemoval() {
         group.cut(LEARNER);
         remove(new MembershipChange.RemoveLearners(just(LEARNER)));
         var read = group.leaseRead(LEARNER);

@@ -137,7 +137,7 @@ class SnapshotTest {
         try (var group = new DurableGroup(directory, 1)) {
             group.start(1).await().recovered(LocalGroup.LONG).join();
             group.propose(1, 10);
-            group.machine(1).writeSnapshotsForEver();
+            group.machine(1).writeSnapshotsForever();
             var snapshot = group.node(1).trigger().snapshot();
             group.machine(1).awaitWriting();
 

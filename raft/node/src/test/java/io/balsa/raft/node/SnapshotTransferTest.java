@@ -102,12 +102,12 @@ class SnapshotTransferTest {
                         state ->
                                 state.followers().values().stream()
                                         .map(FollowerStatus::snapshot)
-                                        .anyMatch(transfer -> isUnderWay(transfer, bytes)),
+                                        .anyMatch(transfer -> isInProgress(transfer, bytes)),
                         LocalGroup.LONG)
                 .join();
     }
 
-    private static boolean isUnderWay(@Nullable SnapshotTransfer transfer, long bytes) {
+    private static boolean isInProgress(@Nullable SnapshotTransfer transfer, long bytes) {
         return transfer != null
                 && transfer.arrivedBytes() > bytes
                 && transfer.arrivedBytes() < transfer.bytes();
@@ -180,7 +180,7 @@ class SnapshotTransferTest {
             assertThat(
                             steps.stream()
                                     .map(CatchUpProgress::snapshot)
-                                    .filter(at -> isUnderWay(at, 1)))
+                                    .filter(at -> isInProgress(at, 1)))
                     .extracting(SnapshotTransfer::arrivedBytes)
                     .isNotEmpty()
                     .isSorted()
@@ -289,7 +289,7 @@ class SnapshotTransferTest {
     /// Waits until the receiver was probed this many times without a response.
     private static void awaitProbes(DurableGroup group, int count) throws Exception {
         var said = hearOfSnapshots(group);
-        for (var asked = 0; asked < count; asked++) {
+        for (var attempt = 0; attempt < count; attempt++) {
             assertThat(said.poll(LocalGroup.LONG.toSeconds(), TimeUnit.SECONDS)).isNotNull();
         }
     }

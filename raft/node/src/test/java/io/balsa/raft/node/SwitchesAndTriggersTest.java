@@ -14,7 +14,7 @@ class SwitchesAndTriggersTest {
     @TempDir private Path directory;
 
     @Test
-    void staysWithoutALeaderWhileNobodyMayCampaign() {
+    void staysWithoutALeaderWhileNoMemberMayCampaign() {
         try (var group = new ManualClockGroup(3, 4)) {
             var term = group.node(1).state().term();
             mayCampaign(group, false);

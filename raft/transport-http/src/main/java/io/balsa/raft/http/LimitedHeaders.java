@@ -11,8 +11,8 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 final class LimitedHeaders extends DefaultHttpHeaders {
     private static final int COUNT_MAX = 100;
 
-    private LimitedHeaders(DefaultHttpHeadersFactory usual) {
-        super(usual.getNameValidator(), usual.getValueValidator());
+    private LimitedHeaders(DefaultHttpHeadersFactory defaults) {
+        super(defaults.getNameValidator(), defaults.getValueValidator());
     }
 
     @Override
@@ -25,16 +25,16 @@ final class LimitedHeaders extends DefaultHttpHeaders {
 
     /// Creates them for a decoder.
     ///
-    /// @param usual validates header names and values
-    record Factory(DefaultHttpHeadersFactory usual) implements HttpHeadersFactory {
+    /// @param defaults validates header names and values
+    record Factory(DefaultHttpHeadersFactory defaults) implements HttpHeadersFactory {
         @Override
         public HttpHeaders newHeaders() {
-            return new LimitedHeaders(usual);
+            return new LimitedHeaders(defaults);
         }
 
         @Override
         public HttpHeaders newEmptyHeaders() {
-            return new LimitedHeaders(usual);
+            return new LimitedHeaders(defaults);
         }
     }
 }

@@ -19,7 +19,7 @@ final class PeerListReader {
     private static final String NO_ADDRESS = "cluster.peers.addr cannot be empty";
 
     /// Placeholder for a missing or invalid address that has already been reported.
-    private static final Address NOWHERE = new Address("nowhere", 0);
+    private static final Address UNSET = new Address("nowhere", 0);
 
     private final Settings settings;
     private final Node self;
@@ -51,16 +51,15 @@ final class PeerListReader {
             if (!settings.has(table + ".node_id")) {
                 settings.addError(table, zero);
             }
-            var address = settings.address(table + ".addr", NOWHERE, NO_ADDRESS);
+            var address = settings.address(table + ".addr", UNSET, NO_ADDRESS);
             if (!settings.has(table + ".addr")) {
                 settings.addError(table, NO_ADDRESS);
             }
             var empty = "cluster.peers.client_addr cannot be empty";
             var hasClient = settings.has(table + ".client_addr");
-            var client =
-                    hasClient ? settings.address(table + ".client_addr", NOWHERE, empty) : NOWHERE;
-            if (id > 0 && !address.equals(NOWHERE)) {
-                add(table, id, address, client.equals(NOWHERE) ? null : client);
+            var client = hasClient ? settings.address(table + ".client_addr", UNSET, empty) : UNSET;
+            if (id > 0 && !address.equals(UNSET)) {
+                add(table, id, address, client.equals(UNSET) ? null : client);
             }
         }
     }

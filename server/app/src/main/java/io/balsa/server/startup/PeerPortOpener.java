@@ -35,7 +35,7 @@ public final class PeerPortOpener {
 
     public static SocketTransport open(
             ServerConfig config,
-            OpenResources parts,
+            OpenResources resources,
             ServerMetrics metrics,
             long cluster,
             OpenPorts ports)
@@ -50,12 +50,12 @@ public final class PeerPortOpener {
                 new TransportOptions(
                         MessageSizeLimits.peerLimits(config),
                         TransportTiming.DEFAULT,
-                        credentials(config, parts, metrics),
+                        credentials(config, resources, metrics),
                         config.security().secret(),
                         KvStore.VERSION);
         try {
             var transport =
-                    parts.add(
+                    resources.add(
                             SocketTransport.open(
                                     protocol(config, ports),
                                     identity,
@@ -92,12 +92,13 @@ public final class PeerPortOpener {
     }
 
     private static @Nullable Credentials credentials(
-            ServerConfig config, OpenResources parts, ServerMetrics metrics) throws StartException {
+            ServerConfig config, OpenResources resources, ServerMetrics metrics)
+            throws StartException {
         var files = config.security().peers();
         if (files == null) {
             return null;
         }
-        var credentials = CertificateLoader.open(parts, "the peer port", files);
+        var credentials = CertificateLoader.open(resources, "the peer port", files);
         metrics.bindExpiry("peer", credentials);
         return credentials;
     }

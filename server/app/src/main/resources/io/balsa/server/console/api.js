@@ -31,7 +31,7 @@ export const connection = {
     isRemoved: false,
     /** Whether all members are unreachable. */
     isDisconnected: false,
-    /** The name of the user; null if nobody is logged in. */
+    /** The name of the user; null if no user is logged in. */
     user: null,
     /** Whether the session has expired, or a login is required. */
     needsLogin: false,

@@ -66,7 +66,7 @@ class ConsoleRoutesIT {
     }
 
     @Test
-    void letsThePageTalkToMembersAloneAndNobodyShowItInAFrame() throws Exception {
+    void restrictsConnectionsToMembersAndForbidsFraming() throws Exception {
         var headers = http.send(members.alone(), "GET", "/console/", "").headers();
 
         assertThat(headers.firstValue("content-security-policy"))

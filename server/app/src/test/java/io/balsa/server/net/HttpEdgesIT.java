@@ -265,8 +265,8 @@ class HttpEdgesIT {
                         },
                         withTimeouts(timeouts));
         try (var socket = fixture.socket(port)) {
-            var ask = "GET / HTTP/1.1\r\n" + CLOSE;
-            socket.getOutputStream().write(ask.getBytes(ISO_8859_1));
+            var getRequest = "GET / HTTP/1.1\r\n" + CLOSE;
+            socket.getOutputStream().write(getRequest.getBytes(ISO_8859_1));
             requested.join();
 
             // If a later client sends nothing, it is disconnected first.

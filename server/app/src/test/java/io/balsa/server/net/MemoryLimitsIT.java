@@ -463,8 +463,8 @@ class MemoryLimitsIT {
     /// After `100 Continue`, the whole body is reserved.
     private Socket allButTheEnd(ClientPort port) throws IOException {
         var socket = fixture.socket(port);
-        var asking = head(MIB).replace("\r\n\r\n", "\r\nExpect: 100-continue\r\n\r\n");
-        socket.getOutputStream().write(asking.getBytes(ISO_8859_1));
+        var expectContinue = head(MIB).replace("\r\n\r\n", "\r\nExpect: 100-continue\r\n\r\n");
+        socket.getOutputStream().write(expectContinue.getBytes(ISO_8859_1));
         assertThat(socket.getInputStream().read()).isEqualTo('H');
         socket.getOutputStream().write("x".repeat(MIB - 1).getBytes(ISO_8859_1));
         return socket;

@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 class SlowClientsIT {
     private static final long TENTH = MILLISECONDS.toNanos(100);
     private static final long LONG = SECONDS.toNanos(60);
-    private static final String ASK = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
+    private static final String GET_REQUEST = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
 
     @RegisterExtension final PortFixture fixture = new PortFixture();
 
@@ -43,7 +43,8 @@ class SlowClientsIT {
     void disconnectsAClientThatTricklesItsRequest() throws Exception {
         var port = port(echo(), new Timeouts(LONG, 5 * TENTH, LONG, LONG));
 
-        for (var start : new String[] {"GET / HTTP/1.1\r\nX: ", ASK + "POST / HTTP/1.1\r\nX: "}) {
+        for (var start :
+                new String[] {"GET / HTTP/1.1\r\nX: ", GET_REQUEST + "POST / HTTP/1.1\r\nX: "}) {
             try (var socket = fixture.socket(port)) {
                 socket.getOutputStream().write(start.getBytes(ISO_8859_1));
                 trickle(socket);
@@ -129,7 +130,8 @@ class SlowClientsIT {
         var port = port(handler, new Timeouts(LONG, LONG, 5 * TENTH, LONG));
 
         try (var socket = narrow(port)) {
-            socket.getOutputStream().write((ASK + ASK + ASK).getBytes(ISO_8859_1));
+            socket.getOutputStream()
+                    .write((GET_REQUEST + GET_REQUEST + GET_REQUEST).getBytes(ISO_8859_1));
             awaitReset(socket);
         }
 

@@ -64,11 +64,11 @@ record Comparison(List<String> targets, List<List<BenchResult>> rounds) {
         return json;
     }
 
-    private String ratioText(int target, ToDoubleFunction<BenchResult> figure) {
+    private String ratioText(int target, ToDoubleFunction<BenchResult> metric) {
         if (target == 0) {
             return "";
         }
-        var ratios = ratios(target, figure);
+        var ratios = ratios(target, metric);
         return String.format(
                 Locale.ROOT,
                 "%s is %.2f× (%.2f … %.2f)",
@@ -78,26 +78,26 @@ record Comparison(List<String> targets, List<List<BenchResult>> rounds) {
                 ratios[ratios.length - 1]);
     }
 
-    private double median(int target, ToDoubleFunction<BenchResult> figure) {
-        return middle(figures(target, figure));
+    private double median(int target, ToDoubleFunction<BenchResult> metric) {
+        return middle(metricValues(target, metric));
     }
 
-    private double sum(int target, ToDoubleFunction<BenchResult> figure) {
-        return Arrays.stream(figures(target, figure)).sum();
+    private double sum(int target, ToDoubleFunction<BenchResult> metric) {
+        return Arrays.stream(metricValues(target, metric)).sum();
     }
 
-    private double[] figures(int target, ToDoubleFunction<BenchResult> figure) {
+    private double[] metricValues(int target, ToDoubleFunction<BenchResult> metric) {
         return rounds.stream()
-                .mapToDouble(round -> figure.applyAsDouble(round.get(target)))
+                .mapToDouble(round -> metric.applyAsDouble(round.get(target)))
                 .sorted()
                 .toArray();
     }
 
-    private double[] ratios(int target, ToDoubleFunction<BenchResult> figure) {
+    private double[] ratios(int target, ToDoubleFunction<BenchResult> metric) {
         return rounds.stream()
                 .mapToDouble(round ->
-                        figure.applyAsDouble(round.getFirst())
-                                / figure.applyAsDouble(round.get(target)))
+                        metric.applyAsDouble(round.getFirst())
+                                / metric.applyAsDouble(round.get(target)))
                 .sorted()
                 .toArray();
     }

@@ -29,7 +29,7 @@ final class LearnerCatchUpWait {
     private final CompletableFuture<Membership> end = new CompletableFuture<>();
     private long goal;
     private volatile ProgressBar.Step step = ProgressBar.Step.of("waiting for the member");
-    private volatile String situation = "no leader was found";
+    private volatile String lastStatus = "no leader was found";
 
     LearnerCatchUpWait(CommandLineClient client, long id, boolean isToVote) {
         this.client = client;
@@ -100,7 +100,7 @@ final class LearnerCatchUpWait {
                         ? "member %d is receiving a snapshot".formatted(id)
                         : "member %d is catching up".formatted(id);
         step = ProgressBar.Step.of(text, matched, goal);
-        situation =
+        lastStatus =
                 hasContact(follower)
                         ? "it has %d of %d entries".formatted(matched, goal)
                         : "it is not responding: is it running and listening on %s?"
@@ -110,7 +110,7 @@ final class LearnerCatchUpWait {
     private CommandLineFailure timedOut(Duration catchUpTimeout) {
         return CommandLineFailure.unavailable(
                         "member %d is in the cluster, but has not caught up within %d s: %s"
-                                .formatted(id, catchUpTimeout.toSeconds(), situation))
+                                .formatted(id, catchUpTimeout.toSeconds(), lastStatus))
                 .hint(
                         """
                         It keeps catching up in the background. If it makes no progress, check its

@@ -157,7 +157,7 @@ final class Demo {
         var member = process.member();
         printer.announce(
                 "member %d (process %d) has exited: %s"
-                        .formatted(member.id(), process.pid(), howItEnded(process)));
+                        .formatted(member.id(), process.pid(), describeExit(process)));
         if (!isReady) {
             throw CommandLineFailure.failed("member %d did not start".formatted(member.id()));
         }
@@ -168,7 +168,7 @@ final class Demo {
         }
     }
 
-    private static String howItEnded(MemberProcess process) {
+    private static String describeExit(MemberProcess process) {
         var code = process.end().join();
         return switch (code) {
             case 137 -> "killed (SIGKILL)";

@@ -25,7 +25,7 @@ import java.util.concurrent.Callable;
         })
 public final class DemoCommand implements Callable<Integer> {
     private static final int MEMBERS_MAX = 9;
-    private static final int MEMBERS_WITH_USUAL_PORTS = 5;
+    private static final int MEMBERS_WITH_DEFAULT_PORTS = 5;
     private static final List<Integer> CLIENT_PORTS = List.of(2379, 22379, 32379, 42379, 52379);
     private static final List<Integer> PEER_PORTS = List.of(2380, 22380, 32380, 42380, 52380);
 
@@ -84,14 +84,14 @@ public final class DemoCommand implements Callable<Integer> {
         return demo.run(isTemporary ? directory : null);
     }
 
-    private List<Integer> ports(String option, List<Integer> given, List<Integer> usual) {
+    private List<Integer> ports(String option, List<Integer> given, List<Integer> defaults) {
         if (given.isEmpty()) {
-            if (count > MEMBERS_WITH_USUAL_PORTS) {
+            if (count > MEMBERS_WITH_DEFAULT_PORTS) {
                 throw CommandLineFailure.usage(
                         "%s is needed for more than %d members"
-                                .formatted(option, MEMBERS_WITH_USUAL_PORTS));
+                                .formatted(option, MEMBERS_WITH_DEFAULT_PORTS));
             }
-            return usual.subList(0, count);
+            return defaults.subList(0, count);
         }
         if (given.size() != count) {
             throw CommandLineFailure.usage(
@@ -103,8 +103,8 @@ public final class DemoCommand implements Callable<Integer> {
     /// The options with which commands find these members; none at the default ports.
     private static String options(List<DemoMember> members) {
         var ports = members.stream().map(member -> member.client().port()).toList();
-        var isUsual = ports.equals(CLIENT_PORTS.subList(0, Math.min(3, ports.size())));
-        if (isUsual) {
+        var isDefault = ports.equals(CLIENT_PORTS.subList(0, Math.min(3, ports.size())));
+        if (isDefault) {
             return "";
         }
         var all = members.stream().map(member -> member.client().toString()).toList();

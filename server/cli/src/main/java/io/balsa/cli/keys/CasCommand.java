@@ -165,7 +165,8 @@ public final class CasCommand implements Callable<Integer> {
             command.getOut().print(text(swapped));
             command.getOut().flush();
             if (!swapped.succeeded()) {
-                throw CommandLineFailure.of(ExitCode.FAILED, remark(swapped), COMPARE_FAILED, null);
+                throw CommandLineFailure.of(
+                        ExitCode.FAILED, describeMismatch(swapped), COMPARE_FAILED, null);
             }
             return ExitCode.OK;
         }
@@ -209,17 +210,17 @@ public final class CasCommand implements Callable<Integer> {
         return swapped.succeeded() ? Optional.empty() : swapped.page(0).first();
     }
 
-    private String remark(KvResponse.Committed swapped) {
+    private String describeMismatch(KvResponse.Committed swapped) {
         if (condition.isLockHeld) {
             return "not written: the lock is no longer held with fencing token %s"
                     .formatted(System.getenv("BALSA_FENCING_TOKEN"));
         }
         return actual(swapped)
-                .map(this::remark)
+                .map(this::describeMismatch)
                 .orElseGet(() -> "not written: key '%s' not found".formatted(key));
     }
 
-    private String remark(KeyValue actual) {
+    private String describeMismatch(KeyValue actual) {
         return "not written: '%s' is '%s', version %d, last written at revision %d"
                 .formatted(
                         key,

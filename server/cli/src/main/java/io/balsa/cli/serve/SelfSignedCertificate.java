@@ -66,15 +66,15 @@ record SelfSignedCertificate(Path certificate, Path key) {
         Files.deleteIfExists(store);
         try {
             runKeytool(store, password, hosts);
-            var made = KeyStore.getInstance(store.toFile(), password.toCharArray());
-            var secret = made.getKey(ALIAS, password.toCharArray()).getEncoded();
+            var generated = KeyStore.getInstance(store.toFile(), password.toCharArray());
+            var secret = generated.getKey(ALIAS, password.toCharArray()).getEncoded();
             Files.deleteIfExists(key);
             Files.createFile(
                     key,
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rw-------")));
             write(key, "PRIVATE KEY", secret);
-            write(certificate, "CERTIFICATE", made.getCertificate(ALIAS).getEncoded());
+            write(certificate, "CERTIFICATE", generated.getCertificate(ALIAS).getEncoded());
         } finally {
             Files.deleteIfExists(store);
         }

@@ -19,9 +19,9 @@ import java.util.stream.LongStream;
 ///   0, a member takes no step while it writes, but a crash may still happen in the middle of the
 ///   write
 /// @param heartbeats whether heartbeats are sent; otherwise all of them are lost
-/// @param preVotes whether members ask for pre-votes; otherwise they start elections at once, as an
+/// @param preVotes whether members request pre-votes; otherwise they start elections at once, as an
 ///   operator can make them do at any time
-/// @param requests what leaders are asked to do besides proposals
+/// @param requests the requests that leaders receive besides proposals
 public record Bounds(
         int members,
         long termMax,

@@ -223,8 +223,8 @@ final class Exploration {
         members[move.member] = next;
         used = used.and(move.step, outcome.isCrash());
         if (move.step.equals(RequestSteps.READ_REQUEST)) {
-            var asked = new HistoryItem.ReadRequested(past.committed());
-            violation = past.add(new int[] {interner.intern(asked)});
+            var requested = new HistoryItem.ReadRequested(past.committed());
+            violation = past.add(new int[] {interner.intern(requested)});
         }
         var broken = past.add(outcome.items());
         violation = violation == null ? broken : violation;

@@ -22,7 +22,7 @@ final class ExploredMemberState {
     /// An event, and the time at which the member receives it.
     record Taken(long at, Event event) {}
 
-    /// The part of a member's state that is known without asking its core.
+    /// The part of a member's state that is known without querying its core.
     ///
     /// @param inProgress the unfinished writes
     /// @param log the terms of the entries in memory

@@ -53,14 +53,14 @@ final class SafetyRules {
                             && !(entry.index() <= log.size()
                                     && log.get((int) entry.index() - 1) == entry.term()) ->
                     "LeaderCompleteness";
-            case ReadRequested asked -> missed(asked, other);
+            case ReadRequested requested -> missed(requested, other);
             case Led _, Voted _, Followed _, Committed _, Elected _, Created _, ReadServed _ ->
                     null;
         };
     }
 
-    private static @Nullable String missed(ReadRequested asked, Fact other) {
-        return other instanceof ReadServed(var index) && index < asked.committed()
+    private static @Nullable String missed(ReadRequested requested, Fact other) {
+        return other instanceof ReadServed(var index) && index < requested.committed()
                 ? "ReadsSeeWhatWasCommitted"
                 : null;
     }

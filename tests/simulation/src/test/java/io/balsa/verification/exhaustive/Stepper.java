@@ -188,11 +188,11 @@ final class Stepper {
             pendingConfirmation.note(event);
             raft.step(now, event);
             for (var effect : raft.effects()) {
-                carryOut(effect);
+                execute(effect);
             }
         }
 
-        private void carryOut(Effect effect) {
+        private void execute(Effect effect) {
             switch (effect) {
                 case Effect.Persist write -> {
                     inProgress.add(MessageNormalizer.of(write, isLeader(), isLate()));

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 ///     POST /write                {"Set":…}, {"Place":…} or {"Cancel":…}
 ///     POST /read                 "key": what this member has applied, which may be behind
 ///     POST /consistent_read      "key": linearizable
-///     POST /init                 this member founds a group of one
+///     POST /init                 this member bootstraps a single-member group
 ///     POST /add-learner          [2,"127.0.0.1:21002"] or {"node_id":2,"addr":"127.0.0.1:22002"}
 ///     POST /change-membership    [1,2,3]
 ///     GET  /metrics              Prometheus' text, or JSON where that is accepted

@@ -130,7 +130,7 @@ final class EventLoop<R> {
     /// Whether a small batch of proposals is waiting for more; the loop then wakes up shortly on
     /// its own. Can be called on any thread.
     boolean isGathering() {
-        return proposals.isQuiet();
+        return proposals.suppressesWakeUps();
     }
 
     /// Whether the loop must be woken when more is applied. Can be called on any thread.
@@ -162,10 +162,10 @@ final class EventLoop<R> {
         metrics.onEffects(effects);
         effects.forEach(this::execute);
         log.endIteration(settledThrough());
-        giveUp();
+        expireRequests();
         updateAddresses();
         statePublisher.publish(now, operatorLog);
-        if (metrics.isWatching()) {
+        if (metrics.observesIterations()) {
             metrics.onIteration(
                     statePublisher.state(), new StageTimer.Batch(offeredAt, gatheredAt), now);
         }
@@ -205,12 +205,12 @@ final class EventLoop<R> {
     }
 
     /// Fails requests that have timed out or can no longer complete.
-    private void giveUp() {
+    private void expireRequests() {
         if (!hasLeft && isRemoved(raft)) {
             hasLeft = true;
             lanes.applier().end(raft.commitIndex());
         }
-        proposals.giveUp(now);
+        proposals.expire(now);
         forwardedChanges.poll(now);
         timeouts.expire(now);
     }

@@ -53,7 +53,7 @@ final class ForwardedChanges {
         private final ChangeRequest request;
         private final CompletableFuture<MembershipEntry> future;
         private long retryAt;
-        private long giveUpAt;
+        private long expiresAt;
         private boolean isLeaderGone;
 
         Waiting(MemberId leader, ChangeRequest request, CompletableFuture<MembershipEntry> future) {
@@ -89,15 +89,15 @@ final class ForwardedChanges {
             return;
         }
         var request = new ChangeRequest(++last, raft.term(), what);
-        var mine = new Waiting(leader, request, future);
-        mine.giveUpAt = responseDeadline(now);
-        waiting.put(last, mine);
-        send(mine, now);
+        var pending = new Waiting(leader, request, future);
+        pending.expiresAt = responseDeadline(now);
+        waiting.put(last, pending);
+        send(pending, now);
     }
 
-    private void send(Waiting mine, long now) {
-        mine.retryAt = now + timing.electionMinNanos();
-        link.send(mine.leader, mine.request);
+    private void send(Waiting pending, long now) {
+        pending.retryAt = now + timing.electionMinNanos();
+        link.send(pending.leader, pending.request);
     }
 
     private long responseDeadline(long now) {
@@ -105,15 +105,15 @@ final class ForwardedChanges {
     }
 
     void onResponse(MemberId from, ChangeResponse message, long now) {
-        var mine = waiting.get(message.change());
-        if (mine == null || !mine.leader.equals(from)) {
+        var pending = waiting.get(message.change());
+        if (pending == null || !pending.leader.equals(from)) {
             return;
         }
         if (!(message.outcome() instanceof ChangeOutcome.Pending)) {
             waiting.remove(message.change());
-            changes.reply(changes.completing(mine.future, message.outcome()));
-        } else if (!mine.isLeaderGone) {
-            mine.giveUpAt = responseDeadline(now);
+            changes.reply(changes.completing(pending.future, message.outcome()));
+        } else if (!pending.isLeaderGone) {
+            pending.expiresAt = responseDeadline(now);
         }
     }
 
@@ -122,53 +122,53 @@ final class ForwardedChanges {
         if (waiting.isEmpty()) {
             return;
         }
-        for (var mine : List.copyOf(waiting.values())) {
-            if (!mine.isLeaderGone && isGone(mine)) {
+        for (var pending : List.copyOf(waiting.values())) {
+            if (!pending.isLeaderGone && isGone(pending)) {
                 // Its response may be in flight, or lost.
-                mine.isLeaderGone = true;
-                mine.giveUpAt = Math.min(mine.giveUpAt, now + timing.electionMaxNanos());
-                mine.retryAt = now;
+                pending.isLeaderGone = true;
+                pending.expiresAt = Math.min(pending.expiresAt, now + timing.electionMaxNanos());
+                pending.retryAt = now;
             }
-            if (mine.future.isDone()) {
-                waiting.remove(mine.request.change()); // The caller has timed out or cancelled.
-            } else if (mine.giveUpAt <= now) {
-                waiting.remove(mine.request.change());
-                changes.reply(givingUp(mine));
-            } else if (mine.retryAt <= now) {
-                send(mine, now);
+            if (pending.future.isDone()) {
+                waiting.remove(pending.request.change()); // The caller has timed out or cancelled.
+            } else if (pending.expiresAt <= now) {
+                waiting.remove(pending.request.change());
+                changes.reply(timeoutCompletion(pending));
+            } else if (pending.retryAt <= now) {
+                send(pending, now);
             }
         }
     }
 
-    private Runnable givingUp(Waiting mine) {
-        if (mine.request.what() instanceof GroupChange.CatchUp) {
+    private Runnable timeoutCompletion(Waiting pending) {
+        if (pending.request.what() instanceof GroupChange.CatchUp) {
             var lost = new ChangeOutcome.Rejected(new ChangeRejection.LeadershipLost());
-            return changes.completing(mine.future, lost);
+            return changes.completing(pending.future, lost);
         }
         var unknown =
                 new RaftException.OutcomeUnknown(
                         "no response from the leader (member %s), which may have made the"
-                                        .formatted(mine.leader)
+                                        .formatted(pending.leader)
                                 + " change; check the membership before retrying");
-        return () -> mine.future.completeExceptionally(unknown);
+        return () -> pending.future.completeExceptionally(unknown);
     }
 
     /// Whether the term has changed or this member was removed.
-    private boolean isGone(Waiting mine) {
-        return raft.term() > mine.request.term() || EventLoop.isRemoved(raft);
+    private boolean isGone(Waiting pending) {
+        return raft.term() > pending.request.term() || EventLoop.isRemoved(raft);
     }
 
     /// The time of the next [#poll].
     long deadline() {
         var next = Long.MAX_VALUE;
-        for (var mine : waiting.values()) {
-            next = Math.min(next, Math.min(mine.retryAt, mine.giveUpAt));
+        for (var pending : waiting.values()) {
+            next = Math.min(next, Math.min(pending.retryAt, pending.expiresAt));
         }
         return next;
     }
 
     void failAll(RaftException.Stopped maybeApplied) {
-        waiting.values().forEach(mine -> mine.future.completeExceptionally(maybeApplied));
+        waiting.values().forEach(pending -> pending.future.completeExceptionally(maybeApplied));
         waiting.clear();
     }
 

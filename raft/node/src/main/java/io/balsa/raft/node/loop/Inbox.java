@@ -91,19 +91,23 @@ public final class Inbox<R> {
     private final QueueBudget requests;
     private final QueueBudget messages;
     private final NodeMetrics metrics;
-    private final BooleanSupplier isQuiet;
+    private final BooleanSupplier suppressesWakeUps;
     private final Runnable wake;
     private boolean isCutShort;
 
     /// Set when the member stops.
     private volatile RaftException.@Nullable Stopped end;
 
-    /// @param isQuiet whether a batch is being collected, so that a single proposal need not wake
-    ///   the loop
+    /// @param suppressesWakeUps whether a batch is being collected, so that a single proposal need
+    ///   not wake the loop
     /// @param wake wakes the event loop
-    Inbox(NodeLimits limits, NodeMetrics metrics, BooleanSupplier isQuiet, Runnable wake) {
+    Inbox(
+            NodeLimits limits,
+            NodeMetrics metrics,
+            BooleanSupplier suppressesWakeUps,
+            Runnable wake) {
         this.metrics = metrics;
-        this.isQuiet = isQuiet;
+        this.suppressesWakeUps = suppressesWakeUps;
         this.wake = wake;
         var waitingRequests = "queued requests";
         requests =
@@ -132,7 +136,7 @@ public final class Inbox<R> {
         var limit = requests.add(itemCount(request), bytes(request));
         if (limit == null) {
             requestItems.add(timed(request));
-            if (!(request instanceof Item.Propose<R>) || !isQuiet.getAsBoolean()) {
+            if (!(request instanceof Item.Propose<R>) || !suppressesWakeUps.getAsBoolean()) {
                 wake.run();
             }
             failIfClosed();

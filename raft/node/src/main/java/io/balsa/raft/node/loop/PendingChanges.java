@@ -35,12 +35,12 @@ final class PendingChanges {
     }
 
     void createGroup(Inbox.Item.CreateGroup<?> item, Consumer<Event> step) {
-        var obstacle = raft.bootstrapRejection(item.first());
-        if (obstacle == null) {
+        var rejection = raft.bootstrapRejection(item.first());
+        if (rejection == null) {
             step.accept(new Event.Bootstrapped(item.first()));
             completions.add(() -> item.begun().complete(null));
         } else {
-            completions.add(failing(item.begun(), obstacle));
+            completions.add(failing(item.begun(), rejection));
         }
     }
 

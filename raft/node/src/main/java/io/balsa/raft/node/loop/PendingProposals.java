@@ -104,8 +104,8 @@ final class PendingProposals<R> {
 
     /// Whether a small batch is waiting for more proposals. New ones then need not wake the loop,
     /// because it polls shortly. Can be called on any thread.
-    boolean isQuiet() {
-        return batcher.isQuiet();
+    boolean suppressesWakeUps() {
+        return batcher.suppressesWakeUps();
     }
 
     /// Whether proposals are about to become entries.
@@ -260,9 +260,9 @@ final class PendingProposals<R> {
     /// A removed member gets no more responses. Members that forwarded commands to it wrongly take
     /// it for the leader.
     private void onRemoved(long proposal) {
-        var mine = own.remove(proposal);
-        if (mine != null) {
-            fail(mine.callers(), RejectionExceptions.removed());
+        var pending = own.remove(proposal);
+        if (pending != null) {
+            fail(pending.callers(), RejectionExceptions.removed());
         } else {
             onReject(proposal, new Rejection.NotLeader(null));
         }
@@ -277,10 +277,10 @@ final class PendingProposals<R> {
 
     /// This member, as leader, has appended the commands. Returns their entries.
     List<Entry> onAccept(long proposal, EntryId first) {
-        var mine = own.remove(proposal);
-        if (mine != null) {
-            applier.expect(first, mine.callers());
-            return entries(first, mine.callers(), Command::command);
+        var pending = own.remove(proposal);
+        if (pending != null) {
+            applier.expect(first, pending.callers());
+            return entries(first, pending.callers(), Command::command);
         }
         var theirs = foreign.remove(proposal);
         if (theirs == null) {
@@ -301,9 +301,9 @@ final class PendingProposals<R> {
     }
 
     void onReject(long proposal, Rejection reason) {
-        var mine = own.remove(proposal);
-        if (mine != null) {
-            fail(mine.callers(), RejectionExceptions.asException(reason));
+        var pending = own.remove(proposal);
+        if (pending != null) {
+            fail(pending.callers(), RejectionExceptions.asException(reason));
         }
         var theirs = foreign.remove(proposal);
         if (theirs != null) {
@@ -313,67 +313,67 @@ final class PendingProposals<R> {
 
     /// Forwards the commands to `leader`, and waits for its response until `expiry`.
     void onForward(long proposal, MemberId leader, long term, long expiry) {
-        var mine = own.remove(proposal);
-        if (mine == null) {
+        var pending = own.remove(proposal);
+        if (pending == null) {
             throw new IllegalStateException("an unknown proposal was forwarded");
         }
-        var limit = checkForwardingLimits(mine);
+        var limit = checkForwardingLimits(pending);
         if (limit != null) {
-            fail(mine.callers(), RejectionExceptions.asException(limit));
+            fail(pending.callers(), RejectionExceptions.asException(limit));
             return;
         }
-        forwarded.put(proposal, new Forwarded<>(leader, term, expiry, mine));
-        forwardedEntries += mine.callers().size();
-        forwardedBytes += mine.bytes();
-        var commands = mine.callers().stream().map(Command::command).toList();
+        forwarded.put(proposal, new Forwarded<>(leader, term, expiry, pending));
+        forwardedEntries += pending.callers().size();
+        forwardedBytes += pending.bytes();
+        var commands = pending.callers().stream().map(Command::command).toList();
         link.send(leader, new PeerMessage.Proposal(proposal, term, commands));
     }
 
     /// The leader has appended commands of local callers.
     void onAccepted(PeerMessage.ProposalAccepted message) {
-        var mine = forwarded.remove(message.proposal());
-        if (mine != null) {
-            settle(mine.own());
-            applier.expect(message.first(), mine.own().callers());
+        var pending = forwarded.remove(message.proposal());
+        if (pending != null) {
+            settle(pending.own());
+            applier.expect(message.first(), pending.own().callers());
         }
     }
 
     void onRejected(PeerMessage.ProposalRejected message) {
-        var mine = forwarded.remove(message.proposal());
-        if (mine == null) {
+        var pending = forwarded.remove(message.proposal());
+        if (pending == null) {
             return;
         }
-        settle(mine.own());
+        settle(pending.own());
         var isTermMismatch =
-                mine.own().term() != 0 && message.reason() instanceof Rejection.NotLeader;
+                pending.own().term() != 0 && message.reason() instanceof Rejection.NotLeader;
         fail(
-                mine.own().callers(),
+                pending.own().callers(),
                 isTermMismatch
-                        ? RejectionExceptions.termMismatch(mine.own().term())
+                        ? RejectionExceptions.termMismatch(pending.own().term())
                         : RejectionExceptions.asException(message.reason()));
     }
 
     /// Rejects commands that the leader would reject anyway.
-    private @Nullable Rejection checkForwardingLimits(Own<R> mine) {
-        if (forwardedEntries + mine.callers().size() > setup.limits().uncommittedEntriesMax()) {
+    private @Nullable Rejection checkForwardingLimits(Own<R> pending) {
+        if (forwardedEntries + pending.callers().size() > setup.limits().uncommittedEntriesMax()) {
             return new Rejection.TooManyUncommitted(setup.limits().uncommittedEntriesMax());
         }
         if (forwardedBytes > 0
-                && forwardedBytes + mine.bytes() > setup.limits().uncommittedBytesMax()) {
+                && forwardedBytes + pending.bytes() > setup.limits().uncommittedBytesMax()) {
             return new Rejection.TooManyUncommittedBytes(setup.limits().uncommittedBytesMax());
         }
         return null;
     }
 
     /// The leader has responded to these commands, or never will.
-    private void settle(Own<R> mine) {
-        forwardedEntries -= mine.callers().size();
-        forwardedBytes -= mine.bytes();
+    private void settle(Own<R> pending) {
+        forwardedEntries -= pending.callers().size();
+        forwardedBytes -= pending.bytes();
     }
 
     /// Fails forwarded commands that have timed out, or that were sent to the leader of an earlier
     /// term.
-    void giveUp(long now) {
+    void expire(long now) {
         if (!forwarded.isEmpty()) {
             var term = raft.term();
             failIf(waiting -> waiting.term() < term || waiting.expiry() <= now);
@@ -405,8 +405,8 @@ final class PendingProposals<R> {
 
     void failAll(RaftException.Stopped unproposed, RaftException.Stopped inDoubt) {
         gathered.forEach(caller -> caller.fail(unproposed));
-        own.values().forEach(mine -> fail(mine.callers(), unproposed));
-        forwarded.values().forEach(mine -> fail(mine.own().callers(), inDoubt));
+        own.values().forEach(pending -> fail(pending.callers(), unproposed));
+        forwarded.values().forEach(pending -> fail(pending.own().callers(), inDoubt));
         own.clear();
         forwarded.clear();
     }

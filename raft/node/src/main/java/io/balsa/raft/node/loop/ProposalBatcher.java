@@ -24,7 +24,7 @@ final class ProposalBatcher {
     private final Limits limits;
     private final DiskWriter writer;
     private final Applier<?> applier;
-    private volatile boolean isQuiet;
+    private volatile boolean suppressesWakeUps;
     private boolean isOn;
     private long until = Long.MAX_VALUE;
 
@@ -44,8 +44,8 @@ final class ProposalBatcher {
 
     /// Whether a small batch is waiting until more is written or applied. New proposals then need
     /// not wake the event loop, which polls on its own. Can be called on any thread.
-    boolean isQuiet() {
-        return isQuiet;
+    boolean suppressesWakeUps() {
+        return suppressesWakeUps;
     }
 
     /// Whether proposals are being held back.
@@ -93,7 +93,7 @@ final class ProposalBatcher {
             }
         }
         isOn = false;
-        isQuiet = false;
+        suppressesWakeUps = false;
         until = Long.MAX_VALUE;
         return false;
     }
@@ -111,7 +111,7 @@ final class ProposalBatcher {
     /// From now on the apply lane wakes the event loop. If it has just finished, the event loop
     /// polls again immediately.
     private void suppressWakeUps(long now, boolean isSmall) {
-        isQuiet = isSmall;
+        suppressesWakeUps = isSmall;
         if (isSmall && isRoundInFlight && !isAnyPending()) {
             until = now;
         }

@@ -17,7 +17,7 @@ public interface Observer {
     /// The core has processed `event`.
     default void onEvent(Event event) {}
 
-    /// The core has returned `effects`, which are carried out next.
+    /// The core has returned `effects`, which are executed next.
     default void onEffects(List<Effect> effects) {}
 
     /// Entries were written to this member's disk.

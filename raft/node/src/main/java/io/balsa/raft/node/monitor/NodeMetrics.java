@@ -116,7 +116,7 @@ public final class NodeMetrics {
     }
 
     /// Whether [#onIteration] has to be called.
-    public boolean isWatching() {
+    public boolean observesIterations() {
         return isCandidate || stages.isOn();
     }
 

@@ -83,7 +83,7 @@ class StateListenersTest {
     }
 
     @Test
-    void startsNoLaneUntilSomebodyListens() {
+    void startsNoLaneUntilThereIsAListener() {
         try (var group = LocalGroup.alone(runtime, NodeLimits.DEFAULT)) {
             runtime.run();
             var lanes = runtime.lanes();

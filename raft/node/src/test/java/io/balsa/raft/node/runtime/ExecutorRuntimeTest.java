@@ -69,7 +69,7 @@ class ExecutorRuntimeTest {
         }
     }
 
-    /// Each read asks for the next.
+    /// Each read schedules the next.
     private static void readUntil(RaftNode<?> node, CompletableFuture<?> end) {
         if (!end.isDone()) {
             var _ =

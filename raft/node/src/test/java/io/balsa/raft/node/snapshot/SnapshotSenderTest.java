@@ -227,11 +227,11 @@ class SnapshotSenderTest {
             sender.begin(THREE);
             sender.run();
             sender.acknowledge(THREE, new SnapshotAck(TERM, whole, 0, Outcome.RECEIVED, 12));
-            var asked = sender.sentTo(THREE).getFirst();
-            assertThat(asked.id().after()).isEqualTo(9);
-            assertThat(asked.id().bytes()).isEqualTo(500);
-            assertThat(asked.metadata().last()).isEqualTo(whole.last());
-            sender.acknowledge(THREE, new SnapshotAck(TERM, asked.id(), 0, Outcome.RECEIVED, 12));
+            var probe = sender.sentTo(THREE).getFirst();
+            assertThat(probe.id().after()).isEqualTo(9);
+            assertThat(probe.id().bytes()).isEqualTo(500);
+            assertThat(probe.metadata().last()).isEqualTo(whole.last());
+            sender.acknowledge(THREE, new SnapshotAck(TERM, probe.id(), 0, Outcome.RECEIVED, 12));
             assertThat(sender.positions(THREE)).containsExactly(0L);
             assertThat(sender.sentTo(THREE).getFirst().contentBytes()).isEqualTo(500);
         }

@@ -60,14 +60,14 @@ public final class PropertyChecker {
             RecoveredLog recovery,
             List<Entry> entries,
             @Nullable SnapshotMetadata snapshot) {
-        tell(property -> property.onStarted(member, recovery, entries));
+        notifyProperties(property -> property.onStarted(member, recovery, entries));
         keep(() -> groupLogs.of(member).start(recovery, snapshot, groupLogs));
     }
 
     /// A member has lost its disk, and will find an empty one.
     public void onDiskLost(MemberId member) {
         groupLogs.of(member).lose(Ballot.NONE);
-        tell(property -> property.onDiskLost(member));
+        notifyProperties(property -> property.onDiskLost(member));
     }
 
     /// A member's log was corrupt. The member has replaced it with an empty one, and kept its
@@ -77,11 +77,12 @@ public final class PropertyChecker {
     }
 
     public void onEvent(MemberId member, Event event) {
-        tell(property -> property.onEvent(member, event));
+        notifyProperties(property -> property.onEvent(member, event));
     }
 
     public void onEffects(MemberId member, List<Effect> effects) {
-        Consumer<EntryId> onDropped = id -> tell(property -> property.onDropped(member, id));
+        Consumer<EntryId> onDropped =
+                id -> notifyProperties(property -> property.onDropped(member, id));
         keep(() -> groupLogs.of(member).take(effects, groupLogs, onDropped));
         for (var effect : effects) {
             switch (effect) {
@@ -93,11 +94,11 @@ public final class PropertyChecker {
                 default -> {}
             }
         }
-        tell(property -> property.onEffects(member, effects));
+        notifyProperties(property -> property.onEffects(member, effects));
     }
 
     public void onSent(MemberId from, MemberId to, Message message) {
-        tell(property -> property.onSent(from, to, message));
+        notifyProperties(property -> property.onSent(from, to, message));
     }
 
     /// The commit index in a leader's `message`; 0 in other messages.
@@ -131,32 +132,32 @@ public final class PropertyChecker {
 
     public void onWritten(MemberId member, LogWrite write) {
         keep(() -> groupLogs.of(member).endWrite(write, groupLogs));
-        tell(property -> property.onWritten(member, write));
+        notifyProperties(property -> property.onWritten(member, write));
     }
 
     public void onPurged(MemberId member, EntryId through) {
-        tell(property -> property.onPurged(member, through));
+        notifyProperties(property -> property.onPurged(member, through));
         groupLogs.of(member).purge(through);
     }
 
     public void onReached(MemberId member, long index, long digest) {
-        tell(property -> property.onReached(member, index, digest));
+        notifyProperties(property -> property.onReached(member, index, digest));
     }
 
     public void onRestored(MemberId member, SnapshotMetadata snapshot, long digest) {
-        tell(property -> property.onRestored(member, snapshot, digest));
+        notifyProperties(property -> property.onRestored(member, snapshot, digest));
     }
 
     public void onApplied(MemberId member, EntryId entry, long fingerprint) {
-        tell(property -> property.onApplied(member, entry, fingerprint));
+        notifyProperties(property -> property.onApplied(member, entry, fingerprint));
     }
 
     public void onAcknowledged(EntryId entry) {
-        tell(property -> property.onAcknowledged(entry));
+        notifyProperties(property -> property.onAcknowledged(entry));
     }
 
     public void onState(RaftState state) {
-        tell(property -> property.onState(state));
+        notifyProperties(property -> property.onState(state));
     }
 
     private void onCommitKnown(MemberId member, long index) {
@@ -169,7 +170,7 @@ public final class PropertyChecker {
             } else if (at > committed.lastIndex()) {
                 groupLogs.commit(entry, memberLog);
                 var inTerm = memberLog.term();
-                tell(property -> property.onCommitted(member, entry, inTerm));
+                notifyProperties(property -> property.onCommitted(member, entry, inTerm));
             } else if (!committed.contains(entry)) {
                 fail(
                         new Violation(
@@ -181,7 +182,7 @@ public final class PropertyChecker {
         memberLog.knowCommitted(index);
     }
 
-    private void tell(Consumer<Property> notification) {
+    private void notifyProperties(Consumer<Property> notification) {
         keep(() -> properties.forEach(notification));
     }
 

@@ -20,7 +20,7 @@ final class ExampleEntries {
         var random = new SplittableRandom(firstIndex);
         var entries = new ArrayList<Entry>();
         for (var index = firstIndex; index < firstIndex + count; index++) {
-            entries.add(command(new EntryId(term, index), noise(random.nextInt(200))));
+            entries.add(command(new EntryId(term, index), randomBytes(random.nextInt(200))));
         }
         return entries;
     }
@@ -28,7 +28,7 @@ final class ExampleEntries {
     static List<Entry> commandsOfSize(int bytes, long firstIndex, int count) {
         var entries = new ArrayList<Entry>();
         for (var index = firstIndex; index < firstIndex + count; index++) {
-            entries.add(command(new EntryId(1, index), noise(bytes)));
+            entries.add(command(new EntryId(1, index), randomBytes(bytes)));
         }
         return entries;
     }
@@ -49,7 +49,7 @@ final class ExampleEntries {
         return Membership.ofVoters(addresses);
     }
 
-    static byte[] noise(int length) {
+    static byte[] randomBytes(int length) {
         var bytes = new byte[length];
         new SplittableRandom(length).nextBytes(bytes);
         return bytes;

@@ -4,7 +4,7 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.command;
 import static io.balsa.raft.testkit.contract.ExampleEntries.commands;
 import static io.balsa.raft.testkit.contract.ExampleEntries.commandsOfSize;
 import static io.balsa.raft.testkit.contract.ExampleEntries.membership;
-import static io.balsa.raft.testkit.contract.ExampleEntries.noise;
+import static io.balsa.raft.testkit.contract.ExampleEntries.randomBytes;
 import static io.balsa.raft.testkit.contract.ExampleEntries.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,7 +60,7 @@ public abstract class LogStoreContract extends LogPurgeContract {
                                 command(new EntryId(1, 3), new byte[] {0}),
                                 membership(new EntryId(1, 4), 3),
                                 command(new EntryId(1, 5), new byte[5_000]),
-                                command(new EntryId(1, 6), noise(70_001))));
+                                command(new EntryId(1, 6), randomBytes(70_001))));
         assertThat(read(1, 6)).isEqualTo(entries);
     }
 
@@ -84,7 +84,7 @@ public abstract class LogStoreContract extends LogPurgeContract {
 
     @Test
     void leavesThePayloadAsItWasGiven() throws IOException {
-        var bytes = ByteBuffer.wrap(noise(100), 20, 50).asReadOnlyBuffer();
+        var bytes = ByteBuffer.wrap(randomBytes(100), 20, 50).asReadOnlyBuffer();
         var entry = new Entry(new EntryId(1, 1), Entry.Kind.COMMAND, bytes);
         append(0, List.of(entry));
         assertThat(bytes.position()).isEqualTo(20);
@@ -94,7 +94,7 @@ public abstract class LogStoreContract extends LogPurgeContract {
 
     @Test
     void takesPayloadsFromMemoryOutsideTheHeap() throws IOException {
-        var bytes = ByteBuffer.allocateDirect(300).put(noise(300)).flip();
+        var bytes = ByteBuffer.allocateDirect(300).put(randomBytes(300)).flip();
         var entry = new Entry(new EntryId(1, 1), Entry.Kind.COMMAND, bytes);
         append(0, List.of(entry));
         assertThat(read(1, 1)).containsExactly(entry);

@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.contract;
 
 import static io.balsa.raft.testkit.contract.ExampleEntries.command;
 import static io.balsa.raft.testkit.contract.ExampleEntries.membership;
-import static io.balsa.raft.testkit.contract.ExampleEntries.noise;
+import static io.balsa.raft.testkit.contract.ExampleEntries.randomBytes;
 
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
@@ -101,7 +101,7 @@ final class LogWorkload {
             entries.add(
                     random.nextInt(8) == 0
                             ? membership(id, 1 + random.nextInt(3))
-                            : command(id, noise(random.nextInt(sizes.payloadBytes()))));
+                            : command(id, randomBytes(random.nextInt(sizes.payloadBytes()))));
         }
         return entries;
     }

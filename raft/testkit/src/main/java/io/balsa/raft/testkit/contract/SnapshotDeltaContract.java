@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
-import static io.balsa.raft.testkit.contract.ExampleEntries.noise;
+import static io.balsa.raft.testkit.contract.ExampleEntries.randomBytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,11 +25,11 @@ import java.util.SplittableRandom;
 abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
     @Test
     void addsDeltasOfAnySizeToASnapshot() throws IOException {
-        var content = noise(100_000);
+        var content = randomBytes(100_000);
         write(metadata(1, 10), content);
         var index = 10;
         for (var bytes : new int[] {1, 0, 65_532, 300_000}) {
-            var delta = noise(bytes);
+            var delta = randomBytes(bytes);
             content = joined(content, delta);
             var after = index;
             var metadata = metadata(1, ++index);
@@ -47,7 +47,10 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
 
     @Test
     void readsAcrossDeltas() throws IOException {
-        var parts = new byte[][] {noise(1_000), noise(70_000), noise(3), noise(20_000)};
+        var parts =
+                new byte[][] {
+                    randomBytes(1_000), randomBytes(70_000), randomBytes(3), randomBytes(20_000)
+                };
         write(metadata(1, 10), parts[0]);
         for (var i = 1; i < parts.length; i++) {
             extend(metadata(1, 10 + i), parts[i]);
@@ -68,18 +71,19 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
 
     @Test
     void replacesASnapshotAndItsDeltasByOneOfTheSameEntry() throws IOException {
-        write(metadata(1, 10), noise(1_000));
-        extend(metadata(1, 20), noise(2_000));
+        write(metadata(1, 10), randomBytes(1_000));
+        extend(metadata(1, 20), randomBytes(2_000));
         try (var old = requireNonNull(store().open())) {
-            write(metadata(1, 20), noise(500));
+            write(metadata(1, 20), randomBytes(500));
 
-            assertLatest(metadata(1, 20), noise(500));
+            assertLatest(metadata(1, 20), randomBytes(500));
             assertThat(store().chain()).isEqualTo(SnapshotChain.base(500));
-            assertThat(old.stream().readAllBytes()).isEqualTo(joined(noise(1_000), noise(2_000)));
+            assertThat(old.stream().readAllBytes())
+                    .isEqualTo(joined(randomBytes(1_000), randomBytes(2_000)));
         }
-        extend(metadata(1, 30), noise(10));
+        extend(metadata(1, 30), randomBytes(10));
         reopen();
-        assertLatest(metadata(1, 30), joined(noise(500), noise(10)));
+        assertLatest(metadata(1, 30), joined(randomBytes(500), randomBytes(10)));
     }
 
     @Test
@@ -90,18 +94,18 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
 
     @Test
     void addsADeltaToWhatHasReplacedItsSnapshot() throws IOException {
-        write(metadata(1, 10), noise(1_000));
-        var received = noise(2_000);
+        write(metadata(1, 10), randomBytes(1_000));
+        var received = randomBytes(2_000);
         try (var delta = store().extend(metadata(1, 30));
                 var incoming = receive(metadata(1, 20), received)) {
-            delta.stream().write(noise(10));
+            delta.stream().write(randomBytes(10));
             feed(incoming, received, received.length);
             incoming.finish();
             delta.finish();
         }
-        assertLatest(metadata(1, 30), joined(received, noise(10)));
+        assertLatest(metadata(1, 30), joined(received, randomBytes(10)));
         reopen();
-        assertLatest(metadata(1, 30), joined(received, noise(10)));
+        assertLatest(metadata(1, 30), joined(received, randomBytes(10)));
     }
 
     private IncomingSnapshot receiveDelta(long after, SnapshotMetadata metadata, byte[] content)
@@ -112,9 +116,9 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
 
     @Test
     void receivesDeltas() throws IOException {
-        write(metadata(1, 10), noise(1_000));
-        extend(metadata(1, 20), noise(100));
-        var delta = noise(200_000);
+        write(metadata(1, 10), randomBytes(1_000));
+        extend(metadata(1, 20), randomBytes(100));
+        var delta = randomBytes(200_000);
         try (var incoming = receiveDelta(15, metadata(1, 30), delta)) {
             feed(incoming, delta, 100_000);
         }
@@ -124,25 +128,25 @@ abstract class SnapshotDeltaContract extends SnapshotReceptionContract {
             incoming.finish();
         }
         reopen();
-        assertLatest(metadata(1, 30), joined(noise(1_000), noise(100), delta));
+        assertLatest(metadata(1, 30), joined(randomBytes(1_000), randomBytes(100), delta));
     }
 
     @Test
     void rejectsDeltasThatDoNotFollow() throws IOException {
-        write(metadata(1, 10), noise(1_000));
-        var delta = noise(100);
+        write(metadata(1, 10), randomBytes(1_000));
+        var delta = randomBytes(100);
         try (var incoming = receiveDelta(11, metadata(1, 30), delta)) {
             feed(incoming, delta, delta.length);
             assertThatThrownBy(incoming::finish).isInstanceOf(SnapshotGapException.class);
         }
         reopen();
-        assertLatest(metadata(1, 10), noise(1_000));
+        assertLatest(metadata(1, 10), randomBytes(1_000));
     }
 
     @Test
     void staysWithALaterSnapshotThanThatOfADelta() throws IOException {
-        write(metadata(1, 10), noise(1_000));
-        var received = noise(2_000);
+        write(metadata(1, 10), randomBytes(1_000));
+        var received = randomBytes(2_000);
         try (var delta = store().extend(metadata(1, 15));
                 var incoming = receive(metadata(1, 20), received)) {
             feed(incoming, received, received.length);

@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
-import static io.balsa.raft.testkit.contract.ExampleEntries.noise;
+import static io.balsa.raft.testkit.contract.ExampleEntries.randomBytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,7 +18,7 @@ import java.nio.ByteBuffer;
 public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
     @Test
     void receivesWhatAnotherMemberWrote() throws IOException {
-        var content = noise(400_000);
+        var content = randomBytes(400_000);
         try (var incoming = receive(metadata(3, 10), content)) {
             assertThat(incoming.received()).isZero();
             feed(incoming, content, content.length);
@@ -32,7 +32,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
 
     @Test
     void resumesATransferThatWasClosed() throws IOException {
-        var content = noise(1_000_000);
+        var content = randomBytes(1_000_000);
         for (var end = 0; end <= content.length; end += 125_000) {
             try (var incoming = receive(metadata(3, 10), content)) {
                 assertThat(incoming.received()).isBetween((long) end - 250_000, (long) end);
@@ -48,7 +48,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
 
     @Test
     void resumesATransferAfterARestart() throws IOException {
-        var content = noise(1_000_000);
+        var content = randomBytes(1_000_000);
         try (var incoming = receive(metadata(3, 10), content)) {
             feed(incoming, content, 700_000);
         }
@@ -64,8 +64,8 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
 
     @Test
     void restartsWithOtherContent() throws IOException {
-        var first = noise(200_000);
-        var second = noise(200_001);
+        var first = randomBytes(200_000);
+        var second = randomBytes(200_001);
         try (var incoming = receive(metadata(3, 10), first)) {
             feed(incoming, first, 150_000);
         }
@@ -79,15 +79,15 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
 
     @Test
     void discardsContentWithTheWrongChecksum() throws IOException {
-        var content = noise(200_000);
+        var content = randomBytes(200_000);
         var changed = content.clone();
         changed[100_000] ^= 1;
-        write(metadata(1, 5), noise(5));
+        write(metadata(1, 5), randomBytes(5));
         try (var incoming = receive(metadata(3, 10), content)) {
             feed(incoming, changed, changed.length);
             assertThatThrownBy(incoming::finish).isInstanceOf(CorruptSnapshotException.class);
         }
-        assertLatest(metadata(1, 5), noise(5));
+        assertLatest(metadata(1, 5), randomBytes(5));
         try (var incoming = receive(metadata(3, 10), content)) {
             assertThat(incoming.received()).isZero();
         }
@@ -95,7 +95,7 @@ public abstract class SnapshotReceptionContract extends SnapshotStoreFixture {
 
     @Test
     void rejectsContentOfTheWrongSize() throws IOException {
-        var content = noise(1_000);
+        var content = randomBytes(1_000);
         try (var incoming = receive(metadata(3, 10), content)) {
             feed(incoming, content, 999);
             assertThatThrownBy(incoming::finish).isInstanceOf(IllegalStateException.class);

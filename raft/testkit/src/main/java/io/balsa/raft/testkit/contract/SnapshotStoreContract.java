@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
-import static io.balsa.raft.testkit.contract.ExampleEntries.noise;
+import static io.balsa.raft.testkit.contract.ExampleEntries.randomBytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,7 +36,7 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
     void readsBackWhatWasWrittenOfAnySize() throws IOException {
         var index = 0;
         for (var bytes : new int[] {0, 1, 65_531, 65_532, 65_533, 131_064, 1 << 20, 3_333_333}) {
-            var content = noise(bytes);
+            var content = randomBytes(bytes);
             var metadata = metadata(1, ++index);
             var id = write(metadata, content);
             assertThat(id).isEqualTo(new SnapshotId(metadata.last(), bytes, checksum(content)));
@@ -46,7 +46,7 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
 
     @Test
     void takesSmallWrites() throws IOException {
-        var content = noise(100_000);
+        var content = randomBytes(100_000);
         try (var draft = store().begin(metadata(1, 10))) {
             for (var from = 0; from < content.length; ) {
                 var count = Math.min(content.length - from, 1 + from % 7);
@@ -64,7 +64,7 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
 
     @Test
     void readsFromAnyPlace() throws IOException {
-        var content = noise(300_000);
+        var content = randomBytes(300_000);
         write(metadata(1, 10), content);
         var random = new SplittableRandom(1);
         try (var file = requireNonNull(store().open())) {
@@ -81,10 +81,10 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
 
     @Test
     void showsNothingOfADraftBeforeItIsFinished() throws IOException {
-        var old = noise(1_000);
+        var old = randomBytes(1_000);
         write(metadata(1, 10), old);
         try (var draft = store().begin(metadata(1, 20))) {
-            draft.stream().write(noise(70_000));
+            draft.stream().write(randomBytes(70_000));
             draft.stream().close();
             assertLatest(metadata(1, 10), old);
         }
@@ -97,52 +97,52 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
     void finishesADraftWhoseStreamWasClosed() throws IOException {
         try (var draft = store().begin(metadata(1, 10))) {
             try (var stream = draft.stream()) {
-                stream.write(noise(10));
+                stream.write(randomBytes(10));
             }
             draft.finish();
         }
-        assertLatest(metadata(1, 10), noise(10));
+        assertLatest(metadata(1, 10), randomBytes(10));
     }
 
     @Test
     void discardsADraftWhenAnotherIsBegun() throws IOException {
         var first = store().begin(metadata(1, 10));
-        first.stream().write(noise(10));
+        first.stream().write(randomBytes(10));
         try (var second = store().begin(metadata(1, 20))) {
             assertThatThrownBy(first::finish).isInstanceOf(IOException.class);
             first.close();
             assertThat(store().latest()).isNull();
-            second.stream().write(noise(20));
+            second.stream().write(randomBytes(20));
             second.finish();
         }
-        assertLatest(metadata(1, 20), noise(20));
+        assertLatest(metadata(1, 20), randomBytes(20));
     }
 
     @Test
     void movesToLaterEntriesAndNeverBack() throws IOException {
-        write(metadata(1, 10), noise(10));
-        write(metadata(2, 20), noise(20));
-        assertLatest(metadata(2, 20), noise(20));
-        write(metadata(1, 15), noise(15));
-        assertLatest(metadata(2, 20), noise(20));
+        write(metadata(1, 10), randomBytes(10));
+        write(metadata(2, 20), randomBytes(20));
+        assertLatest(metadata(2, 20), randomBytes(20));
+        write(metadata(1, 15), randomBytes(15));
+        assertLatest(metadata(2, 20), randomBytes(20));
         reopen();
-        assertLatest(metadata(2, 20), noise(20));
+        assertLatest(metadata(2, 20), randomBytes(20));
     }
 
     @Test
     void takesOtherBytesForTheSameEntry() throws IOException {
-        write(metadata(1, 10), noise(10));
-        write(metadata(1, 10), noise(11));
-        assertLatest(metadata(1, 10), noise(11));
+        write(metadata(1, 10), randomBytes(10));
+        write(metadata(1, 10), randomBytes(11));
+        assertLatest(metadata(1, 10), randomBytes(11));
     }
 
     @Test
     void letsReadersOfAReplacedSnapshotFinish() throws IOException {
-        var old = noise(200_000);
+        var old = randomBytes(200_000);
         write(metadata(1, 10), old);
         try (var file = requireNonNull(store().open())) {
-            write(metadata(1, 20), noise(20));
-            write(metadata(1, 30), noise(30));
+            write(metadata(1, 20), randomBytes(20));
+            write(metadata(1, 30), randomBytes(30));
             assertThat(file.metadata()).isEqualTo(metadata(1, 10));
             var content = ByteBuffer.allocate(old.length);
             file.read(0, content);
@@ -152,10 +152,10 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
 
     @Test
     void writesAndReceivesAtOnceAndTheLaterEntryWins() throws IOException {
-        var content = noise(100_000);
+        var content = randomBytes(100_000);
         try (var draft = store().begin(metadata(1, 10));
                 var incoming = receive(metadata(1, 20), content)) {
-            draft.stream().write(noise(10));
+            draft.stream().write(randomBytes(10));
             feed(incoming, content, content.length);
             incoming.finish();
             draft.finish();
@@ -165,12 +165,12 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
 
     @Test
     void isReadWhileItMovesOn() throws Exception {
-        write(metadata(1, 1), noise(100_001));
+        write(metadata(1, 1), randomBytes(100_001));
         List<Throwable> failures = new ArrayList<>();
         var reader = Thread.ofVirtual().unstarted(() -> readRepeatedly(failures));
         reader.start();
         for (var index = 2; index <= 30; index++) {
-            write(metadata(1, index), noise(100_000 + index));
+            write(metadata(1, index), randomBytes(100_000 + index));
         }
         reader.join();
         assertThat(failures).isEmpty();
@@ -183,7 +183,8 @@ public abstract class SnapshotStoreContract extends SnapshotDeltaContract {
                 try (var file = requireNonNull(store().open())) {
                     assertThat(file.metadata().last().index()).isGreaterThanOrEqualTo(last);
                     last = file.metadata().last().index();
-                    assertThat(file.stream().readAllBytes()).isEqualTo(noise(100_000 + (int) last));
+                    assertThat(file.stream().readAllBytes())
+                            .isEqualTo(randomBytes(100_000 + (int) last));
                 }
             }
         } catch (IOException | RuntimeException | AssertionError failure) {

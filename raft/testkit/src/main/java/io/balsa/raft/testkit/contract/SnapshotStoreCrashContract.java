@@ -198,7 +198,7 @@ public abstract class SnapshotStoreCrashContract {
     }
 
     @Test
-    void receivesAgainWhatRottedMeanwhile() throws IOException {
+    void receivesAgainWhatWasCorruptedMeanwhile() throws IOException {
         for (var flip = 0; flip < BITS_FLIPPED; flip++) {
             var disk = disk(flip);
             var workload = new SnapshotWorkload();

@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
-import static io.balsa.raft.testkit.contract.ExampleEntries.noise;
+import static io.balsa.raft.testkit.contract.ExampleEntries.randomBytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,7 +101,7 @@ final class SnapshotWorkload {
     }
 
     static byte[] content(long index) {
-        var content = noise(CONTENT_BYTES);
+        var content = randomBytes(CONTENT_BYTES);
         content[0] = (byte) (index == 3 ? 3 : 1);
         return index == 1 ? Arrays.copyOf(content, FIRST_BYTES) : content;
     }

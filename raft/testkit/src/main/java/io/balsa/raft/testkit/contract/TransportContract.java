@@ -36,7 +36,7 @@ public abstract class TransportContract extends TransportLinksContract {
     }
 
     @Test
-    void deliversToNobodyElse() {
+    void deliversOnlyToTheRecipient() {
         var two = new Mailbox();
         var three = new Mailbox();
         var link = network().open(ONE).join(FIRST, new Mailbox());

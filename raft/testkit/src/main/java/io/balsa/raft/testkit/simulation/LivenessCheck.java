@@ -62,7 +62,7 @@ final class LivenessCheck<R> {
         group.removedMembers().stream()
                 .filter(member -> !canLearnOfRemoval(member))
                 .toList()
-                .forEach(group::dismiss);
+                .forEach(group::decommission);
         await("all removed members to learn of their removal", this::areRemovedAware);
         awaitDigestExchange();
     }

@@ -109,8 +109,8 @@ final class SimulatedGroup<R> {
 
     /// The members of the last committed membership.
     List<SimulatedMember<R>> currentMembers() {
-        var proper = membership().members();
-        return members.stream().filter(member -> proper.contains(member.id())).toList();
+        var configured = membership().members();
+        return members.stream().filter(member -> configured.contains(member.id())).toList();
     }
 
     /// The members that were removed from the group.
@@ -132,8 +132,8 @@ final class SimulatedGroup<R> {
     }
 
     /// Stops a member permanently.
-    void dismiss(SimulatedMember<R> member) {
-        member.dismiss();
+    void decommission(SimulatedMember<R> member) {
+        member.decommission();
         members.remove(member);
     }
 

@@ -47,7 +47,7 @@ final class SimulatedMember<R> {
     private final boolean bootstraps;
 
     private @Nullable Incarnation<R> incarnation;
-    private boolean isDismissed;
+    private boolean isDecommissioned;
     private boolean hasBadReads;
 
     /// The time from a start to the next crash.
@@ -116,7 +116,7 @@ final class SimulatedMember<R> {
 
     /// Starts the member unless it is running.
     void start() {
-        if (incarnation != null || isDismissed) {
+        if (incarnation != null || isDecommissioned) {
             return;
         }
         note("starts");
@@ -202,7 +202,7 @@ final class SimulatedMember<R> {
 
     /// Starts the member unless it is running, and lets it crash after this many disk operations.
     void startAndFail(int operations) {
-        if (incarnation != null || isDismissed) {
+        if (incarnation != null || isDecommissioned) {
             return;
         }
         note("fails while it starts");
@@ -322,9 +322,9 @@ final class SimulatedMember<R> {
     }
 
     /// Stops the member permanently.
-    void dismiss() {
+    void decommission() {
         crash();
-        isDismissed = true;
+        isDecommissioned = true;
         note("is stopped permanently");
         group.coverage().add("torn writes", machine.disk().tornWrites());
     }

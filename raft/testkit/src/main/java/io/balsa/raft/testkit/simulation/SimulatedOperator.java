@@ -78,12 +78,12 @@ final class SimulatedOperator<R> {
             case ELECT -> elect();
             case HEARTBEAT -> {
                 group.note("operator: HEARTBEAT");
-                tell(anyMember(), node -> node.trigger().heartbeat());
+                runOn(anyMember(), node -> node.trigger().heartbeat());
             }
             case SWITCH -> flip(anyMember());
             case SNAPSHOT -> snapshot(anyMember());
             case PURGE -> purge(anyMember());
-            case INVALID_CHANGE -> mistake(view);
+            case INVALID_CHANGE -> requestInvalidChange(view);
             default -> change(task, view);
         }
     }
@@ -122,7 +122,7 @@ final class SimulatedOperator<R> {
         return chosen.stream().map(SimulatedMember::id).toList();
     }
 
-    private void mistake(OperatorView<R> view) {
+    private void requestInvalidChange(OperatorView<R> view) {
         var retired = List.copyOf(group.membership().retired());
         switch (random.nextInt(3)) {
             case 0 ->
@@ -173,7 +173,7 @@ final class SimulatedOperator<R> {
     private void stopARemovedMember() {
         var removed = group.removedMembers();
         if (!removed.isEmpty() && random.nextInt(4) == 0) {
-            group.dismiss(removed.get(random.nextInt(removed.size())));
+            group.decommission(removed.get(random.nextInt(removed.size())));
         }
     }
 
@@ -188,13 +188,13 @@ final class SimulatedOperator<R> {
                         : members.get(random.nextInt(members.size()));
         operatorRequests.sendTransfer(view.member(), to);
         if (scenario.options().hasLease() || random.nextInt(3) == 0) {
-            deafen(view.member());
+            dropInbound(view.member());
         }
     }
 
     /// Drops all messages to a member for about the length of a lease. A leader that has just
     /// transferred leadership then does not learn of its successor.
-    private void deafen(SimulatedMember<R> member) {
+    private void dropInbound(SimulatedMember<R> member) {
         for (var other : group.ids()) {
             if (!other.equals(member.id())) {
                 group.network().cut(other, member.id());
@@ -206,14 +206,14 @@ final class SimulatedOperator<R> {
     private void elect() {
         group.note("operator: ELECT");
         var preVote = random.nextBoolean();
-        tell(anyMember(), node -> node.trigger().elect(preVote));
+        runOn(anyMember(), node -> node.trigger().elect(preVote));
     }
 
     private void flip(SimulatedMember<R> member) {
         group.note("operator: SWITCH");
         var isElection = random.nextBoolean();
-        tell(member, node -> flip(node, isElection, false));
-        time.after(outage(), () -> tell(member, node -> flip(node, isElection, true)));
+        runOn(member, node -> flip(node, isElection, false));
+        time.after(outage(), () -> runOn(member, node -> flip(node, isElection, true)));
     }
 
     private static void flip(RaftNode<?> node, boolean isElection, boolean isOn) {
@@ -228,7 +228,7 @@ final class SimulatedOperator<R> {
 
     private void snapshot(SimulatedMember<R> member) {
         group.note("operator: SNAPSHOT");
-        tell(
+        runOn(
                 member,
                 node -> {
                     var _ = node.trigger().snapshot();
@@ -238,10 +238,10 @@ final class SimulatedOperator<R> {
     private void purge(SimulatedMember<R> member) {
         group.note("operator: PURGE");
         var share = random.nextInt(3) == 0 ? random.nextDouble() : 1;
-        tell(member, node -> node.trigger().purge((long) (share * node.state().appliedIndex())));
+        runOn(member, node -> node.trigger().purge((long) (share * node.state().appliedIndex())));
     }
 
-    private void tell(SimulatedMember<R> member, Consumer<RaftNode<R>> what) {
+    private void runOn(SimulatedMember<R> member, Consumer<RaftNode<R>> what) {
         member.reach((_, incarnation) -> what.accept(incarnation.node()));
     }
 

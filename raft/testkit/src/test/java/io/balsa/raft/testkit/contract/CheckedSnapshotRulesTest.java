@@ -1,7 +1,7 @@
 package io.balsa.raft.testkit.contract;
 
 import static io.balsa.raft.testkit.contract.ContractAssertions.assertBreaks;
-import static io.balsa.raft.testkit.contract.ExampleEntries.noise;
+import static io.balsa.raft.testkit.contract.ExampleEntries.randomBytes;
 import static io.balsa.raft.testkit.contract.ExampleEntries.voters;
 
 import static java.util.Objects.requireNonNull;
@@ -21,7 +21,7 @@ import java.nio.ByteBuffer;
 /// Checks that the run-time check of snapshot stores names each broken rule.
 class CheckedSnapshotRulesTest {
     private static final SnapshotMetadata MARK = SnapshotStoreFixture.metadata(1, 10);
-    private static final byte[] CONTENT = noise(100);
+    private static final byte[] CONTENT = randomBytes(100);
 
     private final MisbehavingSnapshotStore unruled = new MisbehavingSnapshotStore();
     private final CheckedSnapshotStore store = new CheckedSnapshotStore(unruled);

@@ -1,6 +1,6 @@
 package io.balsa.raft.testkit.contract;
 
-import static io.balsa.raft.testkit.contract.ExampleEntries.noise;
+import static io.balsa.raft.testkit.contract.ExampleEntries.randomBytes;
 import static io.balsa.raft.testkit.contract.SnapshotStoreFixture.checksum;
 import static io.balsa.raft.testkit.contract.SnapshotWorkload.CONTENT_BYTES;
 import static io.balsa.raft.testkit.contract.SnapshotWorkload.id;
@@ -35,7 +35,7 @@ class DiskSnapshotsTest {
 
     @Test
     void losesOnlyTheLastOfALongTransferWhenThePowerFails() throws IOException {
-        var content = noise(50 << 20);
+        var content = randomBytes(50 << 20);
         var metadata = metadata(1);
         var id = new SnapshotId(metadata.last(), content.length, checksum(content));
         try (var store = DiskSnapshots.open(disk)) {
@@ -85,7 +85,7 @@ class DiskSnapshotsTest {
 
     @Test
     void reportsEveryFlippedBit() throws IOException {
-        var content = noise(300);
+        var content = randomBytes(300);
         try (var store = DiskSnapshots.open(disk);
                 var draft = store.begin(metadata(1))) {
             draft.stream().write(content, 0, 200);
@@ -141,7 +141,7 @@ class DiskSnapshotsTest {
     }
 
     @Test
-    void receivesAgainWhatRottedMeanwhile() throws IOException {
+    void receivesAgainWhatWasCorruptedMeanwhile() throws IOException {
         try (var store = DiskSnapshots.open(disk)) {
             life.receive(store, 3, CONTENT_BYTES - 1);
         }

@@ -41,7 +41,7 @@ class WaitsInSimulationTest {
                 new RaftSetup.Environment(
                         process,
                         new MemoryLog(),
-                        new Nobody(),
+                        new NoopTransport(),
                         new SplittableRandom(1),
                         Observer.NONE);
         var alone = Membership.ofVoters(new TreeMap<>(Map.of(one, "nowhere")));
@@ -60,7 +60,7 @@ class WaitsInSimulationTest {
         assertThat(seen.getLast()).isEqualTo(2);
     }
 
-    private static final class Nobody implements Transport {
+    private static final class NoopTransport implements Transport {
         @Override
         public Link join(GroupId group, Receiver receiver) {
             return new Link() {

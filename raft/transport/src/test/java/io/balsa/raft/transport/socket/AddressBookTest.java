@@ -71,7 +71,7 @@ class AddressBookTest {
     }
 
     @Test
-    void keepsTheConfigurationForAGroupThatKnowsNobodyYet() {
+    void keepsTheConfigurationForAGroupWithoutKnownMembers() {
         book.configure(Map.of(TWO, at(2)));
         book.join(GroupId.FIRST);
         book.join(OTHER);

@@ -53,7 +53,7 @@ class FlushSchedulerTest {
     }
 
     @Test
-    void asksForOneTaskAtATime() {
+    void schedulesOneTaskAtATime() {
         flushScheduler.add(flush("one"));
         flushScheduler.add(flush("two"));
 

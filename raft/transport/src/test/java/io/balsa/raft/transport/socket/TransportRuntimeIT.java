@@ -61,27 +61,27 @@ class TransportRuntimeIT {
     }
 
     @Test
-    void runsAgainOnceTheTimeAskedForHasCome() throws InterruptedException {
+    void runsAgainAtTheRequestedTime() throws InterruptedException {
         var again = new CountDownLatch(2);
-        var askedFor = new AtomicReference<@Nullable Long>();
-        var cameAt = new AtomicReference<@Nullable Long>();
+        var requestedTime = new AtomicReference<@Nullable Long>();
+        var ranAt = new AtomicReference<@Nullable Long>();
         var lane = new AtomicReference<Lane>();
         lane.set(
                 runtime.nonBlockingLane(
                         "quick",
                         () -> {
-                            if (askedFor.get() == null) {
+                            if (requestedTime.get() == null) {
                                 var wanted = runtime.now() + 20_000_000;
-                                askedFor.set(wanted);
+                                requestedTime.set(wanted);
                                 lane.get().wakeAt(wanted);
                             } else {
-                                cameAt.compareAndSet(null, runtime.now());
+                                ranAt.compareAndSet(null, runtime.now());
                             }
                             again.countDown();
                         }));
         lane.get().wake();
         again.await();
-        assertThat(cameAt.get()).isGreaterThanOrEqualTo(requireNonNull(askedFor.get()));
+        assertThat(ranAt.get()).isGreaterThanOrEqualTo(requireNonNull(requestedTime.get()));
     }
 
     /// Otherwise a busy member would not read its peers' responses, and would consider them dead.

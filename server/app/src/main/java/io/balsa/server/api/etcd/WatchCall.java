@@ -38,8 +38,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// While a client does not read responses, the server does not read its requests. So the memory for
 /// a slow client is limited.
 final class WatchCall implements WatchClient {
-    /// A larger request counts as memory of its stream until the next one arrives.
-    private static final int FREE_BYTES = 1 << 10;
+    /// A larger request is charged to its stream's memory budget until the next one arrives.
+    private static final int UNCHARGED_BYTES = 1 << 10;
 
     /// The smallest possible key.
     private static final Bytes FIRST_KEY = Bytes.owning(new byte[1]);
@@ -220,7 +220,7 @@ final class WatchCall implements WatchClient {
         @Override
         public void onMessage(EncodedRequest<WatchRequest> message) {
             isCreating = false;
-            if (!caller.memory().stayOpen(message.size() > FREE_BYTES ? message.size() : 0)) {
+            if (!caller.memory().stayOpen(message.size() > UNCHARGED_BYTES ? message.size() : 0)) {
                 onFailure(
                         RequestFailure.dropped(
                                 FailureCategory.OVERLOADED,

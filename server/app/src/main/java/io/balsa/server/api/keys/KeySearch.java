@@ -41,8 +41,8 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
         var fields = Json.fields(request.body());
         var prefix = bytes(fields, "prefix");
         var from = bytes(fields, "from");
-        var wanted =
-                new Wanted(
+        var criteria =
+                new Criteria(
                         prefix.size(),
                         new SubstringSearch(bytes(fields, "text").array()),
                         fields.flag("values", false));
@@ -55,7 +55,7 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
                                 call,
                                 requirement,
                                 keyValues -> {
-                                    var search = new Search(wanted);
+                                    var search = new Search(criteria);
                                     keyValues.scan(rest, search);
                                     return search.response();
                                 }))
@@ -73,7 +73,7 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
         }
     }
 
-    private record Wanted(int prefixBytes, SubstringSearch text, boolean isInValues) {
+    private record Criteria(int prefixBytes, SubstringSearch text, boolean isInValues) {
         boolean matches(KeyValue keyValue) {
             return text.occursIn(keyValue.key().array(), prefixBytes)
                     || (isInValues && text.occursIn(keyValue.value().array(), 0));
@@ -86,15 +86,15 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
 
     /// One request's part of a search.
     private static final class Search implements OrderedKeyValues.Visitor {
-        private final Wanted wanted;
+        private final Criteria criteria;
         private final List<KeyValue> found = new ArrayList<>();
         private long foundBytes;
         private long seen;
         private long bytes;
         private @Nullable Bytes next;
 
-        Search(Wanted wanted) {
-            this.wanted = wanted;
+        Search(Criteria criteria) {
+            this.criteria = criteria;
         }
 
         @Override
@@ -104,8 +104,8 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
                 return false;
             }
             seen++;
-            bytes += wanted.cost(keyValue);
-            if (wanted.matches(keyValue)) {
+            bytes += criteria.cost(keyValue);
+            if (criteria.matches(keyValue)) {
                 found.add(keyValue.withoutValue());
                 foundBytes += keyValue.key().size();
             }

@@ -120,7 +120,7 @@ public final class Json {
     /// The parser's message, without its remark on where an unfinished object began.
     private static String reason(JsonProcessingException broken) {
         var message = String.valueOf(broken.getOriginalMessage());
-        var aside = message.indexOf(" (start marker");
-        return aside < 0 ? message : message.substring(0, aside);
+        var detailStart = message.indexOf(" (start marker");
+        return detailStart < 0 ? message : message.substring(0, detailStart);
     }
 }

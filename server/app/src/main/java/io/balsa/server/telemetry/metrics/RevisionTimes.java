@@ -24,9 +24,9 @@ public final class RevisionTimes {
 
     /// A sampled store revision, with times in Unix milliseconds.
     ///
-    /// @param made the revision existed by this time
+    /// @param existedAt the revision existed by this time
     /// @param latest it was still the latest revision at this time
-    private record Sample(long revision, long made, long latest) {}
+    private record Sample(long revision, long existedAt, long latest) {}
 
     /// The interval in which a revision was created, in Unix milliseconds.
     ///
@@ -58,7 +58,7 @@ public final class RevisionTimes {
     synchronized void add(long revision, long requestedAt, long respondedAt) {
         var last = samples.isEmpty() ? null : samples.getLast();
         if (last != null && last.revision >= revision) {
-            samples.set(samples.size() - 1, new Sample(last.revision, last.made, requestedAt));
+            samples.set(samples.size() - 1, new Sample(last.revision, last.existedAt, requestedAt));
             return;
         }
         samples.add(new Sample(revision, respondedAt, requestedAt));
@@ -70,12 +70,12 @@ public final class RevisionTimes {
     /// Drops the sample whose loss widens an interval the least, relative to its age. The first
     /// sample stays, because it marks where the records begin.
     private void dropOne() {
-        var now = samples.getLast().made;
+        var now = samples.getLast().existedAt;
         var chosen = 1;
         var least = Double.MAX_VALUE;
         for (var at = 1; at < samples.size() - 1; at++) {
-            var span = samples.get(at + 1).made - samples.get(at - 1).latest;
-            var loss = span / (1.0 + now - samples.get(at).made);
+            var span = samples.get(at + 1).existedAt - samples.get(at - 1).latest;
+            var loss = span / (1.0 + now - samples.get(at).existedAt);
             if (loss < least) {
                 chosen = at;
                 least = loss;
@@ -89,7 +89,7 @@ public final class RevisionTimes {
         var after = 0L;
         for (var sample : samples) {
             if (sample.revision >= revision) {
-                return new Span(after, sample.made);
+                return new Span(after, sample.existedAt);
             }
             after = sample.latest;
         }

@@ -154,8 +154,8 @@ class EtcdAuthIT {
     @Test
     void aWatchEndsWhenItsUserMayNotReadItsKeysAnyMore() throws Exception {
         var servers = members.three();
-        try (var nobody = client(servers)) {
-            addUsers(nobody);
+        try (var anonymous = client(servers)) {
+            addUsers(anonymous);
         }
         try (var ann = client(servers.subList(0, 1), "ann", "word");
                 var root = client(servers.subList(1, 2), "root", "secret")) {
@@ -199,8 +199,8 @@ class EtcdAuthIT {
     @Test
     void usersCannotSeeOrRevokeTheLeasesOfOthers() throws Exception {
         var server = members.alone();
-        try (var nobody = client(List.of(server))) {
-            addUsers(nobody);
+        try (var anonymous = client(List.of(server))) {
+            addUsers(anonymous);
         }
         try (var ann = client(List.of(server), "ann", "word");
                 var root = client(List.of(server), "root", "secret")) {
@@ -227,8 +227,8 @@ class EtcdAuthIT {
     @Test
     void clusterWideOperationsRequireRoot() throws Exception {
         var server = members.alone();
-        try (var nobody = client(List.of(server))) {
-            addUsers(nobody);
+        try (var anonymous = client(List.of(server))) {
+            addUsers(anonymous);
         }
         var compaction = CompactionRequest.newBuilder().setRevision(1).build();
         var kv = KVGrpc.newBlockingStub(channel(server));
@@ -260,8 +260,8 @@ class EtcdAuthIT {
     @Test
     void aPasswordChangeInvalidatesTokens() throws Exception {
         var server = members.alone();
-        try (var nobody = client(List.of(server))) {
-            addUsers(nobody);
+        try (var anonymous = client(List.of(server))) {
+            addUsers(anonymous);
         }
         var kv = KVGrpc.newBlockingStub(channel(server));
         var range = RangeRequest.newBuilder().setKey(copyFromUtf8("a")).build();
@@ -286,8 +286,8 @@ class EtcdAuthIT {
     @Test
     void theSameRulesHoldOverHttp() throws Exception {
         var server = members.alone();
-        try (var nobody = client(List.of(server))) {
-            addUsers(nobody);
+        try (var anonymous = client(List.of(server))) {
+            addUsers(anonymous);
         }
         var login = "{\"name\":\"ann\",\"password\":\"word\"}";
         var reply = post(server, "/v3/auth/authenticate", login, "");
@@ -330,9 +330,9 @@ class EtcdAuthIT {
                         .authStatus(AuthStatusRequest.getDefaultInstance());
         assertThat(status.getEnabled()).isTrue();
         try (var root = client(List.of(server), "root", "secret");
-                var nobody = client(List.of(server))) {
+                var anonymous = client(List.of(server))) {
             get(root.getAuthClient().authDisable());
-            get(nobody.getKVClient().put(bytes("b"), bytes("x")));
+            get(anonymous.getKVClient().put(bytes("b"), bytes("x")));
         }
     }
 

@@ -63,7 +63,7 @@ class EtcdElectionIT {
     }
 
     @Test
-    void theLeaderChangesItsValueAndNobodyElseCan() throws Exception {
+    void onlyTheLeaderCanChangeItsValue() throws Exception {
         var server = members.alone();
         grant(server, 1);
         var leader = get(campaign(server, 1, "old")).getLeader();

@@ -52,7 +52,7 @@ class EtcdLeaseIT {
     private final Map<Server, ManagedChannel> channels = new HashMap<>();
 
     @Test
-    void deletesTheKeysOfALeaseThatNobodyRenews() throws Exception {
+    void deletesTheKeysOfALeaseThatIsNotRenewed() throws Exception {
         var server = members.alone(TestMembers.LONGER_LEASES);
         var granted = grant(server, 1, 0);
         put(server, "a", granted.getID());

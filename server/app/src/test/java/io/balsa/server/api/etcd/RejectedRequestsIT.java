@@ -43,7 +43,7 @@ class RejectedRequestsIT {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
-    void getEtcdsErrorsAndLeaveNoEntryInTheLog() throws Exception {
+    void failWithEtcdsErrorsAndLeaveNoLogEntry() throws Exception {
         var server = members.alone();
         var channel = members.channel(server);
         var kv = KVGrpc.newBlockingStub(channel);
@@ -142,7 +142,7 @@ class RejectedRequestsIT {
         var unknownKey = PUT.toBuilder().setIgnoreValue(true).build();
         var future = RangeRequest.newBuilder().setKey(copyFromUtf8("b")).setRevision(1_000);
         var revoke = LeaseRevokeRequest.newBuilder().setID(8).build();
-        var nobody = AuthUserDeleteRequest.newBuilder().setName("nobody").build();
+        var unknownUser = AuthUserDeleteRequest.newBuilder().setName("nobody").build();
 
         assertRejected("requested lease not found", () -> kv.put(unknownLease));
         assertRejected("key not found", () -> kv.put(unknownKey));
@@ -156,7 +156,8 @@ class RejectedRequestsIT {
                 "requested lease not found",
                 () -> LeaseGrpc.newBlockingStub(channel).leaseRevoke(revoke));
         assertRejected(
-                "user name not found", () -> AuthGrpc.newBlockingStub(channel).userDelete(nobody));
+                "user name not found",
+                () -> AuthGrpc.newBlockingStub(channel).userDelete(unknownUser));
     }
 
     /// A transaction with a good put, and then this.

@@ -34,7 +34,7 @@ class WatchedMembersIT {
     /// log.
     @Test
     void aSnapshotThatIsInstalledUnderAWatchShowsAllOfItsHistory() throws Exception {
-        var both = founderAndPartitionedLearner();
+        var both = leaderAndPartitionedLearner();
         var kv = kv(both.getFirst());
         put(kv, 5);
         try (var watches = new WatchReader(members.channel(both.get(1)))) {
@@ -52,7 +52,7 @@ class WatchedMembersIT {
 
     @Test
     void aSnapshotWithoutTheNextChangesEndsAWatch() throws Exception {
-        var both = founderAndPartitionedLearner();
+        var both = leaderAndPartitionedLearner();
         var kv = kv(both.getFirst());
         put(kv, 5);
         var _ = kv.compact(CompactionRequest.newBuilder().setRevision(4).build());
@@ -96,7 +96,7 @@ class WatchedMembersIT {
     }
 
     /// The only voter of a cluster, and a learner that caught up once and is now partitioned.
-    private List<Server> founderAndPartitionedLearner() throws Exception {
+    private List<Server> leaderAndPartitionedLearner() throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(each -> {
             each.put("cluster.bootstrap", "false");

@@ -28,8 +28,8 @@ class GatewayIT {
     void putsAndGetsWithBase64AndNumbersAsText() throws Exception {
         var server = members.alone();
 
-        var put = ask(server, "kv/put", "{'key':'Zm9v','value':'YmFy'}");
-        var range = ask(server, "kv/range", "{'key':'Zm9v'}");
+        var put = postJson(server, "kv/put", "{'key':'Zm9v','value':'YmFy'}");
+        var range = postJson(server, "kv/range", "{'key':'Zm9v'}");
 
         assertThat(put.at("/header/revision").textValue()).isEqualTo("2");
         assertThat(range.at("/kvs").toString().replace('"', '\''))
@@ -44,7 +44,7 @@ class GatewayIT {
     void takesEveryFormOfNamesNumbersEnumsAndBase64() throws Exception {
         var server = members.alone();
         for (var key : new String[] {"a", "b", "c"}) {
-            ask(server, "kv/put", "{'key':'%s'}".formatted(base64(key)));
+            postJson(server, "kv/put", "{'key':'%s'}".formatted(base64(key)));
         }
 
         for (var form :
@@ -53,11 +53,12 @@ class GatewayIT {
                     "{'key':'YQ','rangeEnd':'ZA','limit':'1','sortOrder':2,'sort_target':0}",
                     "{'x':[{}],'key':'YQ==','range_end':'_w','limit':1,'sort_order':2,'y':null}"
                 }) {
-            var range = ask(server, "kv/range", form);
+            var range = postJson(server, "kv/range", form);
             assertThat(range.at("/kvs/0/key").textValue()).as(form).isEqualTo(base64("c"));
             assertThat(range.at("/more").booleanValue()).as(form).isTrue();
         }
-        assertThat(ask(server, "kv/range", "{'key':'YQ==','revision':null}").has("kvs")).isTrue();
+        assertThat(postJson(server, "kv/range", "{'key':'YQ==','revision':null}").has("kvs"))
+                .isTrue();
         assertThat(http.post(server, "/v3beta/kv/range", "{'key':'YQ=='}")).startsWith("200 ");
     }
 
@@ -155,7 +156,7 @@ class GatewayIT {
 
         assertThat(rejected).startsWith("401 ").endsWith(",\"code\":16}");
         assertThat(admitted.body()).contains("member URLs are invalid");
-        assertThat(ask(server, "cluster/member/list", "{}").at("/members/0/ID").textValue())
+        assertThat(postJson(server, "cluster/member/list", "{}").at("/members/0/ID").textValue())
                 .isEqualTo("1");
     }
 
@@ -165,13 +166,13 @@ class GatewayIT {
 
         var version = http.json(server, "/version");
 
-        var number = ask(server, "maintenance/status", "").get("version").textValue();
+        var number = postJson(server, "maintenance/status", "").get("version").textValue();
         assertThat(number).matches("3\\.[0-9]+\\.[0-9]+");
         assertThat(version.get("etcdserver").textValue()).isEqualTo(number);
         assertThat(version.get("etcdcluster").textValue()).isEqualTo(number);
     }
 
-    private JsonNode ask(Server server, String path, String body) throws Exception {
+    private JsonNode postJson(Server server, String path, String body) throws Exception {
         return http.postJson(server, "/v3/" + path, body);
     }
 

@@ -44,8 +44,8 @@ class MutatedRequestsTest {
 
     private final SplittableRandom random = new SplittableRandom(1);
 
-    private String mutated(String sound) {
-        var text = new StringBuilder(sound);
+    private String mutated(String valid) {
+        var text = new StringBuilder(valid);
         for (var i = random.nextInt(1, 4); i > 0; i--) {
             var from = random.nextInt(text.length());
             var to = Math.min(text.length(), from + random.nextInt(random.nextBoolean() ? 3 : 30));

@@ -24,21 +24,21 @@ class HttpRoutesTest {
 
     @Test
     void findsTheRouteByMethodAndPath() {
-        assertThat(ask(HttpMethod.GET, "/")).isEqualTo("200 root");
-        assertThat(ask(HttpMethod.DELETE, "/kv/a")).isEqualTo("200 gone");
-        assertThat(ask(HttpMethod.POST, "/kv/write")).isEqualTo("200 written");
+        assertThat(dispatch(HttpMethod.GET, "/")).isEqualTo("200 root");
+        assertThat(dispatch(HttpMethod.DELETE, "/kv/a")).isEqualTo("200 gone");
+        assertThat(dispatch(HttpMethod.POST, "/kv/write")).isEqualTo("200 written");
     }
 
     @Test
     void decodesPathVariables() {
-        assertThat(ask(HttpMethod.GET, "/kv/a%2Fb+c%20%C3%A4")).isEqualTo("200 a/b+c ä");
-        assertThat(ask(HttpMethod.GET, "/kv/")).isEqualTo("200 ");
+        assertThat(dispatch(HttpMethod.GET, "/kv/a%2Fb+c%20%C3%A4")).isEqualTo("200 a/b+c ä");
+        assertThat(dispatch(HttpMethod.GET, "/kv/")).isEqualTo("200 ");
     }
 
     @Test
     void rejectsAnUnknownPathWith404() {
-        assertThat(ask(HttpMethod.GET, "/kv")).startsWith("404");
-        assertThat(ask(HttpMethod.GET, "/kv/a/b")).startsWith("404");
+        assertThat(dispatch(HttpMethod.GET, "/kv")).startsWith("404");
+        assertThat(dispatch(HttpMethod.GET, "/kv/a/b")).startsWith("404");
     }
 
     @Test
@@ -78,7 +78,7 @@ class HttpRoutesTest {
                 .isEqualTo("{\"error\":\"no \\\"key\\\" in a\\\\b\\u000a\"}");
     }
 
-    private String ask(HttpMethod method, String target) {
+    private String dispatch(HttpMethod method, String target) {
         var response = routes.handle(request(method, target)).toCompletableFuture().join();
         return response.status() + " " + StandardCharsets.UTF_8.decode(response.body().duplicate());
     }

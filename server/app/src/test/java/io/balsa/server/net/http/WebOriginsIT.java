@@ -45,7 +45,7 @@ class WebOriginsIT {
     }
 
     @Test
-    void letsEveryPageUseThemIfToldSo() throws Exception {
+    void allowsEveryOriginIfConfigured() throws Exception {
         var server = members.alone(Map.of("http.cors_origins", "*"));
 
         assertThat(post(server, "https://c.example").headers().firstValue(ALLOW_ORIGIN))

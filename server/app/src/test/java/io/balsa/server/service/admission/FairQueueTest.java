@@ -61,7 +61,7 @@ class FairQueueTest {
     }
 
     @Test
-    void anOwnerAtItsLimitDelaysNobodyElse() {
+    void anOwnerAtItsLimitDelaysNoOtherOwner() {
         submit(queue(100, 2, 100), "a1 a1 a1 a2 b1");
 
         assertThat(served).containsExactly("a1", "a1", "b1");

@@ -55,7 +55,7 @@ class PasswordsTest {
     /// Otherwise an attacker could skip the hash: a password that is not accepted immediately is
     /// wrong.
     @Test
-    void theRightPasswordIsTreatedLikeAnyOtherWhileSomebodyGuesses() {
+    void throttlesTheRightPasswordTooDuringPasswordGuessing() {
         var hash = loggedIn("root", "secret");
         IntStream.range(0, 2_000).forEach(guess -> guess("secret" + guess, hash));
 

@@ -185,7 +185,7 @@ class EveryEndpointIT {
     }
 
     /// A member that has not caught up cannot know who may do what.
-    private void admitsNobody(Server server, Map<String, String> tokens) {
+    private void rejectsEveryClient(Server server, Map<String, String> tokens) {
         var before = server.state().membership();
         assertThat(
                         violations(
@@ -232,7 +232,7 @@ class EveryEndpointIT {
         var tokens = prepare(servers.getFirst());
         servers.forEach(Server::closeWithoutTransfer);
 
-        admitsNobody(members.start(settings.getFirst()), tokens);
+        rejectsEveryClient(members.start(settings.getFirst()), tokens);
     }
 
     @Test
@@ -241,7 +241,8 @@ class EveryEndpointIT {
         var tokens = prepare(bootstrapper);
         var address = "127.0.0.1:" + FreePorts.choose(1).getFirst();
 
-        admitsNobody(members.start(members.joining(2, address, List.of(bootstrapper))), tokens);
+        rejectsEveryClient(
+                members.start(members.joining(2, address, List.of(bootstrapper))), tokens);
     }
 
     /// One other member is left, so there is no leader that could tell it anything.
@@ -255,7 +256,7 @@ class EveryEndpointIT {
         var wiped = members.start(settings.getLast());
         TestMembers.await(() -> wiped.counters().of(RaftCounter.MESSAGES_RECEIVED) > 0);
 
-        admitsNobody(wiped, tokens);
+        rejectsEveryClient(wiped, tokens);
     }
 
     @Test

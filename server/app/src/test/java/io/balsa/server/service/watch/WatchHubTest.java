@@ -42,13 +42,13 @@ class WatchHubTest {
         return new WatchHub(log, (_, _) -> new byte[0], limits, () -> now.addAndGet(stepNanos), 1);
     }
 
-    private WeakReference<WatchClient> openForSomebody() {
-        var somebody = new RecordingClient();
-        hub.open(somebody, "somebody", "connection", _ -> null)
+    private WeakReference<WatchClient> openForOtherOwner() {
+        var otherClient = new RecordingClient();
+        hub.open(otherClient, "other-owner", "connection", _ -> null)
                 .create(
                         new WatchOptions(KeyRange.ALL, 0, Filter.EVERYTHING, false, false, false),
                         1);
-        return new WeakReference<>(somebody);
+        return new WeakReference<>(otherClient);
     }
 
     /// A removed member may run for days while clients keep retrying it.
@@ -56,11 +56,11 @@ class WatchHubTest {
     void retainsNothingForClientsThatArriveAfterClose() {
         hub.close();
 
-        var somebody = openForSomebody();
+        var otherClient = openForOtherOwner();
 
         TestMembers.await(() -> {
             System.gc();
-            return somebody.get() == null;
+            return otherClient.get() == null;
         });
     }
 

@@ -21,7 +21,7 @@ class NonBlockingAppenderTest {
     private final NonBlockingAppender appender = new NonBlockingAppender();
 
     @Test
-    void dropsLinesWhileNobodyReadsAndSaysLaterHowMany() throws Exception {
+    void dropsLinesWhileTheOutputIsBlockedAndReportsHowMany() throws Exception {
         var log = context.getLogger("test");
         start();
         log.info("first");

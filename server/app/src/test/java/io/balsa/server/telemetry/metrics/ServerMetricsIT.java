@@ -202,14 +202,14 @@ class ServerMetricsIT {
 
         first.close();
 
-        TestMembers.await(() -> isLedAnew(latest));
+        TestMembers.await(() -> hasNewLeader(latest));
         var granted =
                 value(servers.get(1), "raft_vote_requests_total", "granted=\"true\"")
                         + value(latest, "raft_vote_requests_total", "granted=\"true\"");
         assertThat(granted).isPositive();
     }
 
-    private static boolean isLedAnew(Server server) {
+    private static boolean hasNewLeader(Server server) {
         var leader = server.state().leader();
         return leader != null && leader.value() != 1;
     }

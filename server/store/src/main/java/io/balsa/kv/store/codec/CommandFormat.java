@@ -153,9 +153,9 @@ public final class CommandFormat {
 
     private static void write(CommandWriter writer, Command command) {
         writer.octet(VERSION);
-        if (command instanceof OnBehalfOf(var principal, var wanted)) {
+        if (command instanceof OnBehalfOf(var principal, var wrapped)) {
             write(writer, principal);
-            writeBody(writer, wanted);
+            writeBody(writer, wrapped);
         } else {
             writeBody(writer, command);
         }

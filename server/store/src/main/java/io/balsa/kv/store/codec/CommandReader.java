@@ -288,9 +288,9 @@ public final class CommandReader {
         return source.get() & 0xff;
     }
 
-    static <E> E one(List<E> numbered, int number) throws MalformedCommandException {
-        require(number < numbered.size());
-        return numbered.get(number);
+    static <E> E one(List<E> constants, int number) throws MalformedCommandException {
+        require(number < constants.size());
+        return constants.get(number);
     }
 
     private static void require(boolean condition) throws MalformedCommandException {

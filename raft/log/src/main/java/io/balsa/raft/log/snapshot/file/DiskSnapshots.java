@@ -115,7 +115,7 @@ public final class DiskSnapshots implements SnapshotStore {
         disk.delete(DRAFT);
         var store = new DiskSnapshots(disk, List.copyOf(latest), merged);
         store.deleteOlder();
-        store.deleteUselessPartial();
+        store.deleteObsoletePartial();
         return store;
     }
 
@@ -135,19 +135,19 @@ public final class DiskSnapshots implements SnapshotStore {
         QuarantinedFiles.quarantine(disk, name -> name.endsWith(BASE) || name.endsWith(DELTA));
     }
 
-    private void deleteUselessPartial() throws IOException {
+    private void deleteObsoletePartial() throws IOException {
         var present = latest();
         if (present == null || !disk.exists(PARTIAL)) {
             return;
         }
-        boolean isUseless;
+        boolean isObsolete;
         try (var file = disk.open(PARTIAL)) {
             var metadata = SnapshotHeader.decoded(SnapshotHeader.read(file), PARTIAL).metadata();
-            isUseless = !SnapshotRules.isNewer(metadata, present);
+            isObsolete = !SnapshotRules.isNewer(metadata, present);
         } catch (CorruptSnapshotException _) {
-            isUseless = true;
+            isObsolete = true;
         }
-        if (isUseless) {
+        if (isObsolete) {
             disk.delete(PARTIAL);
         }
     }

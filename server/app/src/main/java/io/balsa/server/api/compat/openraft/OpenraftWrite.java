@@ -31,7 +31,7 @@ record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
 
     private static final int SMALL_CHARACTERS_MAX = 16 << 10;
 
-    private record Wanted(Operation command, String value) {}
+    private record ParsedWrite(Operation command, String value) {}
 
     @Override
     public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
@@ -43,7 +43,7 @@ record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
                         reply -> reply.isSmall() && wanted.value.length() <= SMALL_CHARACTERS_MAX);
     }
 
-    private static Wanted wanted(HttpRequest request) throws BadRequest {
+    private static ParsedWrite wanted(HttpRequest request) throws BadRequest {
         var fields = Json.fields(request.body());
         var isSet = fields.has("Set");
         var name = isSet ? "Set" : "CompareAndSet";
@@ -54,19 +54,20 @@ record OpenraftWrite(StoreRequests requests) implements HttpApi.Route {
         return isSet ? set(new JsonFields(inner)) : compareAndSet(new JsonFields(inner));
     }
 
-    private static Wanted set(JsonFields fields) throws BadRequest {
+    private static ParsedWrite set(JsonFields fields) throws BadRequest {
         var key = fields.bytes("key");
         var value = fields.bytes("value");
         fields.finish();
-        return new Wanted(new Operation.Put(key, value, false), value.text());
+        return new ParsedWrite(new Operation.Put(key, value, false), value.text());
     }
 
-    private static Wanted compareAndSet(JsonFields fields) throws BadRequest {
+    private static ParsedWrite compareAndSet(JsonFields fields) throws BadRequest {
         var key = fields.bytes("key");
         var value = fields.bytes("value");
         var expected = Compare.unchangedSince(key, fields.number("expected_version"));
         fields.finish();
-        return new Wanted(Operation.Txn.compareAndSet(List.of(expected), key, value), value.text());
+        return new ParsedWrite(
+                Operation.Txn.compareAndSet(List.of(expected), key, value), value.text());
     }
 
     private HttpResponse render(StoreResult reply, String value) {
