@@ -209,7 +209,7 @@ public final class Server implements AutoCloseable {
                     "leadership transfer failed: {}",
                     requireNonNullElse(failure.getCause(), failure).getMessage());
         } catch (TimeoutException _) {
-            LOG.info("leadership transfer did not complete within" + " raft.transfer_timeout_ms");
+            LOG.info("leadership transfer did not complete within raft.transfer_timeout_ms");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -29,7 +29,7 @@ public record MemberAddresses(SortedMap<MemberId, PeerAddress> addresses) {
             var parts = entry.strip().split("=", 2);
             if (parts.length != 2) {
                 throw new IllegalArgumentException(
-                        ("invalid member \"%s\": expected id=host:port, as in 1=10.0.0.1:7001")
+                        "invalid member \"%s\": expected id=host:port, as in 1=10.0.0.1:7001"
                                 .formatted(entry));
             }
             if (addresses.put(id(parts[0]), PeerAddress.parse(parts[1])) != null) {

@@ -76,7 +76,7 @@ public final class ConfigReader {
                             + " specify another file";
             throw new ConfigException(List.of(new ConfigProblem(file.toString(), why)));
         } catch (AccessDeniedException _) {
-            var why = "permission denied; make it readable by the user that runs this" + " process";
+            var why = "permission denied; make it readable by the user that runs this process";
             throw new ConfigException(List.of(new ConfigProblem(file.toString(), why)));
         } catch (IOException unreadable) {
             var why =
@@ -220,7 +220,7 @@ public final class ConfigReader {
             } else if (!origin.isBlank()) {
                 settings.addError(
                         key,
-                        ("%s must list origins such as https://example.com, or *, not" + " \"%s\"")
+                        "%s must list origins such as https://example.com, or *, not \"%s\""
                                 .formatted(key, origin.strip()));
             }
         }
@@ -241,7 +241,7 @@ public final class ConfigReader {
         if (closer == 0 && settings.has("http.port") && listen.port() != port) {
             settings.addError(
                     "http.port",
-                    ("http.port is %d, but http.listen_addr is %s: set only one of" + " them")
+                    "http.port is %d, but http.listen_addr is %s: set only one of them"
                             .formatted(port, listen));
         }
         var address = closer > 0 ? listen.withPort(port) : listen;

@@ -80,7 +80,7 @@ final class PeerListReader {
             } catch (IllegalArgumentException _) {
                 settings.addError(
                         KEY,
-                        ("invalid peer \"%s\": expected id=host:port, as in" + " 2=127.0.0.1:22380")
+                        "invalid peer \"%s\": expected id=host:port, as in 2=127.0.0.1:22380"
                                 .formatted(item));
             }
         }
@@ -125,7 +125,7 @@ final class PeerListReader {
         if (!peers.isEmpty() && (address.port() == 0 || address.isWildcard())) {
             settings.addError(
                     "node.advertise_addr",
-                    ("node.advertise_addr must be an address that peers can connect" + " to: %s is")
+                    "node.advertise_addr must be an address that peers can connect to: %s is"
                                     .formatted(address)
                             + " not");
         }

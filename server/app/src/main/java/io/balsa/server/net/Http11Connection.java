@@ -452,7 +452,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         if (!decoder.isWithinRequest()) {
             context.close();
         } else {
-            var why = "the request did not arrive completely within" + " limits.request_timeout_ms";
+            var why = "the request did not arrive completely within limits.request_timeout_ms";
             reject(context, HttpResponse.error(408, why));
         }
     }

@@ -219,7 +219,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
         }
 
         private String tooManyMessage() {
-            return ("too many connections, limits.connections_max is %d: use another" + " member")
+            return "too many connections, limits.connections_max is %d: use another member"
                     .formatted(limits.connectionsMax());
         }
     }

@@ -41,7 +41,7 @@ public final class StartupWarnings {
         var idle = config.storage().unusedKeys();
         if (!idle.isEmpty()) {
             LOG.info(
-                    "these settings have no effect with the configured storage" + " engine: {}",
+                    "these settings have no effect with the configured storage engine: {}",
                     String.join(", ", idle));
         }
         if (node.state().membership().isEmpty() && config.cluster().peers().isEmpty()) {

@@ -90,7 +90,7 @@ class SecurityTest {
     void rejectsAWeakSecret() throws Exception {
         Files.writeString(directory.resolve("secret"), "balsa\n");
 
-        expect("contains no valid shared secret: it must be 16 to 1024" + " visible characters");
+        expect("contains no valid shared secret: it must be 16 to 1024 visible characters");
     }
 
     @Test

@@ -130,7 +130,7 @@ final class ConsoleMeasurement {
             closed += isOpen ? 0 : used;
         }
         System.out.println(
-                ("member CPU: %.2f %% of a core with an open overview, %.2f %%" + " without")
+                "member CPU: %.2f %% of a core with an open overview, %.2f %% without"
                         .formatted(open, closed));
     }
 

@@ -40,7 +40,7 @@ record PlantedBug(String name, Path file, List<Change> changes, long seed) {
             var place = text.indexOf(change.right);
             if (place < 0 || text.indexOf(change.right, place + 1) >= 0) {
                 throw new IllegalStateException(
-                        ("update the planted bug '%s': %s does not contain exactly one" + " «%s»")
+                        "update the planted bug '%s': %s does not contain exactly one «%s»"
                                 .formatted(name, file, change.right));
             }
             text = text.replace(change.right, change.wrong);

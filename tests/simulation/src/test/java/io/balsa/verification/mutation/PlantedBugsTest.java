@@ -67,7 +67,7 @@ class PlantedBugsTest {
                 "entries are acknowledged before they are durable",
                 "Outbox",
                 new Change(
-                        "ballotIsDurable && message.matched() <=" + " state.durability().index()",
+                        "ballotIsDurable && message.matched() <= state.durability().index()",
                         "ballotIsDurable")),
         PlantedBug.inNode(
                 "the disk lane reports before it writes",

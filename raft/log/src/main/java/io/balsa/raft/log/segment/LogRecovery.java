@@ -158,7 +158,7 @@ final class LogRecovery {
                 || entry.index() != terms.base().index()
                 || (!terms.list().isEmpty() && entry.term() > terms.list().getFirst().term())) {
             throw scan.corruption(
-                    ("the log begins after %s here, but after %s according to its base" + " file")
+                    "the log begins after %s here, but after %s according to its base file"
                             .formatted(terms.base(), base.entry()));
         }
         terms.setBase(entry);

@@ -133,7 +133,7 @@ final class SegmentScan {
     private void classifyMissingMark(int offset) throws IOException {
         if (!window.isEmpty(offset, Math.min(nextSector(offset), segment.bytes()))) {
             throw corruption(
-                    "a frame marker is missing although the rest of its sector is" + " present");
+                    "a frame marker is missing although the rest of its sector is present");
         }
         for (var at = offset + SLOT_BYTES; at < contentEnd; at += SLOT_BYTES) {
             var mark = FrameMarker.at(window.slot(at), segment.place(at));

@@ -44,7 +44,7 @@ public final class CheckedSnapshotStore implements SnapshotStore {
         check(
                 metadata.last().index() > 0
                         && metadata.membership().index() <= metadata.last().index(),
-                "a snapshot covers at least one entry, including that of its" + " membership",
+                "a snapshot covers at least one entry, including that of its membership",
                 () ->
                         "%s with the membership of %s"
                                 .formatted(metadata.last(), metadata.membership().id()));

@@ -17,7 +17,7 @@ public record SnapshotId(long after, EntryId last, long bytes, int checksum) {
     public SnapshotId {
         if (after < 0 || last.index() <= after || bytes < 0) {
             throw new IllegalArgumentException(
-                    ("invalid snapshot id: %,d bytes covering the entries from %d to" + " %s")
+                    "invalid snapshot id: %,d bytes covering the entries from %d to %s"
                             .formatted(bytes, after + 1, last));
         }
     }

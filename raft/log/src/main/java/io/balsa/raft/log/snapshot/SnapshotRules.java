@@ -56,7 +56,7 @@ public final class SnapshotRules {
     public static void checkFits(SnapshotId id, long received, int more) {
         if (received + more > id.bytes()) {
             throw new IllegalArgumentException(
-                    ("%,d bytes after the %,d already received exceed the size of" + " snapshot %s")
+                    "%,d bytes after the %,d already received exceed the size of snapshot %s"
                             .formatted(more, received, id));
         }
     }

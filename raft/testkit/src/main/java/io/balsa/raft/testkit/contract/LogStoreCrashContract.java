@@ -149,7 +149,7 @@ public abstract class LogStoreCrashContract {
 
     private static void assertDiskWasFull(int rejections) {
         assertThat(rejections)
-                .as("writes rejected by a full disk: does the store preallocate large" + " files?")
+                .as("writes rejected by a full disk: does the store preallocate large files?")
                 .isPositive();
     }
 

@@ -30,7 +30,7 @@ public final class EqualStates implements Property {
         if (before != null && before.getValue() != digest) {
             throw new Violation(
                     getClass(),
-                    ("%s restored a state from %s that differs from the one after" + " entry %d")
+                    "%s restored a state from %s that differs from the one after entry %d"
                             .formatted(member, snapshot.last(), before.getKey()));
         }
     }

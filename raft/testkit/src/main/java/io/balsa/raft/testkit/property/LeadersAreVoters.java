@@ -58,7 +58,7 @@ public final class LeadersAreVoters implements Property {
             if (2 * voters.stream().filter(supporters::contains).count() <= voters.size()) {
                 throw new Violation(
                         getClass(),
-                        ("%s leads term %d with the votes of %s, which are not a quorum of" + " %s")
+                        "%s leads term %d with the votes of %s, which are not a quorum of %s"
                                 .formatted(leader, term, supporters, effective));
             }
         }

@@ -25,7 +25,7 @@ public final class ReadsSeeAcknowledgedWrites implements Property {
         if (applied < floor) {
             throw new Violation(
                     getClass(),
-                    ("%s serves a read at applied index %d, but %d was already" + " acknowledged")
+                    "%s serves a read at applied index %d, but %d was already acknowledged"
                             .formatted(member, applied, floor));
         }
     }

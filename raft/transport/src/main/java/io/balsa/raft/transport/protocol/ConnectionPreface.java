@@ -116,7 +116,7 @@ public enum ConnectionPreface implements ProtocolDetector {
             return "it speaks HTTP/1, but this is the peer port; clients use the client port";
         }
         if (received.getByte(received.readerIndex()) == TLS_HANDSHAKE) {
-            return "it speaks TLS, but this port does not; compare the members' TLS" + " settings";
+            return "it speaks TLS, but this port does not; compare the members' TLS settings";
         }
         return "it does not speak %s, its first bytes are %s"
                 .formatted(

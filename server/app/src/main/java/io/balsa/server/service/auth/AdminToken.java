@@ -73,7 +73,7 @@ public final class AdminToken implements AutoCloseable {
             if (found.equals(seen) && !found.equals(text)) {
                 text = found;
                 LOG.info(
-                        "reloaded the admin token from {}; the old token is no longer" + " valid",
+                        "reloaded the admin token from {}; the old token is no longer valid",
                         file.path());
             }
             seen = found;

@@ -65,7 +65,7 @@ final class MembershipChanges {
             }
             throw RequestFailure.rejected(
                     FailureCategory.CHANGE_REJECTED,
-                    ("member %s is already a voter at %s; if its address is now %s," + " move it")
+                    "member %s is already a voter at %s; if its address is now %s, move it"
                             .formatted(member, known, learner.address()));
         }
         var add = new MembershipChange.AddLearners(moved, learner.autoPromote());

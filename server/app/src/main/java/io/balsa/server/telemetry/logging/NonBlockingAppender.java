@@ -37,7 +37,7 @@ public final class NonBlockingAppender extends AsyncAppender {
 
     private ILoggingEvent aboutDropped(long lines) {
         var logger = ((LoggerContext) getContext()).getLogger(NonBlockingAppender.class);
-        var message = "dropped {} log lines, because the output was not read fast" + " enough";
+        var message = "dropped {} log lines, because the output was not read fast enough";
         return new LoggingEvent("", logger, Level.WARN, message, null, new Object[] {lines});
     }
 }

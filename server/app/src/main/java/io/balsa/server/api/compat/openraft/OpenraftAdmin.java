@@ -24,7 +24,7 @@ import java.util.TreeMap;
 /// the body.
 record OpenraftAdmin(MembershipRequests changes, LocalMember self) {
     private static final String FIRST_MEMBERS =
-            "the initial members must have the form" + " [[1,\"host:port\"],[2,\"host:port\"]]";
+            "the initial members must have the form [[1,\"host:port\"],[2,\"host:port\"]]";
 
     /// Nothing, `[]` or `{}` for this member alone. For several: `[[1,"host:port"],…]`, or with
     /// `{"raft_addr":"host:port"}` instead of the address.
