@@ -30,8 +30,8 @@ public final class StateRestoration {
             var restored =
                     store.restore(
                             header.revisions(),
-                            Pipeline.of(reader::keyValues),
-                            Pipeline.of(reader::changes));
+                            BackgroundConsumer.of(reader::keyValues),
+                            BackgroundConsumer.of(reader::changes));
             for (var delta = next(reader); delta != null; delta = next(reader)) {
                 redo(restored, reader);
                 restored.compact(delta.revisions());
@@ -55,7 +55,7 @@ public final class StateRestoration {
 
     private static void redo(MvccStore.Restoration store, StateReader reader) throws IOException {
         try {
-            store.redo(Pipeline.of(reader::changes));
+            store.redo(BackgroundConsumer.of(reader::changes));
         } catch (IOException | RuntimeException failure) {
             throw failed("SNAPSHOT_INSTALL_DELTA_APPLY_DECODE", failure);
         }

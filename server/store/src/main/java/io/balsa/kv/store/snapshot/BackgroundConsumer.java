@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /// Feeds key-values to a consumer on another thread, in order, while this thread decodes the next
 /// ones. This shortens the startup of a large store. Small inputs stay on this thread.
-final class Pipeline {
+final class BackgroundConsumer {
     private static final Executor BACKGROUND = Thread::startVirtualThread;
     private static final int BATCH_SIZE = 1024;
     private static final int BATCHES_MAX = 8;
@@ -22,14 +22,14 @@ final class Pipeline {
     private List<KeyValue> batch = new ArrayList<>();
     private CompletableFuture<?> taken = CompletableFuture.completedFuture(null);
 
-    private Pipeline(Consumer<KeyValue> consumer) {
+    private BackgroundConsumer(Consumer<KeyValue> consumer) {
         this.consumer = consumer;
     }
 
     /// Wraps a source. Exceptions of the consumer are rethrown on the calling thread.
     static Source of(Source source) {
         return consumer -> {
-            var pipeline = new Pipeline(consumer);
+            var pipeline = new BackgroundConsumer(consumer);
             try {
                 source.forEach(pipeline::add);
             } finally {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
-class PipelineTest {
+class BackgroundConsumerTest {
     private static final int MANY = 50_000;
 
     private final List<Long> taken = new ArrayList<>();
@@ -23,7 +23,7 @@ class PipelineTest {
     void keepsTheOrder() throws IOException {
         for (var count : List.of(0, 1, 1024, MANY)) {
             taken.clear();
-            Pipeline.of(consumer -> pass(count, consumer)).forEach(this::take);
+            BackgroundConsumer.of(consumer -> pass(count, consumer)).forEach(this::take);
             assertThat(taken)
                     .containsExactlyElementsOf(LongStream.range(0, count).boxed().toList());
         }
@@ -31,7 +31,7 @@ class PipelineTest {
 
     @Test
     void throwsWhatTheConsumerThrew() {
-        var pipeline = Pipeline.of(consumer -> pass(MANY, consumer));
+        var pipeline = BackgroundConsumer.of(consumer -> pass(MANY, consumer));
         assertThatThrownBy(() ->
                         pipeline.forEach(keyValue -> {
                             take(keyValue);
@@ -47,7 +47,7 @@ class PipelineTest {
     @Test
     void stopsCallingTheConsumerWhenTheSourceFails() {
         var pipeline =
-                Pipeline.of(consumer -> {
+                BackgroundConsumer.of(consumer -> {
                     pass(MANY, consumer);
                     throw new IOException("the disk is gone");
                 });
