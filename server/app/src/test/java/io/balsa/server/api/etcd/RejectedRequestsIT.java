@@ -47,7 +47,7 @@ class RejectedRequestsIT {
         var server = members.alone();
         var channel = members.channel(server);
         var kv = KVGrpc.newBlockingStub(channel);
-        var forEver = LeaseGrantRequest.newBuilder().setTTL(Long.MAX_VALUE).build();
+        var longestTtl = LeaseGrantRequest.newBuilder().setTTL(Long.MAX_VALUE).build();
         var leases = LeaseGrpc.newBlockingStub(channel);
         var taken = LeaseGrantRequest.newBuilder().setID(7).setTTL(3_600).build();
         assertThat(leases.leaseGrant(taken).getID()).isEqualTo(7);
@@ -56,7 +56,7 @@ class RejectedRequestsIT {
         // Repeats if the member has written an entry of its own, as it does soon after starting.
         TestMembers.await(() -> {
             var before = server.state().lastEntry();
-            assertRejected("too large lease TTL", () -> leases.leaseGrant(forEver));
+            assertRejected("too large lease TTL", () -> leases.leaseGrant(longestTtl));
             assertRejected("lease already exists", () -> leases.leaseGrant(taken));
             assertRejected(
                     "mvcc: required revision is a future revision", () -> kv.compact(future));
