@@ -17,6 +17,7 @@ import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +101,7 @@ final class Database implements AutoCloseable {
     }
 
     /// Null if it is missing or cannot be decoded.
-    @Nullable LogState state() throws RocksDBException {
+    @Nullable LogState state() throws RocksDBException, IOException {
         return LogState.decoded(rocks.get(states(), STATE));
     }
 

@@ -6,6 +6,7 @@ import io.balsa.raft.core.MemberId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /// The log's metadata. It is written with each change, so it determines which entries must exist.
@@ -32,13 +33,21 @@ record LogState(Ballot ballot, EntryId base, EntryId last) {
                 .array();
     }
 
-    /// Null if `bytes` are not a state of this version.
-    static @Nullable LogState decoded(byte @Nullable [] bytes) {
-        if (bytes == null || bytes.length != BYTES) {
+    /// Null if `bytes` are missing or malformed.
+    ///
+    /// @throws IOException for a later format version. RocksDB checksums its values, so this is not
+    ///   corruption, and the log must not be quarantined.
+    static @Nullable LogState decoded(byte @Nullable [] bytes) throws IOException {
+        if (bytes == null || bytes.length < Integer.BYTES) {
             return null;
         }
         var content = ByteBuffer.wrap(bytes);
-        if (content.getInt() != VERSION) {
+        var version = content.getInt();
+        if (version > VERSION) {
+            throw new IOException(
+                    "the RocksDB log has format version %d: upgrade Balsa".formatted(version));
+        }
+        if (version != VERSION || bytes.length != BYTES) {
             return null;
         }
         var term = content.getLong();

@@ -48,7 +48,7 @@ public final class RocksLog implements LogStore {
     /// Takes ownership of `database`.
     ///
     /// @throws CorruptLogException when entries are missing or corrupt
-    RocksLog(RocksLogFiles files, Database database) throws RocksDBException, CorruptLogException {
+    RocksLog(RocksLogFiles files, Database database) throws RocksDBException, IOException {
         this.files = files;
         this.database = database;
         var found = database.state();

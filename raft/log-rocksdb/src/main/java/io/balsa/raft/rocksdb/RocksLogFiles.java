@@ -4,7 +4,6 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
-import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.LogFiles;
@@ -69,11 +68,11 @@ public final class RocksLogFiles implements LogFiles {
         }
     }
 
-    private RocksLog open(Path path) throws RocksDBException, CorruptLogException {
+    private RocksLog open(Path path) throws RocksDBException, IOException {
         var database = Database.open(path, false);
         try {
             return new RocksLog(this, database);
-        } catch (RocksDBException | CorruptLogException | RuntimeException failure) {
+        } catch (RocksDBException | IOException | RuntimeException failure) {
             database.close();
             throw failure;
         }
@@ -104,7 +103,7 @@ public final class RocksLogFiles implements LogFiles {
 
     /// The ballot of the corrupt log, if it can be read. It may be stale, and so may the end of the
     /// log: the missing files could have held anything.
-    private Ballot ballot() {
+    private Ballot ballot() throws IOException {
         try (var database = Database.open(directory.resolve(DATABASE), false)) {
             var state = database.state();
             return state == null ? Ballot.NONE : state.ballot();
