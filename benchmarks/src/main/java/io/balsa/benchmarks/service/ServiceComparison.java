@@ -78,10 +78,8 @@ public final class ServiceComparison {
         var load = new Load(written, keysPerRequest, watched.size() / written.size());
         for (var server : servers) {
             server.watch(watched, option("streams"));
-            write(
-                    server,
-                    load,
-                    option(hasSeparatePrefixes && keysPerRequest == 1 ? "warmup" : "seconds"));
+            var duration = hasSeparatePrefixes && keysPerRequest == 1 ? "warmup" : "seconds";
+            write(server, load, option(duration));
             server.cancelWatches();
         }
         for (var round = 0; round < option("rounds"); round++) {

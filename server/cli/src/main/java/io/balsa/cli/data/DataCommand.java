@@ -89,11 +89,7 @@ public final class DataCommand {
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
         var out = spec.commandLine().getOut();
         try (var disks = Disks.open(directory)) {
-            out.print(
-                    switch (disks.kind()) {
-                        case SEGMENTED -> segments(disks);
-                        case ROCKSDB -> "the log is in RocksDB\n";
-                    });
+            out.print(log(disks));
             out.flush();
             out.print(snapshots(disks));
             out.flush();
@@ -120,6 +116,13 @@ public final class DataCommand {
         } catch (IOException failure) {
             throw cannot("read", directory, failure);
         }
+    }
+
+    private String log(Disks disks) throws IOException {
+        return switch (disks.kind()) {
+            case SEGMENTED -> segments(disks);
+            case ROCKSDB -> "the log is in RocksDB\n";
+        };
     }
 
     private ProgressBar progress() {
