@@ -13,8 +13,6 @@
   <description>A member with everything it needs, from one dependency.</description>
 
   <properties>
-    <!-- tests/integration runs them, so that dependent modules need not wait. -->
-    <skipITs>true</skipITs>
     <test.native.access>ALL-UNNAMED,io.netty.common</test.native.access>
   </properties>
 
@@ -42,20 +40,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -13,8 +13,6 @@
   <description>Carries messages between members over HTTP/1.1.</description>
 
   <properties>
-    <!-- tests/integration runs them, so that dependent modules need not wait. -->
-    <skipITs>true</skipITs>
     <!-- Protobuf is an automatic module. -->
     <lint>all,-processing,-missing-explicit-ctor,-requires-automatic</lint>
   </properties>
@@ -122,17 +120,6 @@
         <configuration>
           <useModulePath>false</useModulePath>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -14,8 +14,8 @@
 
   <properties>
     <unpublished>true</unpublished>
-    <!-- JVMs, each running one test class at a time. The tests mostly wait for timeouts. -->
-    <it.forks>4</it.forks>
+    <!-- Classes at a time. These tests mostly wait for elections and timeouts. -->
+    <it.parallelism>4</it.parallelism>
   </properties>
 
   <dependencies>
@@ -43,20 +43,6 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-http</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-member</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
       <artifactId>balsa-client</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
@@ -74,11 +60,6 @@
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-cli</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-member</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -128,7 +109,17 @@
           <dependenciesToScan>
             <dependency>io.balsa:*:test-jar</dependency>
           </dependenciesToScan>
-          <forkCount>${it.forks}</forkCount>
+          <properties>
+            <configurationParameters>
+              ${junit.timeouts}
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = ${it.parallelism}
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+            </configurationParameters>
+          </properties>
         </configuration>
       </plugin>
     </plugins>
