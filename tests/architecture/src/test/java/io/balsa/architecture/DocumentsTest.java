@@ -18,7 +18,7 @@ class DocumentsTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern EXTERNAL = Pattern.compile("[a-z]+:.*");
     private static final Pattern NAMED_TEST =
-            Pattern.compile("`(\\w+(?:Test|IT|Contract))?(?:#(\\w+))?`");
+            Pattern.compile("`(\\w+(?:Test|[a-z]IT|Contract))?(?:#(\\w+))?`");
     private static final Pattern OUTLINE =
             Pattern.compile("(?ms)^(```.*?^```|<!--.*?-->|#+ |- |\\| )");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");

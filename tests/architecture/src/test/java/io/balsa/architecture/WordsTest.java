@@ -7,7 +7,9 @@ import org.junit.jupiter.api.Test;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Checks that names say what a thing is, and that texts contain no forbidden words.
 class WordsTest {
@@ -18,8 +20,26 @@ class WordsTest {
             Pattern.compile(".*(Impl|Manager|Helpers?|Utils?)");
     private static final Pattern GETTER = Pattern.compile("get[A-Z].*");
 
-    /// Splits identifiers, so that their words are checked too.
-    private static final Pattern WORD_BOUNDARY = Pattern.compile("(?<=[a-z])(?=[A-Z])|_");
+    /// Machine-specific paths, package registries, unfinished work, sleeps, mocks and disabled
+    /// tests. The brackets keep these patterns from matching themselves.
+    private static final List<Pattern> BANNED_PATTERNS =
+            Stream.of(
+                            "/(?<![\\w.]/)(work|root|home)/",
+                            "C:\\\\Users",
+                            "repo1?[.]maven[.]",
+                            "pypi[.]org",
+                            "registry[.]npmjs",
+                            "proxy[.]golang",
+                            "conda[.]anaconda",
+                            "TOD[O]\\b",
+                            "FIXM[E]",
+                            "Thread[.]sleep",
+                            "mockit[o]",
+                            "@Disable[d]")
+                    .map(Pattern::compile)
+                    .toList();
+
+    private static final String EXCEPT = "except:";
 
     @Test
     void typesAreNamedForWhatTheyAre() {
@@ -38,30 +58,57 @@ class WordsTest {
     @Test
     void noTextHasABannedWord() {
         var found = new ArrayList<String>();
-        var banned = banned();
+        var banned = phrases(line -> !line.startsWith(EXCEPT));
+        var allowed = phrases(line -> line.startsWith(EXCEPT));
         for (var file : SourceTree.texts()) {
-            if (!file.equals(BANNED)) {
-                var lines = SourceTree.read(file).lines().toList();
-                for (var i = 0; i < lines.size(); i++) {
-                    var line = lines.get(i);
-                    var words = WORD_BOUNDARY.matcher(line).replaceAll(" ");
-                    for (var word : banned) {
-                        if (word.matcher(line).find() || word.matcher(words).find()) {
-                            found.add(SourceTree.name(file) + ":" + (i + 1) + ": " + word);
-                        }
-                    }
-                }
+            if (file.equals(BANNED)) {
+                continue;
             }
+            var text = SourceTree.read(file);
+            var words = words(text);
+            for (var phrase : allowed) {
+                words = words.replace(phrase, " - ");
+            }
+            Stream.concat(
+                            banned.stream().filter(words::contains),
+                            BANNED_PATTERNS.stream().filter(it -> it.matcher(text).find()))
+                    .forEach(match -> found.add(SourceTree.name(file) + ": " + match));
         }
 
         assertThat(found).isEmpty();
     }
 
-    private static List<Pattern> banned() {
+    @Test
+    void findsWordsInsideIdentifiers() {
+        assertThat(words("// logLevel, LOG_LEVEL")).isEqualTo(" log level log level ");
+    }
+
+    /// The words of `text` in lower case, each between two spaces.
+    private static String words(String text) {
+        var words = new StringBuilder(" ");
+        var previous = ' ';
+        for (var at = 0; at <= text.length(); at++) {
+            var next = at < text.length() ? text.charAt(at) : ' ';
+            var isLetter = Character.isLetter(next);
+            if ((Character.isLetter(previous) && !isLetter)
+                    || (Character.isLowerCase(previous) && Character.isUpperCase(next))) {
+                words.append(' ');
+            }
+            if (isLetter) {
+                words.append(Character.toLowerCase(next));
+            }
+            previous = next;
+        }
+        return words.toString();
+    }
+
+    private static List<String> phrases(Predicate<String> lines) {
         return SourceTree.read(BANNED)
                 .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("# "))
-                .map(Pattern::compile)
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .filter(lines)
+                .flatMap(line -> Stream.of(line.replace(EXCEPT, "").split(",", -1)))
+                .map(WordsTest::words)
                 .toList();
     }
 }

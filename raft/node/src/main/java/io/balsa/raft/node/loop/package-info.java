@@ -1,5 +1,5 @@
-/// The event loop. It takes requests and messages, passes them to the protocol core, and carries
-/// out the effects on disk and network.
+/// The event loop. It takes requests and messages, passes them to the protocol core, and executes
+/// the effects on disk and network.
 ///
 /// Start with [EventLoop].
 @NullMarked
