@@ -19,7 +19,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 /// Checks that the code in docs/embed/guide.md comes from files that compile and run.
 class GuideTest {
     private static final Path GUIDE = Path.of("../../docs/embed/guide.md");
-    private static final Pattern JAVA = Pattern.compile("(?s)```java\n(.*?)```");
+    private static final Pattern JAVA = Pattern.compile("(?s)GuideTest -->\n```java\n(.*?)```");
     private static final Pattern XML = Pattern.compile("(?s)```xml\n(.*?)```");
 
     @Test

@@ -16,11 +16,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
-/// The tests of the core are tested, too: each mutant of the core must be killed by one of them. A
-/// few of them in every build, all of them with `mvn -Pmutants -pl tests/simulation -am test`:
-/// `-Dmutants.every=20` takes one in twenty, `-Dmutants.only='^(Progress|Raft)'` those where that
-/// regular expression is found in the name, `-Dmutants.resume` leaves out those that an earlier run
-/// has tried. Shows what killed each, and after how long.
+/// Mutation testing: the tests of the core must kill each of its mutants.
+///
+/// `mvn -Pmutants -pl tests/simulation -am test` runs all mutants. `-Dmutants.every=20` runs one in
+/// twenty, `-Dmutants.only='^(Progress|Raft)'` selects them by name, and `-Dmutants.resume` skips
+/// those that a previous run has tested.
 class MutantsTest {
     private static final Path TABLE = Path.of("target", "mutants.txt");
     private static final double NANOS_PER_SECOND = 1e9;
