@@ -28,9 +28,8 @@ final class SnapshotMeters {
         for (var trigger : Trigger.values()) {
             registry.counter(SUCCESS, "trigger", trigger.label());
             for (var failure :
-                    Failure
-                            .values()) { // Registered at zero, so that the first failure shows as
-                                         // an increase.
+                    Failure.values()) { // Registered at zero, so that the first failure shows as
+                // an increase.
                 registry.counter(FAILED, failed(trigger, 0, failure));
             }
         }
