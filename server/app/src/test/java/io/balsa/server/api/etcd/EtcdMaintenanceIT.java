@@ -127,12 +127,15 @@ class EtcdMaintenanceIT {
     void aFullStoreRejectsPutsAndRaisesAnAlarmUntilKeysAreDeleted() throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(each -> each.put("limits.store_bytes_max", "100000"));
+        // A member reports its own quota until the leader's has been replicated.
+        settings.getLast().put("limits.store_bytes_max", "100001");
         var servers = members.startAll(settings);
         var server = servers.getFirst();
         var channel = members.channel(server);
         var kv = KVGrpc.newBlockingStub(channel);
         var maintenance = MaintenanceGrpc.newBlockingStub(channel);
-        TestMembers.await(() -> status(maintenance).getDbSizeQuota() == 100_000);
+        var last = MaintenanceGrpc.newBlockingStub(members.channel(servers.getLast()));
+        TestMembers.await(() -> status(last).getDbSizeQuota() == 100_000);
 
         var full = fill(kv);
 
