@@ -2,6 +2,7 @@ package io.balsa.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNull;
 
@@ -20,13 +21,15 @@ class LibrariesTest {
 
     /// Each with its group and its name.
     static List<MatchResult> libraries() throws Exception {
-        var list =
+        try (var list =
                 requireNonNull(
-                        LibrariesTest.class.getResource("/libraries.txt"), "Maven writes it");
-        return LIBRARY.matcher(Files.readString(Path.of(list.toURI())))
-                .results()
-                .sorted(comparing(library -> library.group(2)))
-                .toList();
+                        LibrariesTest.class.getResourceAsStream("/libraries.txt"),
+                        "Maven writes it")) {
+            return LIBRARY.matcher(new String(list.readAllBytes(), UTF_8))
+                    .results()
+                    .sorted(comparing(library -> library.group(2)))
+                    .toList();
+        }
     }
 
     @Test

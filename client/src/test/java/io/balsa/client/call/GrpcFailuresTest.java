@@ -105,7 +105,7 @@ class GrpcFailuresTest {
         var failure = GrpcFailures.of(refused, MEMBER, true);
 
         assertThat(failure.reason()).isEqualTo(FailureReason.OVERLOADED);
-        assertThat(failure).hasMessageEndingWith("all that they may");
+        assertThat(failure).hasMessageEndingWith("the memory budget");
     }
 
     @Test

@@ -36,7 +36,7 @@ class SeamsTest {
     private static final String PREALLOCATION = "io.balsa.raft.log.disk.PreallocatedFile";
 
     /// A snapshot restore waits for this class's thread, so its timing affects nothing.
-    private static final String RESTORE_PIPELINE = "io.balsa.kv.store.snapshot.Pipeline";
+    private static final String RESTORE_PIPELINE = "io.balsa.kv.store.snapshot.BackgroundConsumer";
 
     @Test
     void onlyRuntimesReadClocksAndStartThreads() {
