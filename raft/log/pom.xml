@@ -14,8 +14,6 @@
 
   <properties>
     <test.classes>concurrent</test.classes>
-    <!-- Thousands of corrupt files are read: optimized code takes half the time. -->
-    <test.jvm>-XX:+UseSerialGC</test.jvm>
   </properties>
 
   <dependencies>

@@ -15,7 +15,7 @@
   <properties>
     <unpublished>true</unpublished>
     <!-- Classes at a time. These tests mostly wait for elections and timeouts. -->
-    <it.parallelism>4</it.parallelism>
+    <it.parallelism>6</it.parallelism>
   </properties>
 
   <dependencies>

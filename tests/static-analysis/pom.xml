@@ -235,7 +235,9 @@
                 <exclude>**/module-info.java</exclude>
               </excludes>
               <compilerArgs combine.self="override">
-                <arg>-J-XX:+UseParallelGC</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xms1g</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=byfile</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /// Checks that the contenders still run. The results of such a short run are meaningless.
+@Tag("nightly")
 class LibraryComparisonTest {
     @TempDir private Path directory = Path.of("");
 

@@ -11,6 +11,7 @@ import io.balsa.client.Transaction;
 import io.balsa.client.recipes.HeldLock;
 import io.balsa.raft.testkit.contract.Polling;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,6 +28,7 @@ import java.util.stream.IntStream;
 
 /// Several clients contend for one lock while members fail one at a time. `-Dfaults.rounds=100`
 /// runs longer, and `-Dfaults.seed` replays the faults of a run.
+@Tag("nightly")
 class LocksUnderFaultsIT {
     private static final int CLIENTS = 3;
     private static final int WRITES_OF_A_HOLDER = 10;

@@ -3,6 +3,7 @@ package io.balsa.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +50,7 @@ class FailoverIT {
 
     @ParameterizedTest(name = "round {0}")
     @MethodSource("rounds")
+    @Tag("nightly")
     void aPausedLeaderStepsDownOnResumeAndServesNoStaleRead(int round) throws Exception {
         var first = cluster.awaitLeader();
         write(first);
@@ -69,6 +71,7 @@ class FailoverIT {
 
     @ParameterizedTest(name = "round {0}")
     @MethodSource("rounds")
+    @Tag("nightly")
     void aLeaderShutsDownCleanlyOnSigterm(int round) throws Exception {
         var first = cluster.awaitLeader();
         write(first);

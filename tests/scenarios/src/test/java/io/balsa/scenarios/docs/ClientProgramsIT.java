@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.scenarios.MemberCommand;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Runs the Java programs of the client's page. Each is followed by a block with its output.
+@Tag("nightly")
 class ClientProgramsIT {
     private static final Page PAGE = new Page("docs/use/client.md");
     private static final String ENDPOINTS = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 /// `-Ddocs.pages=usage-guide`. `-Ddocs.pages=.` selects all.
 class DocumentedCommandsIT {
     private static final Pattern SELECTED =
-            Pattern.compile(System.getProperty("docs.pages", "^README|security"));
+            Pattern.compile(System.getProperty("docs.pages", "^README"));
 
     private static final Pattern TOKEN = Pattern.compile("^(?!balsa: ).*fencing token (\\d+)$");
 

@@ -7,6 +7,7 @@ import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.MemberCommand;
 import io.balsa.scenarios.MemberProcess;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,6 +18,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
+@Tag("nightly")
 class FileDescriptorLimitIT {
     private static final int OPEN_FILES_MAX = 400;
     private static final int IDLE_CONNECTIONS = 600;

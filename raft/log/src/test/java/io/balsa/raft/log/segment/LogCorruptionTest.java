@@ -14,6 +14,7 @@ import io.balsa.raft.log.segment.RandomLogHistory.State;
 import io.balsa.raft.log.segment.RecordingDisk.Change;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ class LogCorruptionTest {
     }
 
     @Test
+    @Tag("nightly")
     void findsEveryFlippedBitThatMatters() {
         assertThat(bitsFound(disk.list())).isGreaterThan(8 * 3 * SEGMENT_BYTES / 2);
     }

@@ -9,6 +9,7 @@ import io.balsa.raft.log.segment.RandomLogHistory.State;
 import io.balsa.raft.log.segment.RecordingDisk.Change;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -35,6 +36,7 @@ class PurgedLogCorruptionTest {
     }
 
     @Test
+    @Tag("nightly")
     void findsEveryFlippedBitThatMatters() {
         var found = FlippedBits.found(disk, state, SEGMENT_BYTES, disk.list());
         assertThat(found).isGreaterThan(8 * SEGMENT_BYTES);

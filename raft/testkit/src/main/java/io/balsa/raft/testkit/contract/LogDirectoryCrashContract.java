@@ -9,6 +9,7 @@ import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.Disk;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -140,6 +141,7 @@ public abstract class LogDirectoryCrashContract {
     }
 
     @Test
+    @Tag("nightly")
     void detectsEveryFlippedBitOrIsUnchanged() throws IOException {
         var place = directory.resolve("log");
         var workload = workload(1);
