@@ -14,7 +14,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// ShedLock's test kit for providers. It sleeps and expects responses within milliseconds, so it
 /// runs only on request, on an idle machine.
-@EnabledIfSystemProperty(named = "shedlock.kit", matches = "true")
+@EnabledIfSystemProperty(
+        named = "shedlock.kit",
+        matches = "true",
+        disabledReason = "needs an idle machine; runs in scripts/nightly.sh")
 class ShedLockKitIT extends AbstractExtensibleLockProviderIntegrationTest {
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
