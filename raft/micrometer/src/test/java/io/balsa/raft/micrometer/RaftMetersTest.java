@@ -122,12 +122,20 @@ class RaftMetersTest {
     void timesEntriesAndWritesInSeconds() {
         meters.bindTo(registry);
         node.await().role(Role.Leader.class, LONG).join();
+        var median =
+                registry.get("raft.entry.percentile")
+                        .tag("stage", "applied")
+                        .tag("percentile", "50.0")
+                        .timeGauge();
+        // The count, the sum and the buckets are not updated atomically.
         node.await()
                 .until(
                         "a measured entry",
                         _ -> {
                             var _ = node.propose(UTF_8.encode("x"));
-                            return applied().count() > 0;
+                            return applied().count() > 0
+                                    && applied().totalTime(TimeUnit.SECONDS) > 0
+                                    && median.value() > 0;
                         },
                         LONG)
                 .join();
@@ -135,11 +143,6 @@ class RaftMetersTest {
         assertThat(applied().totalTime(TimeUnit.SECONDS))
                 .isPositive()
                 .isLessThan((double) LONG.toSeconds());
-        var median =
-                registry.get("raft.entry.percentile")
-                        .tag("stage", "applied")
-                        .tag("percentile", "50.0")
-                        .timeGauge();
         assertThat(median.value(TimeUnit.NANOSECONDS)).isPositive();
         assertThat(median.baseTimeUnit()).isEqualTo(TimeUnit.SECONDS);
         assertThat(registry.get("raft.disk.write").functionTimer().count()).isPositive();
