@@ -532,6 +532,11 @@
         <artifactId>maven-javadoc-plugin</artifactId>
         <version>3.12.0</version>
         <configuration>
+          <!-- Class path mode, because the Java that runs Maven may not read our module descriptors. -->
+          <legacyMode>true</legacyMode>
+          <sourceFileExcludes>
+            <exclude>**/module-info.java</exclude>
+          </sourceFileExcludes>
           <doclint>none</doclint>
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>
