@@ -1,7 +1,7 @@
 # scripts/site.sh copies the pages into docs_dir and runs MkDocs.
 site_name: Balsa
 docs_dir: ../target/site-pages
-use_directory_urls: false # The site also works from the file system.
+use_directory_urls: false
 
 theme:
   name: material

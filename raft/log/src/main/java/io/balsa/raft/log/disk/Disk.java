@@ -18,7 +18,7 @@ public interface Disk {
     /// Creates a file of `bytes` zeros. Name, size and zeros are durable when this returns. After a
     /// crash before that, the file is complete or does not exist.
     ///
-    /// @throws DiskFullException when there is no space; nothing is left behind
+    /// @throws io.balsa.raft.log.DiskFullException when there is no space; nothing is left behind
     DiskFile create(String name, long bytes) throws IOException;
 
     /// Announces that a file of `bytes` will be created soon, so that the disk can prepare it.
@@ -31,7 +31,7 @@ public interface Disk {
     /// Opens a file to append to its end. If there is none, creates an empty one, whose name is
     /// durable when this returns.
     ///
-    /// @throws DiskFullException when there is no space for another file
+    /// @throws io.balsa.raft.log.DiskFullException when there is no space for another file
     GrowingFile grow(String name) throws IOException;
 
     /// Whether a file of this name exists.

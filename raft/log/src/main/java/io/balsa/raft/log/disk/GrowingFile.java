@@ -16,7 +16,8 @@ public interface GrowingFile extends AutoCloseable {
 
     /// Appends all remaining bytes of `source`.
     ///
-    /// @throws DiskFullException when there is no space; it is unknown how much was written
+    /// @throws io.balsa.raft.log.DiskFullException when there is no space; it is unknown how much
+    ///   was written
     void append(ByteBuffer source) throws IOException;
 
     /// Shortens the file. Durable after the next sync.
@@ -25,7 +26,7 @@ public interface GrowingFile extends AutoCloseable {
     /// Fsyncs the file. After an [IOException], it is unknown what was written since the last
     /// fsync, and a retry proves nothing.
     ///
-    /// @throws DiskFullException when the disk turns out to be full only now
+    /// @throws io.balsa.raft.log.DiskFullException when the disk turns out to be full only now
     void sync() throws IOException;
 
     /// Closes the file without an fsync.

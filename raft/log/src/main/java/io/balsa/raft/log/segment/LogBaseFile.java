@@ -46,7 +46,7 @@ final class LogBaseFile implements AutoCloseable {
 
     /// Reads the base. Changes nothing.
     ///
-    /// @throws CorruptLogException when both copies are corrupt
+    /// @throws io.balsa.raft.log.CorruptLogException when both copies are corrupt
     static LogBaseFile open(Disk disk) throws IOException {
         if (!disk.exists(DESCRIPTOR.name())) {
             return new LogBaseFile(disk, null, Base.NONE);

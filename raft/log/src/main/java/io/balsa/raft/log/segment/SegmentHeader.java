@@ -31,7 +31,7 @@ record SegmentHeader(long number, int previous, EntryId lastEntry, int bytes) {
 
     /// Reads the header of `file`.
     ///
-    /// @throws CorruptLogException when the header is corrupt
+    /// @throws io.balsa.raft.log.CorruptLogException when the header is corrupt
     /// @throws IOException when it has an unknown format version
     static SegmentHeader read(DiskFile file) throws IOException {
         var sector = ByteBuffer.allocate(BYTES);

@@ -91,7 +91,8 @@ public final class SegmentedLog implements LogStore {
 
     /// Opens the log on `disk`, or creates one on an empty disk.
     ///
-    /// @throws CorruptLogException when durable data is corrupt; nothing is changed then
+    /// @throws io.balsa.raft.log.CorruptLogException when durable data is corrupt; nothing is
+    ///   changed then
     public static SegmentedLog open(Disk disk) throws IOException {
         return open(disk, SEGMENT_BYTES);
     }
@@ -160,7 +161,8 @@ public final class SegmentedLog implements LogStore {
     /// corrupt or new.
     ///
     /// @param segmentBytes the size of new segments
-    /// @throws CorruptLogException when the log is marked unusable, whether corrupt or not
+    /// @throws io.balsa.raft.log.CorruptLogException when the log is marked unusable, whether
+    ///   corrupt or not
     public static void replace(Disk disk, int segmentBytes) throws IOException {
         UnusableMarkerFile.check(disk);
         BallotFile.recordCorruption(disk, CorruptLogEnd.of(disk));

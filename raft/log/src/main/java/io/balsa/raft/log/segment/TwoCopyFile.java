@@ -51,7 +51,7 @@ final class TwoCopyFile implements AutoCloseable {
 
     /// Reads the content. Changes nothing.
     ///
-    /// @throws CorruptLogException when both copies are corrupt
+    /// @throws io.balsa.raft.log.CorruptLogException when both copies are corrupt
     static TwoCopyFile open(Disk disk, Descriptor descriptor) throws IOException {
         var file = disk.open(descriptor.name);
         try {
