@@ -10,6 +10,8 @@ public final class BackgroundLoop {
 
     /// One iteration. An exception ends the loop, and [BackgroundLoop#stop] rethrows it.
     public interface Step {
+        /// Runs one iteration.
+        ///
         /// @param iteration counts from 0
         void run(int iteration) throws Exception;
     }

@@ -29,6 +29,8 @@ public final class MemberHttpClient {
     private final String address;
     private final Duration timeout;
 
+    /// An HTTP response.
+    ///
     /// @param status 0 if the connection failed or the request timed out
     public record Response(int status, String body) {
         public boolean isOk() {

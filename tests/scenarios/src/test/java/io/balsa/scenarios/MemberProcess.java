@@ -106,6 +106,8 @@ public final class MemberProcess {
         return peers.isEmpty() ? this : set("cluster.peers", peerList(peers));
     }
 
+    /// Sets the command for the next start.
+    ///
     /// @param command the `balsa` command without arguments; by default [MemberCommand#words]
     public MemberProcess useCommand(List<String> command) {
         this.command = command;

@@ -86,10 +86,11 @@ class SharedLockIT {
         grant(2, 8, 15);
         var body = lockRequest(8);
         var request =
-                "POST /v3/lock/lock HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: %d\r\n\r\n%s";
+                "POST /v3/lock/lock HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: %d\r\n\r\n%s"
+                        .formatted(body.length(), body);
         try (var socket =
                 new Socket(InetAddress.getLoopbackAddress(), cluster.member(2).clientPort())) {
-            socket.getOutputStream().write(request.formatted(body.length(), body).getBytes(UTF_8));
+            socket.getOutputStream().write(request.getBytes(UTF_8));
             MILLISECONDS.sleep(20);
         }
     }
