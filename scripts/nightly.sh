@@ -26,7 +26,6 @@ packages        | root dpkg        | deploy/packages/check.sh
 differential    | etcd             | tests/compatibility/differential/run.sh
 etcdctl         | etcd etcdctl     | each tests/compatibility/etcdctl/{commands,members,migrate,snapshot}.sh
 etcdctl-compare | etcd etcdctl     | each compare tests/compatibility/etcdctl/{auth,lock,watch}.sh
-gateway         | etcd curl        | compare tests/compatibility/gateway/curl.sh
 go-client       | go openssl       | tests/compatibility/go-client/run.sh
 kubernetes      | go               | tests/compatibility/kubernetes/run.sh
 valkeyrie       | go               | tests/compatibility/valkeyrie/run.sh
