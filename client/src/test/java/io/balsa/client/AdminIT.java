@@ -16,6 +16,7 @@ import io.balsa.wire.v1.PromoteRequest;
 import io.balsa.wire.v1.RemoveRequest;
 import io.balsa.wire.v1.Role;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
+@Order(2) // Slow classes start first.
 class AdminIT {
     @RegisterExtension final LiveCluster cluster = new LiveCluster();
 

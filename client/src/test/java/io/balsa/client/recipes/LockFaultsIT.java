@@ -15,6 +15,7 @@ import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.server.Server;
 import io.balsa.testkit.TestCluster;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -30,6 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /// No process believes that it holds a lock that another has acquired, whatever happens to it, its
 /// connection or the members. And no waiter is blocked by a holder that is gone.
+@Order(2) // Slow classes start first.
 class LockFaultsIT {
     /// Silences Logback's status messages about its configuration.
     private static final String QUIET =

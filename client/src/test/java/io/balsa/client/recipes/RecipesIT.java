@@ -13,6 +13,7 @@ import io.balsa.client.Transaction;
 import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.testkit.TestCluster;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Every recipe, with Balsa and with etcd.
 @ParameterizedClass
 @EnumSource(ServerKind.class)
+@Order(2) // Slow classes start first.
 class RecipesIT {
     private static final Duration LONG = Duration.ofMinutes(10);
 

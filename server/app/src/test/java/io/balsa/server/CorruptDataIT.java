@@ -20,6 +20,7 @@ import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.grpc.StatusRuntimeException;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Flips a byte of a stopped member's files, and starts it again.
+@Order(2) // Slow classes start first.
 class CorruptDataIT {
     private static final ByteString VALUE = ByteString.copyFrom(new byte[20_000]);
     private static final int KEYS = 80;

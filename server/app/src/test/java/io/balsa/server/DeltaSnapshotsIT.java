@@ -8,6 +8,7 @@ import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -23,6 +24,7 @@ import java.util.regex.Pattern;
 
 /// The cost of a large store's snapshot is proportional to what changed. Deltas are merged, and
 /// read at startup.
+@Order(2) // Slow classes start first.
 class DeltaSnapshotsIT {
     private static final int KEYS = 1_000;
     private static final ByteString LARGE = ByteString.copyFrom(new byte[20_000]);

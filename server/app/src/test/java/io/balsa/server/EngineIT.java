@@ -17,6 +17,7 @@ import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.TxnRequest;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// Members with the in-memory and the RocksDB engine can share a cluster.
+@Order(2) // Slow classes start first.
 class EngineIT {
     private static final int KEYS = 60;
     private static final ByteString LARGE = ByteString.copyFrom(new byte[1 << 19]);

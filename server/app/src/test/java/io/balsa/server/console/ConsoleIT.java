@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// What the console shows of one member, and changes in it.
-@Order(1) // The slowest class: started last, it would end up running alone.
+@Order(1) // The slowest class starts first.
 class ConsoleIT {
     /// The page must never interpret stored data as HTML.
     private static final String HOSTILE = "<img src=x onerror=alert(1)>";

@@ -7,6 +7,7 @@ import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
 import io.balsa.server.TestMembers;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /// The console with several members, with users, and with other settings.
+@Order(2) // Slow classes start first.
 class ConsoleMembersIT {
     @RegisterExtension static final Browser BROWSER = new Browser();
 

@@ -13,6 +13,7 @@ import io.balsa.server.net.ClientPortLimits.Timeouts;
 import io.balsa.server.net.http.HttpResponse;
 import io.grpc.StatusRuntimeException;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /// Checks requests that no normal client library sends.
+@Order(2) // Slow classes start first.
 class HttpEdgesIT {
     private static final String CLOSE = "Host: x\r\nConnection: close\r\n\r\n";
 

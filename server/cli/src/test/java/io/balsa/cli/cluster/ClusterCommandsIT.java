@@ -14,6 +14,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.server.Server;
 import io.balsa.testkit.TestCluster;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+@Order(2) // Slow classes start first.
 class ClusterCommandsIT {
     private static final long SILENCE_NANOS = SECONDS.toNanos(6);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

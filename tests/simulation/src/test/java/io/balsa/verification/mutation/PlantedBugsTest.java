@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// Tests the simulator: it must find each planted bug. `-Dsim.hunt=1000` runs that many seeds with
 /// each bug, and prints in how many each was found, and by which property; `-Dsim.bug=quorum` tries
 /// only the bugs with that word in their name.
-@Order(1) // The longest test: if it started last, it would end up running alone.
+@Order(1) // The slowest class starts first.
 @Tag("nightly")
 class PlantedBugsTest {
     /// Each bug must be found within this many seeds, which is fewer than every build runs.

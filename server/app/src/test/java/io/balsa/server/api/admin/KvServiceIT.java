@@ -19,6 +19,7 @@ import io.balsa.wire.v1.Put;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+@Order(2) // Slow classes start first.
 class KvServiceIT {
     @RegisterExtension final TestMembers members = new TestMembers();
 

@@ -37,6 +37,7 @@ import io.grpc.Metadata;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.MetadataUtils;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -52,6 +53,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Users, roles and permissions, as clients see them. `ann` may read and write keys from `a` to
 /// `b`.
+@Order(2) // Slow classes start first.
 class EtcdAuthIT {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);

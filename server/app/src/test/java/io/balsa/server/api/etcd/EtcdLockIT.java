@@ -26,6 +26,7 @@ import io.balsa.wire.etcd.UnlockRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
+@Order(2) // Slow classes start first.
 class EtcdLockIT {
     private static final int MANY = 1_000;
 

@@ -6,6 +6,7 @@ import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
 import io.balsa.server.TestMembers;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Future.State;
 
 /// Many gateway clients set no timeout, so a request without a response would hang them forever.
+@Order(2) // Slow classes start first.
 class GatewayWithoutAQuorumIT {
     /// Requests that pass validation.
     private static final Map<String, String> BODIES =

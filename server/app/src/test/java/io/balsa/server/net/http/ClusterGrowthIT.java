@@ -9,12 +9,14 @@ import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
 import io.balsa.server.TestMembers;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.List;
 
 /// Grows a cluster from one member to three through the compatibility routes.
+@Order(2) // Slow classes start first.
 class ClusterGrowthIT {
     @RegisterExtension final TestMembers members = new TestMembers();
 

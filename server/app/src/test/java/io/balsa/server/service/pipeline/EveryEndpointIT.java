@@ -15,6 +15,7 @@ import io.balsa.server.TestMembers;
 import io.balsa.server.service.pipeline.Probe.Outcome;
 import io.balsa.wire.etcd.KVGrpc;
 
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +30,7 @@ import java.util.function.BiPredicate;
 ///
 /// What is expected is written here, not read from [Endpoints]. An endpoint that is not listed must
 /// be for `root` alone.
+@Order(2) // Slow classes start first.
 class EveryEndpointIT {
     private static final Set<String> PUBLIC =
             names(
