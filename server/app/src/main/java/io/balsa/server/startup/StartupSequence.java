@@ -16,6 +16,7 @@ import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.api.etcd.WatchResponses;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Engine;
+import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.service.backup.ScheduledBackups;
 import io.balsa.server.service.compaction.AutomaticCompaction;
 import io.balsa.server.service.health.DiskProbe;
@@ -53,6 +54,7 @@ public final class StartupSequence {
     private final OpenResources parts;
     private final @Nullable Tracing tracing;
     private final OpenPorts ports;
+    private final ProcessRuntime runtime = new ProcessRuntime();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
     /// @param tracing null if writes are not traced
@@ -225,6 +227,7 @@ public final class StartupSequence {
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("requests-clock").factory());
         parts.add(clock::shutdownNow);
+        parts.add(runtime);
         return clock;
     }
 }

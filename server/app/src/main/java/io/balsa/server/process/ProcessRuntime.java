@@ -1,0 +1,119 @@
+package io.balsa.server.process;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.raft.node.runtime.Lane;
+import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.server.service.runtime.ServiceRuntime;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
+import java.util.random.RandomGenerator;
+
+/// Runs the services of one member on real threads and clocks. Thread-safe.
+public final class ProcessRuntime implements ServiceRuntime, Scheduler, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessRuntime.class);
+    private static final long IDLE_SECONDS = 10;
+
+    private final ScheduledThreadPoolExecutor timers =
+            new ScheduledThreadPoolExecutor(
+                    1,
+                    Thread.ofPlatform().daemon().name("scheduler").factory(),
+                    new DiscardPolicy());
+    private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
+    private final ThreadRuntime lanes = new ThreadRuntime("service");
+    private final SecureRandom random = new SecureRandom();
+    private final ProcessCpus cpus = new ProcessCpus();
+
+    @Override
+    public Scheduler scheduler() {
+        return this;
+    }
+
+    @Override
+    public long nanoTime() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void schedule(Runnable task, long delayNanos) {
+        var _ = timers.schedule(() -> runLogged(task), delayNanos, NANOSECONDS);
+    }
+
+    /// The executor would keep the exception in a future that is never read.
+    private static void runLogged(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error failure) {
+            LOG.error("a scheduled task failed", failure);
+        }
+    }
+
+    @Override
+    public InstantSource wallClock() {
+        return InstantSource.system();
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return random;
+    }
+
+    @Override
+    public Lane lane(String name, Runnable task) {
+        return lanes.lane(name, task);
+    }
+
+    @Override
+    public Executor background() {
+        return Thread::startVirtualThread;
+    }
+
+    /// Its threads exit when they are idle.
+    @Override
+    public Executor pool(String name, int threads) {
+        var pool =
+                new ThreadPoolExecutor(
+                        threads,
+                        threads,
+                        IDLE_SECONDS,
+                        SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        Thread.ofPlatform().daemon().name(name, 1).factory(),
+                        new DiscardPolicy());
+        pool.allowCoreThreadTimeOut(true);
+        pools.add(pool);
+        return pool;
+    }
+
+    @Override
+    public <T> T await(CompletableFuture<T> future) {
+        return future.join();
+    }
+
+    @Override
+    public Cpus cpus() {
+        return cpus;
+    }
+
+    /// Stops the timers, and lets the pools finish the tasks that they have accepted.
+    @Override
+    public void close() {
+        timers.shutdownNow();
+        pools.forEach(ExecutorService::shutdown);
+    }
+}

@@ -1,0 +1,43 @@
+package io.balsa.server.service.runtime;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/// A monotonic clock, and a serial executor for short tasks that never block. Thread-safe.
+///
+/// Tasks run one at a time, so state that only they touch needs no lock. Once the member has
+/// stopped, tasks are discarded.
+public interface Scheduler extends Executor {
+    /// Nanoseconds from an arbitrary origin. The clock keeps running while the process is paused.
+    long nanoTime();
+
+    /// Runs a task once, after a delay.
+    void schedule(Runnable task, long delayNanos);
+
+    /// Runs a task as soon as possible.
+    @Override
+    default void execute(Runnable task) {
+        schedule(task, 0);
+    }
+
+    /// Runs a task repeatedly, with a pause before each run.
+    default void repeat(Runnable task, long pauseNanos) {
+        schedule(
+                () -> {
+                    try {
+                        task.run();
+                    } finally {
+                        repeat(task, pauseNanos);
+                    }
+                },
+                pauseNanos);
+    }
+
+    /// Completes `future` with `fallback` unless it has completed within the timeout, and returns
+    /// it. The future is retained until the timeout.
+    default <T> CompletableFuture<T> completeOnTimeout(
+            CompletableFuture<T> future, T fallback, long timeoutNanos) {
+        schedule(() -> future.complete(fallback), timeoutNanos);
+        return future;
+    }
+}
