@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /// Silent corruption of durable data, at any position in any log or snapshot file.
-enum FileCorruption {
+public enum FileCorruption {
     /// One bit changes.
     BIT_ROT,
 
@@ -35,7 +35,8 @@ enum FileCorruption {
     }
 
     /// Corrupts a non-empty sector. Returns its file, or null if there is none.
-    @Nullable String inflict(SimulatedDisk disk, SplittableRandom random) throws IOException {
+    public @Nullable String inflict(SimulatedDisk disk, SplittableRandom random)
+            throws IOException {
         var sectors = sectors(disk);
         if (sectors.isEmpty()) {
             return null;

@@ -38,12 +38,22 @@ public final class SimulatedTime {
         at(now + nanos, action);
     }
 
+    /// Runs the next action if it is due by `nanos`, and returns whether there was one.
+    public boolean runNext(long nanos) {
+        var due = queue.peek();
+        if (due == null || due.nanos > nanos) {
+            return false;
+        }
+        queue.poll();
+        now = due.nanos;
+        due.action.run();
+        return true;
+    }
+
     /// Runs all actions that are due up to `nanos`, and sets the clock to that time.
     public void runUntil(long nanos) {
-        for (var due = queue.peek(); due != null && due.nanos <= nanos; due = queue.peek()) {
-            queue.poll();
-            now = due.nanos;
-            due.action.run();
+        while (runNext(nanos)) {
+            // The action has run.
         }
         now = Math.max(now, nanos);
     }
