@@ -4,7 +4,7 @@ import io.balsa.raft.transport.SharedSecret;
 import io.balsa.server.config.ServerConfig.Admin;
 import io.balsa.server.config.ServerConfig.ClientTls;
 import io.balsa.server.config.ServerConfig.Security;
-import io.balsa.server.service.auth.TokenFile;
+import io.balsa.server.process.TokenFile;
 import io.balsa.tls.TlsException;
 import io.balsa.tls.TlsFiles;
 

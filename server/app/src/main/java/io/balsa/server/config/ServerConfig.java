@@ -9,7 +9,7 @@ import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.transport.SharedSecret;
 import io.balsa.server.console.ConsoleMode;
 import io.balsa.server.net.ClientPortLimits;
-import io.balsa.server.service.auth.TokenFile;
+import io.balsa.server.process.TokenFile;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.membership.Address;

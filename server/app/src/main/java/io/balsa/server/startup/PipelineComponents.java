@@ -2,13 +2,13 @@ package io.balsa.server.startup;
 
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.process.AdminToken;
+import io.balsa.server.process.TokenFile;
 import io.balsa.server.service.admission.AdmissionController;
 import io.balsa.server.service.auth.AdminPolicy;
-import io.balsa.server.service.auth.AdminToken;
 import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.auth.Passwords;
-import io.balsa.server.service.auth.TokenFile;
 import io.balsa.server.service.auth.UserTokens;
 import io.balsa.server.service.pipeline.AccessControl;
 import io.balsa.server.service.pipeline.Pipeline;

@@ -2,6 +2,7 @@ package io.balsa.server.service.auth;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
+import io.balsa.server.process.AdminToken;
 
 import org.jspecify.annotations.Nullable;
 

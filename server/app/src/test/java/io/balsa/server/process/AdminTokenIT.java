@@ -1,4 +1,4 @@
-package io.balsa.server.service.auth;
+package io.balsa.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

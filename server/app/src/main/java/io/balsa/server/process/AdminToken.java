@@ -1,8 +1,8 @@
-package io.balsa.server.service.auth;
+package io.balsa.server.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.server.service.auth.TokenFile.UnusableException;
+import io.balsa.server.process.TokenFile.UnusableException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,4 +1,4 @@
-package io.balsa.server.service.auth;
+package io.balsa.server.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
