@@ -1,19 +1,15 @@
 package io.balsa.server;
 
-import static java.util.Objects.requireNonNullElse;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Role;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.ServerConfig.LeadershipTransfer;
 import io.balsa.server.net.CallErrorInterceptor;
+import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;
@@ -31,8 +27,6 @@ import org.slf4j.LoggerFactory;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A running member: its store, its peer connections and its client port.
@@ -40,25 +34,25 @@ public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
     private final OpenResources parts;
+    private final Member member;
     private final RaftNode<LazyResult> node;
     private final SocketTransport transport;
     private final List<BindableService> services;
     private final Address clientAddress;
     private final Address peerAddress;
-    private final LeadershipTransfer leadershipTransfer;
+
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
 
-    private Server(
-            OpenResources parts, OpenedMember member, LeadershipTransfer leadershipTransfer) {
+    private Server(OpenResources parts, OpenedMember opened) {
         this.parts = parts;
+        this.member = opened.member();
         this.node = member.node();
-        this.transport = member.transport();
-        this.services = member.services();
-        this.clientAddress = member.clientAddress();
-        this.peerAddress = member.peerAddress();
-        this.leadershipTransfer = leadershipTransfer;
+        this.transport = opened.transport();
+        this.services = opened.services();
+        this.clientAddress = opened.clientAddress();
+        this.peerAddress = opened.peerAddress();
     }
 
     /// Starts a member. On return it is listening, but may not know a leader yet.
@@ -88,7 +82,7 @@ public final class Server implements AutoCloseable {
                 parts.add(tracing);
             }
             var startup = new StartupSequence(config, parts, tracing, ports);
-            var server = new Server(parts, startup.open(), config.raft().leadershipTransfer());
+            var server = new Server(parts, startup.open());
             server.watch(startup.failure());
             LOG.info(
                     "member {} of cluster \"{}\" is up: clients at {}, peers at {},"
@@ -99,18 +93,11 @@ public final class Server implements AutoCloseable {
                     place(server.peerAddress),
                     config.node().dataDirectory());
             StartupWarnings.logAll(config, server.node);
-            server.leadIfAlone(config.node().id());
+            server.member.onListening();
             return server;
         } catch (StartException | RuntimeException failure) {
             parts.close();
             throw failure;
-        }
-    }
-
-    /// A sole voter need not wait for an election timeout.
-    private void leadIfAlone(MemberId self) {
-        if (node.state().membership().voters().equals(Set.of(self))) {
-            campaign();
         }
     }
 
@@ -173,7 +160,7 @@ public final class Server implements AutoCloseable {
     @Override
     public void close() {
         if (isClosing.compareAndSet(false, true)) {
-            transferLeadership();
+            member.transferLeadership().join();
             closeParts();
         }
     }
@@ -188,31 +175,6 @@ public final class Server implements AutoCloseable {
     private void closeParts() {
         parts.close();
         var _ = node.termination().whenComplete((_, _) -> terminate());
-    }
-
-    /// Transfers leadership, so that the cluster need not wait for an election timeout. Requests
-    /// that arrive meanwhile are forwarded to the new leader. Returns when the transfer has
-    /// completed or failed.
-    private void transferLeadership() {
-        var state = node.state();
-        var isNeeded =
-                state.role() instanceof Role.Leader && state.membership().voters().size() > 1;
-        if (!leadershipTransfer.enabled() || !isNeeded || node.termination().isDone()) {
-            return;
-        }
-        try {
-            node.membership()
-                    .transferLeadershipIfLeader()
-                    .get(leadershipTransfer.timeoutNanos(), NANOSECONDS);
-        } catch (ExecutionException failure) {
-            LOG.info(
-                    "leadership transfer failed: {}",
-                    requireNonNullElse(failure.getCause(), failure).getMessage());
-        } catch (TimeoutException _) {
-            LOG.info("leadership transfer did not complete within raft.transfer_timeout_ms");
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private void terminate() {

@@ -14,13 +14,15 @@ import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.startup.MemberStarter;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.PeerPortOpener;
-import io.balsa.server.startup.RaftNodeStarter;
 import io.balsa.server.startup.StorageOpener;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 
@@ -33,6 +35,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -79,8 +82,16 @@ class CheckedContractsIT {
         disks.log().write(new LogWrite(null, 1, List.of(blank(2))));
         var metrics = parts.add(new ServerMetrics(config.node().id()));
         var transport = PeerPortOpener.open(config, parts, metrics, disks.cluster(), OpenPorts.ALL);
-        var wiring = new RaftNodeStarter(config, parts, Observer.NONE);
-        return wiring.start(new KvStore(), disks, transport);
+        var environment =
+                new RaftSetup.Environment(
+                        new ThreadRuntime("member"),
+                        disks.log(),
+                        disks.snapshots(),
+                        transport,
+                        new SplittableRandom(),
+                        Observer.NONE);
+        return parts.add(
+                RaftNode.start(new MemberStarter(config).raftSetup(new KvStore(), environment)));
     }
 
     private ServerConfig config(boolean isChecked) throws Exception {

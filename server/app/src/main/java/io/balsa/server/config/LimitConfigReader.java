@@ -77,12 +77,12 @@ final class LimitConfigReader {
     }
 
     private WatchLimits watches(long responseBytesMax) {
-        var defaults = WatchLimits.DEFAULT;
+        var heapPercent = percent("watch_heap_percent", WatchLimits.HEAP_PERCENT);
         return new WatchLimits(
-                WatchLimits.ofHeap(percent("watch_heap_percent", WatchLimits.HEAP_PERCENT)),
-                count("watches_per_connection_max", defaults.connectionWatchesMax()),
+                heapPercent * (Runtime.getRuntime().maxMemory() / 100),
+                count("watches_per_connection_max", WatchLimits.CONNECTION_WATCHES_MAX),
                 Math.min(responseBytesMax, 1 << 30),
-                millis("watch_progress_interval_ms", defaults.progressIntervalNanos()));
+                millis("watch_progress_interval_ms", WatchLimits.PROGRESS_INTERVAL_NANOS));
     }
 
     /// 0 selects the default: a share of the heap, or a fixed size for the on-disk engine.

@@ -110,7 +110,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
 
     @Override
     public Context filterContext(Context context) {
-        return context.withValue(KEY, this);
+        return context.withValue(GrpcCalls.MEMORY, this);
     }
 
     /// Admits the call by reserving its memory.

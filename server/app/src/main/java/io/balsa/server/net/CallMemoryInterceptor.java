@@ -2,8 +2,6 @@ package io.balsa.server.net;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.server.service.request.Credentials;
-import io.balsa.server.service.request.RequestMemory;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -22,13 +20,15 @@ final class CallMemoryInterceptor implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        var memory = (CallMemory) RequestMemory.KEY.get();
+        var memory = (CallMemory) GrpcCalls.MEMORY.get();
         var connection = requireNonNull(call.getAttributes().get(GrpcConnection.KEY));
         var guarded = new Guarded<>(call, memory);
         var isStream = !call.getMethodDescriptor().getType().clientSendsOneMessage();
         var method = call.getMethodDescriptor().getFullMethodName();
         var owner =
-                connection.client().classify(method, Credentials.of(headers, call.getAttributes()));
+                connection
+                        .client()
+                        .classify(method, GrpcCalls.credentials(headers, call.getAttributes()));
         var full =
                 memory.begin(
                         connection, owner, isStream, why -> guarded.close(why, new Metadata()));

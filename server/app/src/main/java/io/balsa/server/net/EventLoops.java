@@ -30,7 +30,7 @@ public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> li
     private static final FastThreadLocal<Executor> CURRENT = new FastThreadLocal<>();
 
     /// The current thread's event loop, or null if this thread is not one of them.
-    public static @Nullable Executor current() {
+    static @Nullable Executor current() {
         return CURRENT.getIfExists();
     }
 

@@ -1,7 +1,6 @@
 package io.balsa.server.net;
 
 import io.balsa.server.net.limit.Reservation;
-import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
@@ -53,7 +52,7 @@ public final class MessageBatches {
         this.frames = frames;
         this.stream = frames.lastStream();
         this.onSent = onSent;
-        this.memory = ((CallMemory) RequestMemory.KEY.get()).responses().reservation();
+        this.memory = ((CallMemory) GrpcCalls.MEMORY.get()).responses().reservation();
     }
 
     /// Creates the batcher for a new call. Must be called from gRPC's `startCall`.

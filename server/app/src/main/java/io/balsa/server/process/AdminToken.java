@@ -61,7 +61,7 @@ public final class AdminToken implements AutoCloseable {
     }
 
     /// Whether this is the current token. Runs in constant time, to prevent timing attacks.
-    boolean matches(String presented) {
+    public boolean matches(String presented) {
         return MessageDigest.isEqual(text.getBytes(UTF_8), presented.getBytes(UTF_8));
     }
 

@@ -5,19 +5,25 @@ import io.balsa.raft.core.Membership;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.membership.Address;
-import io.balsa.server.startup.PeerPortOpener.PeerPort;
 
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The client URLs of the members.
 ///
+/// @param peer this member's advertised peer address
 /// @param own the address of this member's client port, once it is open
-record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own) {
+/// @param announced the client address that another member has announced, if any
+public record ClientUrls(
+        ServerConfig config,
+        Address peer,
+        Supplier<Address> own,
+        Function<MemberId, Optional<Address>> announced) {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1");
 
     /// The URL of a member, from the configuration or from that member itself.
@@ -37,10 +43,10 @@ record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own)
                     .map(config::clientAddress);
         }
         return config.cluster().peers().stream()
-                .filter(peer -> peer.id().equals(member))
-                .flatMap(peer -> Stream.ofNullable(peer.clientAddress()))
+                .filter(other -> other.id().equals(member))
+                .flatMap(other -> Stream.ofNullable(other.clientAddress()))
                 .findFirst()
-                .or(() -> peerPort.transport().clientAddress(member).map(Address::of));
+                .or(() -> announced.apply(member));
     }
 
     /// The web origins of these members. A loopback address has two.
@@ -66,7 +72,10 @@ record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own)
         for (var member : membership.members()) {
             address(member).ifPresent(address -> hosts.add(address.host()));
         }
-        membership.addresses().values().forEach(peer -> hosts.add(PeerAddress.parse(peer).host()));
+        membership
+                .addresses()
+                .values()
+                .forEach(other -> hosts.add(PeerAddress.parse(other).host()));
         return hosts;
     }
 
@@ -78,8 +87,8 @@ record ClientUrls(ServerConfig config, PeerPort peerPort, Supplier<Address> own)
     /// hosts, because a member's client port may be unknown when the page loads.
     Set<String> reachable(Membership membership) {
         var found = origins(membership.members());
-        for (var peer : membership.addresses().values()) {
-            for (var host : names(PeerAddress.parse(peer).host())) {
+        for (var other : membership.addresses().values()) {
+            for (var host : names(PeerAddress.parse(other).host())) {
                 found.add(scheme() + host + ":*");
             }
         }

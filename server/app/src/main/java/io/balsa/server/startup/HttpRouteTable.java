@@ -13,6 +13,8 @@ import io.balsa.server.api.keys.KeyRoutes;
 import io.balsa.server.api.openapi.OpenApiRoute;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.LocalMember;
+import io.balsa.server.service.member.Member;
+import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.grpc.BindableService;
 
 import java.util.List;
@@ -22,17 +24,18 @@ import java.util.List;
 /// @param etcd the gRPC services that the JSON gateway serves
 /// @param showsMetrics whether `GET /metrics` serves Prometheus metrics, or only the JSON state
 record HttpRouteTable(
-        MemberServices services,
+        Member member,
+        ServerMetrics metrics,
         List<BindableService> etcd,
         LocalMember self,
         boolean showsMetrics) {
 
     void addTo(HttpApi api) {
-        var store = services.store();
-        var requests = services.requests();
-        var metrics = services.metrics();
+        var store = member.store();
+        var requests = member.requests();
+
         var asJson = new OpenraftMetrics(store::state);
-        HealthRoutes.addProbes(api, store, services.disk(), services.readiness());
+        HealthRoutes.addProbes(api, member);
         HealthRoutes.addStatus(api, store);
         if (showsMetrics) {
             api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, asJson))
@@ -45,9 +48,9 @@ record HttpRouteTable(
             api.onHandler(HttpMethod.GET, "/metrics", asJson);
         }
         api.onHandler(HttpMethod.GET, "/openapi.json", new OpenApiRoute());
-        FailoverRoutes.addTo(api, requests, services.membership(), self, asJson);
-        KeyRoutes.addTo(api, requests, services.leases(), metrics.revisionTimes());
+        FailoverRoutes.addTo(api, requests, member.membership(), self, asJson);
+        KeyRoutes.addTo(api, requests, member.leases(), metrics.revisionTimes());
         new Gateway(etcd).addTo(api);
-        OpenraftRoutes.addTo(api, requests, services.membership(), self);
+        OpenraftRoutes.addTo(api, requests, member.membership(), self);
     }
 }

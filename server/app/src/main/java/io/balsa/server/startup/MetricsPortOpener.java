@@ -11,6 +11,8 @@ import io.balsa.server.net.ClientPortLimits;
 import io.balsa.server.net.ClientPortLimits.Memory;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRoutes;
+import io.balsa.server.service.member.Member;
+import io.balsa.server.telemetry.metrics.ServerMetrics;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,17 +25,17 @@ import java.util.List;
 record MetricsPortOpener(ServerConfig config, OpenResources parts) {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsPortOpener.class);
 
-    void open(MemberServices services) throws StartException {
+    void open(Member member, ServerMetrics metrics) throws StartException {
         var listen = config.metrics().ownPort(config.http().listen());
         if (listen == null) {
             return;
         }
-        var metrics = services.metrics();
+
         var routes = new HttpRoutes(metrics.http());
-        var json = new OpenraftMetrics(services.store()::state);
-        var api = new HttpApi(routes, services.pipeline());
+        var json = new OpenraftMetrics(member.store()::state);
+        var api = new HttpApi(routes, member.pipeline());
         api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, json));
-        HealthRoutes.addProbes(api, services.store(), services.disk(), services.readiness());
+        HealthRoutes.addProbes(api, member);
         var defaults = ClientPortLimits.defaults();
         var connections = FileDescriptors.ofProcess().metrics(defaults.connectionsMax());
         var limits = defaults.withConnectionsMax(connections).withMemory(Memory.ofHeap(1, 5));

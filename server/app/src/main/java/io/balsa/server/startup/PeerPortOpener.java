@@ -13,7 +13,6 @@ import io.balsa.raft.transport.protocol.TransportProtocol;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.raft.transport.tcp.TcpProtocol;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.service.membership.Address;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.tls.Credentials;
 
@@ -25,13 +24,6 @@ import java.util.HashMap;
 /// Opens the peer port.
 public final class PeerPortOpener {
     private PeerPortOpener() {}
-
-    /// An open peer port.
-    ///
-    /// @param cluster the cluster id
-    /// @param address the member's advertised peer address
-    /// @param transport knows the client addresses of the peers
-    record PeerPort(long cluster, Address address, SocketTransport transport) {}
 
     public static SocketTransport open(
             ServerConfig config,

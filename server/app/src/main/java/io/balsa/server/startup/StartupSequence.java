@@ -1,60 +1,45 @@
 package io.balsa.server.startup;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.RequestValidation;
-import io.balsa.kv.store.model.LazyResult;
-import io.balsa.raft.node.Consistency;
-import io.balsa.raft.node.RaftNode;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.raft.transport.TransportTiming;
+import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.transport.socket.SocketTransport;
-import io.balsa.server.api.etcd.WatchResponses;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.ServerConfig.Engine;
+import io.balsa.server.net.ClientPort;
+import io.balsa.server.process.AdminToken;
+import io.balsa.server.process.BackupFiles;
+import io.balsa.server.process.ProbeFile;
 import io.balsa.server.process.ProcessRuntime;
-import io.balsa.server.service.backup.ScheduledBackups;
-import io.balsa.server.service.compaction.AutomaticCompaction;
-import io.balsa.server.service.health.DiskProbe;
-import io.balsa.server.service.health.Readiness;
-import io.balsa.server.service.lease.Leases;
+import io.balsa.server.process.TokenFile;
+import io.balsa.server.service.auth.Passwords;
+import io.balsa.server.service.member.Member;
+import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.membership.Address;
-import io.balsa.server.service.membership.ClusterAdmin;
-import io.balsa.server.service.pipeline.MembershipRequests;
-import io.balsa.server.service.pipeline.StoreRequests;
-import io.balsa.server.service.request.NotAMember;
-import io.balsa.server.service.request.RequestDeadlines;
-import io.balsa.server.service.store.DeletionLimit;
-import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.StoreQuota;
 import io.balsa.server.service.store.WriteTracer;
-import io.balsa.server.service.watch.WatchHub;
-import io.balsa.server.startup.PeerPortOpener.PeerPort;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
-/// Opens the parts of a member in order: storage, peer port, node, client port.
+/// Opens the parts of a member in order: storage, peer port, services, client port.
 public final class StartupSequence {
-    /// The request timeout is this plus two election timeouts, as in etcd.
-    private static final long BASE_TIMEOUT_NANOS = SECONDS.toNanos(5);
 
     private final ServerConfig config;
     private final OpenResources parts;
     private final @Nullable Tracing tracing;
     private final OpenPorts ports;
-    private final ProcessRuntime runtime = new ProcessRuntime();
+
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
     /// @param tracing null if writes are not traced
@@ -78,7 +63,7 @@ public final class StartupSequence {
     /// @param clientAddress its client address, with the bound port; 0 for none
     /// @param peerAddress its peer listen address; the port is 0 for none
     public record OpenedMember(
-            RaftNode<LazyResult> node,
+            Member member,
             SocketTransport transport,
             List<BindableService> services,
             Address clientAddress,
@@ -93,121 +78,90 @@ public final class StartupSequence {
         var disks = StorageOpener.open(config, parts);
         var metrics = parts.add(new ServerMetrics(config.node().id()));
         var transport = PeerPortOpener.open(config, parts, metrics, disks.cluster(), ports);
-        var replica = StoreOpener.open(config, disks.engineDirectory(), parts);
-        var leaseClock = replica.newLeaseClock(() -> NANOSECONDS.toMillis(System.nanoTime()));
-        var node =
-                new RaftNodeStarter(config, parts, observer(metrics))
-                        .start(replica, disks, transport);
-        var _ = node.failure().thenAccept(failure::complete);
+        var member = startMember(disks, transport, metrics);
+        var _ = member.failure().thenAccept(failure::complete);
         var _ = transport.failure().thenAccept(failure::complete);
-        // Closes after the client port, so that no client waits for a retry that never runs.
-        var clock = clock();
-        var deadlines = deadlines(clock);
-        var store = new ReplicatedStore(node, replica, deadlines, storeOptions(replica));
-        metrics.bind(node, store, transport::statistics, config.limits().store().bytesMax());
+        metrics.bind(member, transport::statistics, config.limits().store().bytesMax());
         metrics.bindSnapshots(disks.snapshots()::chain);
-        maintain(store, disks.cluster(), metrics, clock);
-        var validation = new RequestValidation(config.limits().requests());
-        var requests = new StoreRequests(store, validation, metrics.storeListener());
-        var peerAddress = config.node().listen().withPort(transport.port());
-        var peerPort = new PeerPort(disks.cluster(), advertised(peerAddress), transport);
-        var services =
-                new MemberServices(
-                        PipelineComponents.open(
-                                config, parts, store, clock, deadlines.timeoutNanos()),
-                        requests,
-                        membership(node, deadlines),
-                        watches(node, replica, metrics),
-                        Leases.start(requests, leaseClock, leaseLimits(), clock),
-                        metrics,
-                        new DiskProbe(config.node().dataDirectory()),
-                        new Readiness(store),
-                        tracing);
         loading.join();
-        var clients = openForClients(services, peerPort, clock);
-        return new OpenedMember(
-                node, transport, clients.services(), clients.address(), peerAddress);
+        return openForClients(member, transport, metrics);
     }
 
-    private ClientPortOpener.Opened openForClients(
-            MemberServices services, PeerPort peerPort, ScheduledExecutorService clock)
+    private Member startMember(
+            StorageOpener.Disks disks, SocketTransport transport, ServerMetrics metrics)
             throws StartException {
-        var clients =
-                new ClientPortOpener(config, parts, peerPort, ports, failure).open(services, clock);
-        if (ports == OpenPorts.ALL) {
-            var address = config.clientAddress(clients.address().port());
-            peerPort.transport().advertiseToClients(address.peerAddress());
-        }
-        new MetricsPortOpener(config, parts).open(services);
-        return clients;
-    }
-
-    /// Starts the periodic background tasks.
-    private void maintain(
-            ReplicatedStore store,
-            long cluster,
-            ServerMetrics metrics,
-            ScheduledExecutorService clock) {
-        metrics.startRecording(clock);
-        AutomaticCompaction.start(store, config.history(), clock);
-        StoreQuota.start(store, config.limits().store().bytesMax(), clock);
-        if (config.backups() != null) {
-            var sorting = StoreOpener.sortSpace(config);
-            metrics.bindBackups(
-                    ScheduledBackups.start(config.backups(), store, cluster, sorting, clock));
+        var replica = StoreOpener.open(config, disks.engineDirectory(), parts);
+        var raft =
+                new RaftSetup.Environment(
+                        transport.runtime(new ThreadRuntime("member-" + config.node().id())),
+                        disks.log(),
+                        disks.snapshots(),
+                        transport,
+                        new SplittableRandom(),
+                        observer(metrics));
+        var services = environment(disks.cluster(), metrics);
+        try {
+            var member = parts.add(new MemberStarter(config).start(replica, raft, services));
+            parts.release(disks.log());
+            parts.release(disks.snapshots());
+            parts.release(disks.claim());
+            return member;
+        } catch (UncheckedIOException problem) {
+            throw StartExceptions.data(
+                    config.node().dataDirectory(), requireNonNull(problem.getCause()));
         }
     }
 
-    private RequestDeadlines deadlines(ScheduledExecutorService clock) {
-        var timeout = BASE_TIMEOUT_NANOS + 2 * config.timing().electionMinNanos();
-        return new RequestDeadlines(clock, timeout);
-    }
-
-    private ReplicatedStore.Options storeOptions(KvStore replica) {
-        return new ReplicatedStore.Options(
-                config.limits().requests().work(),
-                config.storage().engine() == Engine.MEMORY
-                        ? DeletionLimit.NONE
-                        : new DeletionLimit(
-                                config.history().bytes(), replica::largestKeyValueOnDisk),
-                config.raft().options().hasLease() ? Consistency.LEASE : Consistency.LINEARIZABLE,
+    private MemberEnvironment environment(long cluster, ServerMetrics metrics)
+            throws StartException {
+        return new MemberEnvironment(
+                cluster,
+                parts.add(new ProcessRuntime()),
+                new MemberEnvironment.Disks(
+                        new ProbeFile(config.node().dataDirectory()),
+                        BackupFiles::new,
+                        StoreOpener.sortSpace(config)),
+                adminToken(),
+                Passwords.Cost.DEFAULT,
+                metrics.storeListener(),
                 tracing == null ? WriteTracer.NOTHING : tracing.writes());
     }
 
-    /// If only administrators may bootstrap a cluster, they are trusted to know that none exists.
-    private MembershipRequests membership(RaftNode<?> node, RequestDeadlines deadlines) {
-        var admin = config.security().admin();
-        var hasListened = new CompletableFuture<Boolean>();
-        if (admin.token() != null || admin.admitsCertificates()) {
-            hasListened.complete(true);
-        } else {
-            var nanos =
-                    TransportTiming.DEFAULT.backoffMaxNanos() + config.timing().electionMinNanos();
-            deadlines.later(() -> hasListened.complete(true), nanos);
-        }
-        return new MembershipRequests(
-                new ClusterAdmin(node, deadlines), config.cluster().isJoining(), hasListened);
-    }
-
-    private Leases.Limits leaseLimits() {
-        return Leases.Limits.of(
-                config.timing().electionMinNanos(), config.limits().store().leasesMax());
-    }
-
-    /// A removed member receives no more changes, so clients must watch at another member.
-    private static void closeIfRemoved(WatchHub watches, RaftState state) {
-        if (NotAMember.isRemoved(state)) {
-            watches.close();
+    private @Nullable Predicate<String> adminToken() throws StartException {
+        var file = config.security().admin().token();
+        try {
+            return file == null ? null : parts.add(AdminToken.open(file))::matches;
+        } catch (TokenFile.UnusableException unusable) {
+            throw new StartException(
+                    "cannot load the admin token: " + unusable.getMessage(), unusable);
         }
     }
 
-    private WatchHub watches(RaftNode<?> node, KvStore store, ServerMetrics metrics) {
-        var limits = config.limits().watches();
-        var watches = parts.add(WatchHub.start(store.changes(), WatchResponses::encode, limits));
-        var _ = watches.failure().thenAccept(failure::complete);
-        metrics.bindWatches(watches::statistics);
-        parts.add(node.watchGroup(state -> closeIfRemoved(watches, state)));
-        return watches;
+    private OpenedMember openForClients(
+            Member member, SocketTransport transport, ServerMetrics metrics) throws StartException {
+        var peerAddress = config.node().listen().withPort(transport.port());
+        var listen = config.http().listen();
+        var clientAddress =
+                new AtomicReference<>(ports == OpenPorts.ALL ? listen : listen.withPort(0));
+        var urls =
+                new ClientUrls(
+                        config,
+                        advertised(peerAddress),
+                        clientAddress::get,
+                        peer -> transport.clientAddress(peer).map(Address::of));
+        var apis = parts.add(new ClientApis(config, member, urls, tracing));
+        var grpc = apis.grpc();
+        if (ports == OpenPorts.ALL) {
+            var handlers = new ClientPort.Handlers(grpc, apis.http(metrics));
+            var opener = new ClientPortOpener(config, parts, failure);
+            clientAddress.set(opener.open(handlers, member.pipeline().access(), metrics));
+            transport.advertiseToClients(
+                    config.clientAddress(clientAddress.get().port()).peerAddress());
+            parts.release(apis);
+            parts.add(apis); // Its streams must end before the port drains.
+        }
+        new MetricsPortOpener(config, parts).open(member, metrics);
+        return new OpenedMember(member, transport, grpc, clientAddress.get(), peerAddress);
     }
 
     private Observer observer(ServerMetrics metrics) {
@@ -220,14 +174,5 @@ public final class StartupSequence {
     private Address advertised(Address listening) {
         var advertised = config.node().advertised();
         return advertised.port() == 0 ? advertised.withPort(listening.port()) : advertised;
-    }
-
-    private ScheduledExecutorService clock() {
-        var clock =
-                Executors.newSingleThreadScheduledExecutor(
-                        Thread.ofPlatform().daemon().name("requests-clock").factory());
-        parts.add(clock::shutdownNow);
-        parts.add(runtime);
-        return clock;
     }
 }

@@ -6,7 +6,6 @@ import static io.grpc.stub.ServerCalls.asyncUnaryCall;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.server.service.request.RequestMemory;
 import io.grpc.BindableService;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -96,7 +95,7 @@ final class EchoService implements BindableService {
 
     private void forget(String text, StreamObserver<String> client) {
         ((ServerCallStreamObserver<String>) client).setOnCancelHandler(() -> {});
-        if (RequestMemory.KEY.get().stayOpen(0)) {
+        if (GrpcCalls.MEMORY.get().stayOpen(0)) {
             forgotten.incrementAndGet();
         } else {
             client.onError(Status.RESOURCE_EXHAUSTED.asException());

@@ -9,6 +9,8 @@ import io.balsa.server.api.gateway.Gateway;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRoutes;
 import io.balsa.server.service.request.CallerContext;
+import io.balsa.server.service.runtime.ServiceRuntime;
+import io.balsa.server.service.runtime.TestRuntime;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
 import io.grpc.BindableService;
@@ -75,6 +77,11 @@ class GatewayFailuresIT {
     }
 
     private record Anonymous() implements CallerContext {
+        @Override
+        public ServiceRuntime runtime() {
+            return new TestRuntime(System::nanoTime);
+        }
+
         @Override
         public Principal principal() {
             return Principal.ANONYMOUS;

@@ -28,11 +28,11 @@ import io.grpc.BindableService;
 import io.grpc.StatusException;
 
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /// The gRPC service for the administration of this member and its cluster.
@@ -44,24 +44,28 @@ public final class AdminService implements AutoCloseable {
     private final MembershipRequests changes;
     private final StoreRequests requests;
     private final Readiness readiness;
+    private final UserTokens tokens;
     private final String peerAddress;
     private final V1Errors errors;
     private final AdminResponses responses;
 
     /// The watchers, with their owners.
-    private final Map<StatusWatcher, Object> watchers = new ConcurrentHashMap<>();
+    private final Map<StatusWatcher, Object> watchers =
+            Collections.synchronizedMap(new LinkedHashMap<>());
 
     /// @param peerAddress the member's peer address
     public AdminService(
             MembershipRequests changes,
             StoreRequests requests,
             Readiness readiness,
+            UserTokens tokens,
             V1Errors errors,
             String peerAddress) {
         this.admin = changes.admin();
         this.changes = changes;
         this.requests = requests;
         this.readiness = readiness;
+        this.tokens = tokens;
         this.peerAddress = peerAddress;
         this.errors = errors;
         this.responses = new AdminResponses(errors.addresses());
@@ -98,7 +102,8 @@ public final class AdminService implements AutoCloseable {
 
     private Request<StatusWatcher> watch(ServerStream<MemberStatus> client) {
         return Request.of(call -> {
-            if (Collections.frequency(watchers.values(), call.owner()) >= WATCHERS_MAX) {
+            if (Collections.frequency(List.copyOf(watchers.values()), call.owner())
+                    >= WATCHERS_MAX) {
                 throw errors.tooMany("status watches by one client", WATCHERS_MAX);
             }
             var watcher = new StatusWatcher(client, watchers::remove);
@@ -111,7 +116,7 @@ public final class AdminService implements AutoCloseable {
     /// Ends the streams of all watchers.
     @Override
     public void close() {
-        watchers.keySet().forEach(watcher -> watcher.fail(errors.stopping()));
+        List.copyOf(watchers.keySet()).forEach(watcher -> watcher.fail(errors.stopping()));
     }
 
     private Request<MembershipResponse> init(InitRequest request) throws StatusException {
@@ -167,7 +172,7 @@ public final class AdminService implements AutoCloseable {
 
     private Request<RotateTokenKeyResponse> rotateTokenKey() {
         return requests.command(
-                        new Command.ChangeAuth(new AuthChange.RotateTokenKey(UserTokens.newKey())))
+                        new Command.ChangeAuth(new AuthChange.RotateTokenKey(tokens.newKey())))
                 .map(_ -> RotateTokenKeyResponse.getDefaultInstance());
     }
 }

@@ -30,7 +30,7 @@ public record LeaseService(Leases leases, V1Errors errors) {
     }
 
     private Request<GrantLeaseResponse> grant(GrantLeaseRequest request) throws StatusException {
-        var id = request.getId() == 0 ? Leases.newId() : request.getId();
+        var id = request.getId() == 0 ? leases.newId() : request.getId();
         var ttlMillis = request.getTtlMillis();
         if (ttlMillis == 0) {
             throw errors.invalid("ttl_millis is required");

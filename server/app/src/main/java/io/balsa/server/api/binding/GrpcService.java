@@ -1,13 +1,12 @@
 package io.balsa.server.api.binding;
 
-import io.balsa.server.net.EventLoops;
+import io.balsa.server.net.GrpcCalls;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Endpoint;
 import io.balsa.server.service.pipeline.Endpoints;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
-import io.balsa.server.service.request.Credentials;
-import io.balsa.server.service.request.RequestMemory;
+import io.grpc.Attributes;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -43,6 +42,19 @@ public final class GrpcService implements BindableService {
         this.pipeline = pipeline;
         this.generated = generated;
         this.errors = errors;
+    }
+
+    /// Checks a third-party service, whose calls bypass the [Pipeline].
+    ///
+    /// @throws IllegalStateException unless all of its methods are declared public
+    public static BindableService requirePublic(BindableService service) {
+        for (var method : service.bindService().getMethods()) {
+            var endpoint = Endpoints.named(method.getMethodDescriptor().getFullMethodName());
+            if (endpoint.access() != Endpoint.Access.PUBLIC) {
+                throw new IllegalStateException(endpoint.name() + " would bypass the pipeline");
+            }
+        }
+        return service;
     }
 
     /// Translates a message into a request, or throws if it is invalid.
@@ -163,19 +175,22 @@ public final class GrpcService implements BindableService {
                         .build();
         ServerCallHandler<EncodedRequest<Q>, A> handler =
                 (grpc, headers) -> {
-                    var credentials = Credentials.of(headers, grpc.getAttributes());
-                    return handlers.apply(() -> open(endpoint, credentials), headers)
+                    return handlers.apply(
+                                    () -> open(endpoint, headers, grpc.getAttributes()), headers)
                             .startCall(grpc, headers);
                 };
         methods.add(ServerMethodDefinition.create(encoded, handler));
         return this;
     }
 
-    private Call open(Endpoint endpoint, Credentials credentials) {
+    private Call open(Endpoint endpoint, Metadata headers, Attributes attributes) {
         return pipeline.open(
                 endpoint,
                 new Call.Transport(
-                        credentials, RequestMemory.KEY.get(), EventLoops.current(), true));
+                        GrpcCalls.credentials(headers, attributes),
+                        GrpcCalls.MEMORY.get(),
+                        GrpcCalls.eventLoop(attributes),
+                        true));
     }
 
     @Override

@@ -28,7 +28,6 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.auth.Passwords;
-import io.balsa.server.service.auth.UserTokens;
 import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Pipeline;
@@ -267,7 +266,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
     }
 
     private Request<AuthEnableResponse> authEnable() {
-        return change(new Enable(UserTokens.newKey()))
+        return change(new Enable(login.tokens().newKey()))
                 .map(header -> AuthEnableResponse.newBuilder().setHeader(header).build());
     }
 

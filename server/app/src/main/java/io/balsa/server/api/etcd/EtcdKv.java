@@ -56,6 +56,7 @@ public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
                     var stream =
                             new RangeStream(
                                     (chunk, how) -> call.run(requests.read(chunk, how)),
+                                    call.runtime().background(),
                                     headers,
                                     query,
                                     client);

@@ -42,7 +42,7 @@ public record EtcdLease(Leases leases, ResponseHeaders headers) {
     }
 
     private Request<LeaseGrantResponse> grant(LeaseGrantRequest request) {
-        var id = request.getID() == 0 ? Leases.newId() : request.getID();
+        var id = request.getID() == 0 ? leases.newId() : request.getID();
         // Rounded up, so that the lease lives for as long as the response says.
         var seconds = Math.max(request.getTTL(), seconds(leases.ttlMillisMin() + 999));
         return leases.grant(id, SECONDS.toMillis(seconds))

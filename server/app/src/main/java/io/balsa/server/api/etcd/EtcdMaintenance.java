@@ -26,6 +26,7 @@ import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.etcd.AlarmMember;
 import io.balsa.wire.etcd.AlarmRequest;
@@ -54,7 +55,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -81,7 +82,8 @@ public final class EtcdMaintenance {
     private final SortSpace sorting;
 
     /// A checksum reads the whole store, so one is computed at a time.
-    private final ReentrantLock hashing = new ReentrantLock();
+    private final AtomicReference<CompletableFuture<?>> lastHash =
+            new AtomicReference<>(completedFuture(null));
 
     /// A snapshot pins a point-in-time view in memory, so only one is sent at a time.
     private final AtomicBoolean isSendingSnapshot = new AtomicBoolean();
@@ -237,24 +239,31 @@ public final class EtcdMaintenance {
     /// Reads the whole store. That can take minutes, so it has a thread of its own instead of a
     /// worker.
     private Request<HashKVResponse> hashKv(HashKVRequest request) {
-        return Request.of(call ->
-                CompletableFuture.supplyAsync(
-                        () -> hashInTurn(call, request.getRevision()), Thread::startVirtualThread));
+        return Request.of(call -> {
+            var done = new CompletableFuture<Boolean>();
+            return lastHash.getAndSet(done)
+                    .thenApplyAsync(
+                            _ -> hashInTurn(call, request.getRevision()),
+                            call.runtime().background())
+                    .whenComplete((_, _) -> done.complete(true));
+        });
     }
 
     private HashKVResponse hashInTurn(Call call, long revision) {
-        hashing.lock();
+
         try {
             return hash(
-                    store.query(call, PermissionCheck.ROOT, KvStore::content, Consistency.LOCAL)
-                            .join(),
+                    call.await(
+                            store.query(
+                                    call,
+                                    PermissionCheck.ROOT,
+                                    KvStore::content,
+                                    Consistency.LOCAL)),
                     revision);
         } catch (IOException failure) {
             throw new CompletionException(rejection(failure));
         } catch (StatusException rejected) {
             throw new CompletionException(rejected);
-        } finally {
-            hashing.unlock();
         }
     }
 
@@ -328,7 +337,7 @@ public final class EtcdMaintenance {
                             return content(call)
                                     .whenComplete((content, failure) -> {
                                         if (failure == null) {
-                                            download(content, client);
+                                            download(call.runtime(), content, client);
                                         } else {
                                             isSendingSnapshot.set(false);
                                         }
@@ -352,13 +361,14 @@ public final class EtcdMaintenance {
                                 : failedFuture(failure));
     }
 
-    private void download(StoreContent content, ServerStream<SnapshotResponse> client) {
+    private void download(
+            ServiceRuntime runtime, StoreContent content, ServerStream<SnapshotResponse> client) {
         var header = headers.of(store.state().term());
-        var sender = new SnapshotStream(client, header);
+        var sender = new SnapshotStream(client, header, runtime);
         var _ =
                 CompletableFuture.runAsync(
                                 () -> send(content, header.getClusterId(), sender),
-                                Thread::startVirtualThread)
+                                runtime.background())
                         .whenComplete((_, failure) -> {
                             isSendingSnapshot.set(false);
                             if (failure != null) {

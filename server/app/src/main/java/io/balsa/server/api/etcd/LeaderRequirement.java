@@ -1,7 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
+import io.balsa.server.service.runtime.Scheduler;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
@@ -9,9 +8,10 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 
 /// Fails calls with the header `hasleader: true` when this member has no leader. Their clients then
@@ -21,9 +21,10 @@ public final class LeaderRequirement implements ServerInterceptor {
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
     private final BooleanSupplier hasLeader;
-    private final Set<ServerCall<?, ?>> streams = ConcurrentHashMap.newKeySet();
+    private final Set<ServerCall<?, ?>> streams =
+            Collections.synchronizedSet(new LinkedHashSet<>());
 
-    /// The `System.nanoTime` at which the leader was lost. Confined to the scheduler's thread.
+    /// When the leader was lost. Confined to the scheduler's thread.
     private long lostSince;
 
     private boolean isLost;
@@ -31,13 +32,10 @@ public final class LeaderRequirement implements ServerInterceptor {
     /// @param hasLeader whether this member knows a leader
     /// @param graceNanos how long streams survive without a leader, so that an election does not
     ///   end them
-    public LeaderRequirement(
-            BooleanSupplier hasLeader, long graceNanos, ScheduledExecutorService clock) {
+    public LeaderRequirement(BooleanSupplier hasLeader, long graceNanos, Scheduler clock) {
         this.hasLeader = hasLeader;
         var delay = Math.max(1, graceNanos / 4);
-        var _ =
-                clock.scheduleWithFixedDelay(
-                        () -> checkLeader(graceNanos), delay, delay, NANOSECONDS);
+        clock.repeat(() -> checkLeader(clock.nanoTime(), graceNanos), delay);
     }
 
     @Override
@@ -57,15 +55,14 @@ public final class LeaderRequirement implements ServerInterceptor {
         return new Ending<>(next.startCall(call, headers), () -> streams.remove(call));
     }
 
-    private void checkLeader(long graceNanos) {
-        var now = System.nanoTime();
+    private void checkLeader(long now, long graceNanos) {
         if (hasLeader.getAsBoolean()) {
             isLost = false;
         } else if (!isLost) {
             isLost = true;
             lostSince = now;
         } else if (now - lostSince >= graceNanos) {
-            streams.forEach(call -> call.close(EtcdErrors.NO_LEADER, new Metadata()));
+            List.copyOf(streams).forEach(call -> call.close(EtcdErrors.NO_LEADER, new Metadata()));
         }
     }
 

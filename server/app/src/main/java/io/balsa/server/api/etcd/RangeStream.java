@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 
 /// Streams a range in chunks, all at one revision. Each chunk is read when the client is ready for
@@ -30,6 +31,7 @@ final class RangeStream {
     private static final long CHUNK_BYTES = 1 << 20;
 
     private final BiFunction<RangeQuery, Consistency, CompletableFuture<StoreResult>> reads;
+    private final Executor background;
     private final ResponseHeaders headers;
     private final ServerStream<RangeStreamResponse> client;
 
@@ -43,10 +45,12 @@ final class RangeStream {
     /// @param query in key order, without a filter
     RangeStream(
             BiFunction<RangeQuery, Consistency, CompletableFuture<StoreResult>> reads,
+            Executor background,
             ResponseHeaders headers,
             RangeQuery query,
             ServerStream<RangeStreamResponse> client) {
         this.reads = reads;
+        this.background = background;
         this.headers = headers;
         this.rest = query;
         this.client = client;
@@ -76,7 +80,7 @@ final class RangeStream {
         var _ =
                 reads.apply(next, consistency)
                         .whenComplete((reply, failure) ->
-                                Thread.startVirtualThread(() -> {
+                                background.execute(() -> {
                                     if (failure == null) {
                                         send(reply);
                                         readNext(Consistency.LOCAL);

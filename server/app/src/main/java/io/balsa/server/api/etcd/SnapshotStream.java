@@ -1,12 +1,12 @@
 package io.balsa.server.api.etcd;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.ByteString;
 
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.wire.etcd.ResponseHeader;
 import io.balsa.wire.etcd.SnapshotResponse;
 import io.grpc.Status;
@@ -14,6 +14,7 @@ import io.grpc.Status;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.concurrent.CompletableFuture;
 
 /// Streams a snapshot as fast as its client reads. The client must sustain a minimum rate, because
 /// the snapshot pins a point-in-time view in memory.
@@ -23,29 +24,37 @@ final class SnapshotStream extends OutputStream {
     /// How far a client may fall behind [#SLOWEST_BYTES_PER_SECOND].
     private static final long GRACE_NANOS = SECONDS.toNanos(60);
 
+    /// The longest wait, which bounds how many timers a fast client leaves behind.
+    private static final long CHECK_NANOS = SECONDS.toNanos(1);
+
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 18;
 
     private final ServerStream<SnapshotResponse> client;
     private final ResponseHeader header;
+    private final ServiceRuntime runtime;
+    private volatile CompletableFuture<Boolean> wakeUp = new CompletableFuture<>();
     private long startNanos;
     private long sentBytes;
     private long leftBytes;
 
-    SnapshotStream(ServerStream<SnapshotResponse> client, ResponseHeader header) {
+    SnapshotStream(
+            ServerStream<SnapshotResponse> client, ResponseHeader header, ServiceRuntime runtime) {
+        this.runtime = runtime;
         this.client = client;
         this.header = header;
         client.onReady(this::wake);
         client.onCancel(this::wake);
     }
 
-    private synchronized void wake() {
-        notifyAll();
+    private void wake() {
+        wakeUp.complete(true);
     }
 
-    /// Sends the whole snapshot. Blocks on the client, so call it on a virtual thread.
+    /// Sends the whole snapshot. Blocks on the client, so call it on a background thread.
     void send(SnapshotWriter snapshot) {
         try {
-            startNanos = System.nanoTime(); // Sorting does not count against the client.
+            startNanos =
+                    runtime.scheduler().nanoTime(); // Sorting does not count against the client.
             leftBytes = snapshot.bytes();
             var parts = new BufferedOutputStream(this, PART_BYTES);
             snapshot.writeTo(parts);
@@ -78,19 +87,21 @@ final class SnapshotStream extends OutputStream {
                         .build());
     }
 
-    private synchronized void awaitClient() throws IOException {
+    private void awaitClient() throws IOException {
         var allowed = GRACE_NANOS + SECONDS.toNanos(sentBytes / SLOWEST_BYTES_PER_SECOND);
-        while (!client.isReady()) {
-            var left = startNanos + allowed - System.nanoTime();
+        while (true) {
+            var next = new CompletableFuture<Boolean>();
+            wakeUp = next; // Before the checks, so that no wake-up is missed.
+            if (client.isReady()) {
+                return;
+            }
+            var left = startNanos + allowed - runtime.scheduler().nanoTime();
             if (client.isCancelled() || left <= 0) {
                 throw new IOException("balsa: the client is reading the snapshot too slowly");
             }
-            try {
-                NANOSECONDS.timedWait(this, left);
-            } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-                throw new IOException("balsa: interrupted", stopped);
-            }
+            runtime.await(
+                    runtime.scheduler()
+                            .completeOnTimeout(next, false, Math.min(left, CHECK_NANOS)));
         }
     }
 }

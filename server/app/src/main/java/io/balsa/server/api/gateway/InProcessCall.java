@@ -1,8 +1,8 @@
 package io.balsa.server.api.gateway;
 
+import io.balsa.server.net.GrpcCalls;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;
@@ -81,7 +81,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
         this.connection = connection;
         this.requests = new ArrayDeque<>(requests);
         this.client = client;
-        this.memory = Context.current().withValue(RequestMemory.KEY, connection.stayOpen()::test);
+        this.memory = Context.current().withValue(GrpcCalls.MEMORY, connection.stayOpen()::test);
     }
 
     /// Calls the service. Must run on the event loop.

@@ -102,7 +102,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
 
     private boolean hasCapacity() {
         return pendingBytes.get() < PENDING_BYTES_MAX
-                && (!body.isDone() || body.isCancelled() || body.join().isWritable());
+                && (!body.isDone() || body.isCancelled() || body.resultNow().isWritable());
     }
 
     @Override
@@ -126,9 +126,9 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         then(
                 () -> {
                     response.complete(HttpResponse.streamed(200, "application/json", this));
-                    var line = line(writer.json(message, caller).join());
+                    var line = line(caller.await(writer.json(message, caller)));
                     release.run();
-                    if (!body.join().write(line)) {
+                    if (!caller.await(body).write(line)) {
                         endWithoutMemory();
                     }
                     pendingBytes.addAndGet(-bytes);
@@ -160,9 +160,9 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
             return;
         }
         if (!status.isOk()) {
-            body.join().write(GatewayErrors.inStream(status));
+            caller.await(body).write(GatewayErrors.inStream(status));
         }
-        body.join().end();
+        caller.await(body).end();
     }
 
     private void then(Runnable step) {
@@ -174,7 +174,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     /// @param cleanup runs even if the step is skipped or fails
     private synchronized void then(Runnable step, Runnable cleanup) {
         last =
-                last.thenRunAsync(() -> run(step), Thread::startVirtualThread)
+                last.thenRunAsync(() -> run(step), caller.runtime().background())
                         .whenComplete((_, _) -> cleanup.run());
     }
 

@@ -39,7 +39,8 @@ record ResponseWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
     CompletableFuture<byte[]> json(A message, CallerContext caller) {
         return size(message) > SMALL_BYTES_MAX
                 ? caller.encode(() -> encoded(message))
-                : CompletableFuture.supplyAsync(() -> encoded(message), Thread::startVirtualThread);
+                : CompletableFuture.supplyAsync(
+                        () -> encoded(message), caller.runtime().background());
     }
 
     private byte[] encoded(A message) {

@@ -3,20 +3,22 @@ package io.balsa.server.service.admission;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.server.service.runtime.ServiceRuntime;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 
 /// Admission control: how much work each principal may have in flight on a member, per [WorkClass].
 /// Thread-safe.
 ///
 /// A request over budget queues only behind requests of the same principal. That keeps the queues
 /// that all clients share short: the Raft inbox, the log and the apply thread.
-public final class AdmissionController implements AutoCloseable {
+public final class AdmissionController {
     /// Expensive work is paced for this long after a request from another owner.
     private static final long CONTENTION_NANOS = SECONDS.toNanos(2);
 
@@ -27,19 +29,20 @@ public final class AdmissionController implements AutoCloseable {
     /// About how long the apply thread takes to compare a key.
     private static final long KEY_NANOS = 50;
 
-    private final CpuLoad load = new CpuLoad();
+    private final ServiceRuntime.Cpus cpus;
     private final Map<WorkClass, FairQueue> queues = new EnumMap<>(WorkClass.class);
     private final Workers workers;
-    private final ScheduledExecutorService timer;
+    private final Scheduler timer;
 
     private volatile @Nullable Object lastOwner;
-    private volatile long contendedUntil = System.nanoTime();
+    private volatile long contendedUntil;
 
-    /// @param timer runs short tasks
     /// @param timeoutNanos how long a request may wait for admission
-    public AdmissionController(ScheduledExecutorService timer, long timeoutNanos) {
-        this.timer = timer;
-        this.workers = new Workers(timer, timeoutNanos);
+    public AdmissionController(ServiceRuntime runtime, long timeoutNanos) {
+        this.timer = runtime.scheduler();
+        this.cpus = runtime.cpus();
+        this.contendedUntil = timer.nanoTime();
+        this.workers = new Workers(runtime, timeoutNanos);
         for (var work : WorkClass.values()) {
             var limits =
                     new FairQueue.Limits(
@@ -47,7 +50,7 @@ public final class AdmissionController implements AutoCloseable {
                             work.unitsMax(),
                             work.waitingUnitsMax(),
                             timeoutNanos);
-            queues.put(work, new FairQueue(limits, System::nanoTime));
+            queues.put(work, new FairQueue(limits, timer::nanoTime));
         }
     }
 
@@ -58,7 +61,7 @@ public final class AdmissionController implements AutoCloseable {
                 && work != WorkClass.MONITORING
                 && !requester.owner().equals(lastOwner)) {
             if (lastOwner != null) {
-                contendedUntil = System.nanoTime() + CONTENTION_NANOS;
+                contendedUntil = timer.nanoTime() + CONTENTION_NANOS;
             }
             lastOwner = requester.owner();
         }
@@ -85,11 +88,11 @@ public final class AdmissionController implements AutoCloseable {
     }
 
     private long pace(long costNanos) {
-        var now = System.nanoTime();
+        var now = timer.nanoTime();
         if (now - contendedUntil >= 0) {
             return 0;
         }
-        return costNanos * (load.isHigh(now) ? SHARES_WHEN_BUSY : SHARES_WHEN_IDLE) / Workers.CPUS;
+        return costNanos * (cpus.areBusy() ? SHARES_WHEN_BUSY : SHARES_WHEN_IDLE) / cpus.count();
     }
 
     /// Runs the dry run of a transaction that may visit `keys` keys. Clients of other members
@@ -104,8 +107,8 @@ public final class AdmissionController implements AutoCloseable {
                 task);
     }
 
-    @Override
-    public void close() {
-        workers.close();
+    /// How many budgets are in use. It is 0 on a member without requests.
+    public int budgetsInUse() {
+        return workers.owners() + queues.values().stream().mapToInt(FairQueue::owners).sum();
     }
 }

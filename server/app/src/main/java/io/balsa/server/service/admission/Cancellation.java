@@ -4,8 +4,7 @@ import io.balsa.server.service.request.RequestFailure;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -39,11 +38,11 @@ public final class Cancellation {
     }
 
     /// Fails `wait` on cancellation, and returns it.
-    @SuppressWarnings("CollectionUndefinedEquality") // The set compares by identity.
+    @SuppressWarnings("CollectionUndefinedEquality") // Futures are equal only to themselves.
     public <T> CompletableFuture<T> interrupts(CompletableFuture<T> wait) {
         Set<CompletableFuture<?>> all;
         synchronized (this) {
-            all = waits == null ? Collections.newSetFromMap(new IdentityHashMap<>()) : waits;
+            all = waits == null ? new LinkedHashSet<>() : waits;
             waits = all;
             all.add(wait);
         }

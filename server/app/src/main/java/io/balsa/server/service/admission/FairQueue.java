@@ -1,10 +1,10 @@
 package io.balsa.server.service.admission;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.Scheduler;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,8 +19,6 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 
 /// A semaphore with fair queuing: owners are served round-robin, and so are the connections of one
@@ -131,7 +129,7 @@ public final class FairQueue {
     }
 
     /// The number of owners with requests that wait or are in progress.
-    synchronized int owners() {
+    public synchronized int owners() {
         return owners.size();
     }
 
@@ -156,17 +154,13 @@ public final class FairQueue {
         /// Releases the permit to other owners immediately, and to this owner after a pause.
         ///
         /// @param timer runs short tasks
-        public void releaseAfter(long pauseNanos, ScheduledExecutorService timer) {
+        public void releaseAfter(long pauseNanos, Scheduler timer) {
             if (pauseNanos <= 0) {
                 release();
                 return;
             }
             release(0);
-            try {
-                var _ = timer.schedule(() -> release(units), pauseNanos, NANOSECONDS);
-            } catch (RejectedExecutionException stopping) {
-                release(units);
-            }
+            timer.schedule(() -> release(units), pauseNanos);
         }
 
         private void release(int ownerUnits) {

@@ -3,14 +3,12 @@ package io.balsa.server.service.admission;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.sun.management.ThreadMXBean;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.server.service.runtime.ServiceRuntime;
 
-import java.lang.management.ManagementFactory;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.function.LongUnaryOperator;
 
 /// The thread pool for work whose cost the client controls: large reads, searches, and decoding and
@@ -18,13 +16,7 @@ import java.util.function.LongUnaryOperator;
 ///
 /// Owners are served round-robin and none gets all threads, so another owner's task can start
 /// immediately. The cost of each task is measured, and an owner that exceeds its rate is paused.
-public final class Workers implements AutoCloseable {
-    static final int CPUS = Runtime.getRuntime().availableProcessors();
-
-    /// Half of the CPUs for one owner. The other half is for the rest of the member.
-    private static final int OWNER_THREADS = Math.max(1, CPUS / 2);
-
-    private static final int THREADS = OWNER_THREADS + 1;
+final class Workers {
     private static final int WAITING_MAX = 16_384;
 
     /// Allocations cost time later, when a garbage collection pauses all requests.
@@ -41,31 +33,20 @@ public final class Workers implements AutoCloseable {
     private final FairQueue queue;
 
     private final Pacer pacer = new Pacer(BURST_NANOS);
-    private final ScheduledExecutorService timer;
-    private final ThreadPoolExecutor threads;
+    private final Scheduler timer;
+    private final ServiceRuntime.Cpus cpus;
+    private final Executor threads;
 
-    /// @param timer runs short tasks
     /// @param timeoutNanos how long a task may wait for a thread
-    Workers(ScheduledExecutorService timer, long timeoutNanos) {
-        this.timer = timer;
-        var limits = new FairQueue.Limits(THREADS, OWNER_THREADS, WAITING_MAX, timeoutNanos);
-        this.queue = new FairQueue(limits, System::nanoTime);
-        this.threads = threads("worker-", THREADS);
-    }
-
-    /// A pool of daemon threads that exit when idle. It discards tasks after shutdown.
-    public static ThreadPoolExecutor threads(String name, int count) {
-        var threads =
-                new ThreadPoolExecutor(
-                        count,
-                        count,
-                        10,
-                        SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        Thread.ofPlatform().daemon().name(name, 1).factory(),
-                        new ThreadPoolExecutor.DiscardPolicy());
-        threads.allowCoreThreadTimeOut(true);
-        return threads;
+    Workers(ServiceRuntime runtime, long timeoutNanos) {
+        this.timer = runtime.scheduler();
+        this.cpus = runtime.cpus();
+        // Half of the CPUs for one owner. The other half is for the rest of the member.
+        var ownerThreads = Math.max(1, cpus.count() / 2);
+        var limits =
+                new FairQueue.Limits(ownerThreads + 1, ownerThreads, WAITING_MAX, timeoutNanos);
+        this.queue = new FairQueue(limits, timer::nanoTime);
+        this.threads = runtime.pool("worker-", ownerThreads + 1);
     }
 
     /// Runs `task` when the requester is scheduled. The future completes on the worker, and its
@@ -103,11 +84,11 @@ public final class Workers implements AutoCloseable {
 
     /// Returns the nanoseconds for which the owner must pause afterwards.
     private long takeTurn(Object owner, LongUnaryOperator pace, Runnable task) {
-        var start = System.nanoTime();
-        var allocatedBefore = allocatedBytes();
+        var start = timer.nanoTime();
+        var allocatedBefore = cpus.allocatedBytes();
         ScopedValue.where(TURN, owner).run(task);
-        var elapsed = System.nanoTime() - start;
-        var cost = elapsed + (allocatedBytes() - allocatedBefore) * COLLECTION_NANOS_PER_BYTE;
+        var elapsed = timer.nanoTime() - start;
+        var cost = elapsed + (cpus.allocatedBytes() - allocatedBefore) * COLLECTION_NANOS_PER_BYTE;
         var period = Math.min(pace.applyAsLong(cost), elapsed + PAUSE_NANOS_MAX);
         return period == 0 ? 0 : pacer.charge(owner, period, start) - elapsed;
     }
@@ -120,14 +101,7 @@ public final class Workers implements AutoCloseable {
         }
     }
 
-    private static long allocatedBytes() {
-        return ManagementFactory.getThreadMXBean() instanceof ThreadMXBean thread
-                ? thread.getCurrentThreadAllocatedBytes()
-                : 0;
-    }
-
-    @Override
-    public void close() {
-        threads.shutdown();
+    int owners() {
+        return queue.owners();
     }
 }

@@ -2,11 +2,11 @@ package io.balsa.server.service.auth;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
-import io.balsa.server.process.AdminToken;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.function.Predicate;
 
 import javax.naming.NamingException;
 import javax.naming.ldap.LdapName;
@@ -19,10 +19,10 @@ import javax.net.ssl.SSLSession;
 /// authenticates it as `root`. Without a token, the common name of its certificate is its user
 /// name.
 ///
-/// @param adminToken null if none is configured
+/// @param adminToken whether a token is the admin token; null if none is configured
 /// @param commonNameIsUser false if certificates only grant access to the port
 public record Authenticator(
-        UserTokens tokens, @Nullable AdminToken adminToken, boolean commonNameIsUser) {
+        UserTokens tokens, @Nullable Predicate<String> adminToken, boolean commonNameIsUser) {
     /// The key under which a TLS session caches the identity of its certificate.
     private static final String SESSION_KEY = "io.balsa.identity";
 
@@ -41,7 +41,7 @@ public record Authenticator(
             return byCertificate;
         }
         var hasCertificate = byCertificate.hasCertificate();
-        if (adminToken != null && adminToken.matches(token)) {
+        if (adminToken != null && adminToken.test(token)) {
             return new Identity(ROOT, Identity.Token.ADMIN, hasCertificate);
         }
         var user = tokens.user(state, token);

@@ -34,7 +34,7 @@ public record Login(ReplicatedStore store, Passwords passwords, UserTokens token
         return users.tokenKey().isEmpty()
                 ? store.executeAsCluster(
                                 new Command.ChangeAuth(
-                                        new AuthChange.InitTokenKey(UserTokens.newKey())))
+                                        new AuthChange.InitTokenKey(tokens.newKey())))
                         .thenApply(_ -> store.auth())
                 : completedFuture(users);
     }

@@ -7,7 +7,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.service.admission.FairQueue;
 import io.balsa.server.service.admission.Requester;
-import io.balsa.server.service.admission.Workers;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.server.service.runtime.ServiceRuntime;
 
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
@@ -16,17 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.function.LongSupplier;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 import javax.crypto.Mac;
@@ -43,7 +42,7 @@ import javax.crypto.spec.SecretKeySpec;
 /// attacker immediately that a guess is wrong, whatever happens to the request afterwards. Each
 /// miss therefore disables the fast path for that user name for a while. Attempts during that time
 /// wait in a separate queue with a longer pause, and do not delay other users of their network.
-public final class Passwords implements AutoCloseable {
+public final class Passwords {
     /// The pause of a network after a wrong password.
     private static final long PAUSE_NANOS = MILLISECONDS.toNanos(200);
 
@@ -57,9 +56,8 @@ public final class Passwords implements AutoCloseable {
     /// Longer passwords are not digested on the caller's thread.
     private static final int FAST_PATH_CHARACTERS_MAX = 1_024;
 
-    private static final int MEMORY_KIB = 19 << 10;
     private static final int SPARE_BLOCKS = 8;
-    private static final int ITERATIONS = 2;
+
     private static final int HASH_BYTES = 32;
     private static final int SALT_BYTES = 16;
     private static final String DIGEST = "HmacSHA256";
@@ -71,20 +69,19 @@ public final class Passwords implements AutoCloseable {
     private static final String BCRYPT = "$2";
 
     /// A hash records its parameters: variant, version, memory in KiB, iterations, parallelism,
-    /// salt and hash. So the constants above can change.
+    /// salt and hash. So the [Cost] can change.
     private static final Pattern HASH =
             Pattern.compile("\\$argon2id\\$v=19\\$m=(\\d+),t=(\\d+),p=1\\$([^$]+)\\$([^$]+)");
 
-    private final SecureRandom random = new SecureRandom();
+    private final RandomGenerator random;
+    private final Cost cost;
 
     /// The HMAC key for cached passwords. Neither it nor the digests leave this process.
-    private final SecretKeySpec key = new SecretKeySpec(randomBytes(HASH_BYTES), DIGEST);
+    private final SecretKeySpec key;
 
     /// Argon2's working memory, reused while its thread lives. Garbage of that size would keep the
     /// collector busy.
-    private static final ThreadLocal<Argon2BytesGenerator.BlockPool> MEMORY =
-            ThreadLocal.withInitial(
-                    () -> new Argon2BytesGenerator.FixedBlockPool(MEMORY_KIB + SPARE_BLOCKS));
+    private final ThreadLocal<Argon2BytesGenerator.BlockPool> memory;
 
     /// The digests of verified passwords, by password hash.
     private final Map<String, byte[]> verified = Collections.synchronizedMap(recentlyUsed());
@@ -93,18 +90,28 @@ public final class Passwords implements AutoCloseable {
     /// Guarded by this.
     private final Map<Integer, Long> misses = recentlyUsed();
 
-    private final ThreadPoolExecutor thread = Workers.threads("passwords-", 1);
+    private final Executor thread;
     private final FairQueue queue;
-    private final ScheduledExecutorService timer;
-    private final LongSupplier nanoClock;
+    private final Scheduler timer;
 
-    /// @param timer runs short tasks
+    /// Argon2's parameters for new hashes.
+    public record Cost(int memoryKib, int iterations) {
+        /// The minimum that OWASP recommends.
+        public static final Cost DEFAULT = new Cost(19 << 10, 2);
+    }
+
     /// @param timeoutNanos how long a password may be queued
-    public Passwords(ScheduledExecutorService timer, long timeoutNanos, LongSupplier nanoClock) {
-        this.queue =
-                new FairQueue(new FairQueue.Limits(1, 1, WAITING_MAX, timeoutNanos), nanoClock);
-        this.timer = timer;
-        this.nanoClock = nanoClock;
+    public Passwords(ServiceRuntime runtime, Cost cost, long timeoutNanos) {
+        this.random = runtime.random();
+        this.cost = cost;
+        this.key = new SecretKeySpec(randomBytes(HASH_BYTES), DIGEST);
+        this.memory =
+                ThreadLocal.withInitial(() ->
+                        new Argon2BytesGenerator.FixedBlockPool(cost.memoryKib + SPARE_BLOCKS));
+        this.thread = runtime.pool("passwords-", 1);
+        this.timer = runtime.scheduler();
+        var limits = new FairQueue.Limits(1, 1, WAITING_MAX, timeoutNanos);
+        this.queue = new FairQueue(limits, timer::nanoTime);
     }
 
     private static <K, V> Map<K, V> recentlyUsed() {
@@ -128,12 +135,12 @@ public final class Passwords implements AutoCloseable {
 
     private String newHash(String password) {
         var salt = randomBytes(SALT_BYTES);
-        var hash = argon2(password, salt, MEMORY_KIB, ITERATIONS);
+        var hash = argon2(password, salt, cost.memoryKib, cost.iterations);
         var text = Base64.getEncoder().withoutPadding();
         return "$argon2id$v=19$m=%d,t=%d,p=1$%s$%s"
                 .formatted(
-                        MEMORY_KIB,
-                        ITERATIONS,
+                        cost.memoryKib,
+                        cost.iterations,
                         text.encodeToString(salt),
                         text.encodeToString(hash));
     }
@@ -172,7 +179,7 @@ public final class Passwords implements AutoCloseable {
     private record Suspects(Object network) {}
 
     private synchronized FastPath fastPath(String user, byte @Nullable [] digest, String hash) {
-        var now = nanoClock.getAsLong();
+        var now = timer.nanoTime();
         var missedAt = misses.get(user.hashCode());
         if (missedAt != null && now - missedAt < SUSPICION_NANOS) {
             return FastPath.SUSPECT;
@@ -208,13 +215,13 @@ public final class Passwords implements AutoCloseable {
                                                 timer)));
     }
 
-    private static boolean matches(String password, String hash) {
+    private boolean matches(String password, String hash) {
         if (hash.startsWith(BCRYPT)) {
             return OpenBSDBCrypt.checkPassword(hash, password.toCharArray());
         }
         var parts = HASH.matcher(hash);
         if (!parts.matches()) {
-            var _ = argon2(password, new byte[SALT_BYTES], MEMORY_KIB, ITERATIONS);
+            var _ = argon2(password, new byte[SALT_BYTES], cost.memoryKib, cost.iterations);
             return false;
         }
         var found =
@@ -242,7 +249,7 @@ public final class Passwords implements AutoCloseable {
         }
     }
 
-    private static byte[] argon2(String password, byte[] salt, int memoryKib, int iterations) {
+    private byte[] argon2(String password, byte[] salt, int memoryKib, int iterations) {
         var generator = new Argon2BytesGenerator();
         generator.init(
                 new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
@@ -250,15 +257,15 @@ public final class Passwords implements AutoCloseable {
                         .withMemoryAsKB(memoryKib)
                         .withIterations(iterations)
                         .withParallelism(1)
-                        .withBlockPool(MEMORY.get())
+                        .withBlockPool(memory.get())
                         .build());
         var hash = new byte[HASH_BYTES];
         generator.generateBytes(password.getBytes(UTF_8), hash);
         return hash;
     }
 
-    @Override
-    public void close() {
-        thread.shutdownNow();
+    /// How many networks have a password queued or are paused.
+    public int budgetsInUse() {
+        return queue.owners();
     }
 }

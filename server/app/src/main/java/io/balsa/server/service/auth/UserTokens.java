@@ -3,6 +3,7 @@ package io.balsa.server.service.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.auth0.jwt.JWT;
+import com.auth0.jwt.JWTVerifier;
 import com.auth0.jwt.algorithms.Algorithm;
 
 import io.balsa.kv.store.auth.AuthState;
@@ -13,12 +14,14 @@ import io.balsa.kv.store.model.Bytes;
 import org.jspecify.annotations.Nullable;
 
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
 
 /// Issues and verifies the tokens of logged-in users.
 ///
@@ -29,7 +32,6 @@ public final class UserTokens {
     private static final Duration TTL = Duration.ofMinutes(5);
 
     private static final int KEY_BYTES = 32;
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     private static final String NAME = "username";
     private static final String REVISION = "revision";
@@ -39,22 +41,21 @@ public final class UserTokens {
 
     private final Map<String, CachedToken> verified = new ConcurrentHashMap<>();
     private final Clock clock;
+    private final RandomGenerator random;
 
     /// @param key the key that the token was verified with
     private record CachedToken(Bytes key, Principal.User user, long expiryMillis) {}
 
-    public UserTokens() {
-        this(Clock.systemUTC());
-    }
-
-    UserTokens(Clock clock) {
-        this.clock = clock;
+    /// @param random must be cryptographically secure
+    public UserTokens(InstantSource clock, RandomGenerator random) {
+        this.clock = clock.withZone(ZoneOffset.UTC);
+        this.random = random;
     }
 
     /// A random key to sign tokens with.
-    public static Bytes newKey() {
+    public Bytes newKey() {
         var key = new byte[KEY_BYTES];
-        RANDOM.nextBytes(key);
+        random.nextBytes(key);
         return Bytes.owning(key);
     }
 
@@ -86,7 +87,8 @@ public final class UserTokens {
             return null;
         }
         try {
-            var content = JWT.require(algorithm(state)).build().verify(token);
+            var verification = (JWTVerifier.BaseVerification) JWT.require(algorithm(state));
+            var content = verification.build(clock).verify(token);
             var name = content.getClaim(NAME).asString();
             var revision = content.getClaim(REVISION).asLong();
             if (name == null || revision == null || revision == Principal.User.ANY_PASSWORD) {

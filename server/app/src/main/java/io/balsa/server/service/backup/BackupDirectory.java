@@ -5,8 +5,6 @@ import io.balsa.raft.log.disk.FileDisk;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -22,28 +20,27 @@ final class BackupDirectory {
     private static final String SUFFIX = ".db";
     private static final String UNFINISHED = ".part";
 
-    private final Path directory;
+    private final BackupStorage directory;
     private final String prefix;
 
     /// @param member the member id, because several members may share the directory
-    BackupDirectory(Path directory, long member) {
+    BackupDirectory(BackupStorage directory, long member) {
         this.directory = directory;
         this.prefix = "member-" + member + "-";
     }
 
     /// Saves a backup. The file appears only when it is complete and durable.
-    Path save(Instant now, FileDisk.Content content) throws IOException {
-        Files.createDirectories(directory);
-        var file = directory.resolve(prefix + TIME.format(now) + SUFFIX);
-        FileDisk.save(directory.resolve(prefix + UNFINISHED), file, content);
-        return file;
+    String save(Instant now, FileDisk.Content content) throws IOException {
+        var name = prefix + TIME.format(now) + SUFFIX;
+        directory.save(prefix + UNFINISHED, name, content);
+        return name;
     }
 
     /// Deletes the oldest backups, so that `count` are left.
     void keep(int count) throws IOException {
         var all = all();
         for (var file : all.subList(0, Math.max(0, all.size() - count))) {
-            Files.delete(file);
+            directory.delete(file);
         }
     }
 
@@ -53,18 +50,12 @@ final class BackupDirectory {
         return all.isEmpty() ? null : timeOf(all.getLast());
     }
 
-    private List<Path> all() throws IOException {
-        if (!Files.exists(directory)) {
-            return List.of();
-        }
-        try (var files = Files.list(directory)) {
-            return files.filter(file -> timeOf(file) != null).sorted().toList();
-        }
+    private List<String> all() throws IOException {
+        return directory.list().stream().filter(name -> timeOf(name) != null).sorted().toList();
     }
 
     /// Null if the file is not a backup of this member.
-    private @Nullable Instant timeOf(Path file) {
-        var name = file.getFileName().toString();
+    private @Nullable Instant timeOf(String name) {
         if (!name.startsWith(prefix) || !name.endsWith(SUFFIX)) {
             return null;
         }

@@ -9,6 +9,7 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.ScheduledExecutorService;
 
 /// Backs up the store periodically, and deletes old backups. Each backup includes every write that
 /// was acknowledged before it started, so none is taken while the cluster has no leader.
@@ -38,6 +38,7 @@ public final class ScheduledBackups {
     private final ReplicatedStore store;
     private final long cluster;
     private final SortSpace sorting;
+    private final ServiceRuntime runtime;
     private volatile @Nullable Instant newest;
 
     // Confined to the scheduler thread.
@@ -50,9 +51,15 @@ public final class ScheduledBackups {
     public record Schedule(Path directory, Duration interval, int keptMax) {}
 
     private ScheduledBackups(
-            Schedule schedule, ReplicatedStore store, long cluster, SortSpace sorting) {
+            Schedule schedule,
+            BackupStorage storage,
+            ReplicatedStore store,
+            long cluster,
+            SortSpace sorting,
+            ServiceRuntime runtime) {
         this.schedule = schedule;
-        this.directory = new BackupDirectory(schedule.directory, store.state().member().value());
+        this.runtime = runtime;
+        this.directory = new BackupDirectory(storage, store.state().member().value());
         this.store = store;
         this.cluster = cluster;
         this.sorting = sorting;
@@ -63,13 +70,15 @@ public final class ScheduledBackups {
     /// @param cluster the cluster id, which is recorded in the files
     public static ScheduledBackups start(
             Schedule schedule,
+            BackupStorage storage,
             ReplicatedStore store,
             long cluster,
             SortSpace sorting,
-            ScheduledExecutorService clock) {
-        var backups = new ScheduledBackups(schedule, store, cluster, sorting);
+            ServiceRuntime runtime) {
+        var backups = new ScheduledBackups(schedule, storage, store, cluster, sorting, runtime);
         var period = Math.min(POLL_SECONDS, Math.max(1, schedule.interval.toSeconds()));
-        var _ = clock.scheduleWithFixedDelay(() -> backups.poll(clock), 1, period, SECONDS);
+        runtime.scheduler().schedule(backups::poll, SECONDS.toNanos(1));
+        runtime.scheduler().repeat(backups::poll, SECONDS.toNanos(period));
         return backups;
     }
 
@@ -78,14 +87,14 @@ public final class ScheduledBackups {
         return newest;
     }
 
-    private void poll(ScheduledExecutorService clock) {
-        if (isBusy || !isDue(Instant.now())) {
+    private void poll() {
+        if (isBusy || !isDue(runtime.wallClock().instant())) {
             return;
         }
         isBusy = true;
         var _ =
                 store.queryAsCluster(KvStore::content, Consistency.LINEARIZABLE)
-                        .thenAcceptAsync(this::save, Thread::startVirtualThread)
+                        .thenAcceptAsync(this::save, runtime.background())
                         .whenCompleteAsync(
                                 (_, failure) -> {
                                     isBusy = false;
@@ -93,7 +102,7 @@ public final class ScheduledBackups {
                                         logFailure(FailureCauses.of(failure));
                                     }
                                 },
-                                clock);
+                                runtime.scheduler());
     }
 
     /// A backup dated in the future means that the clock was set back. It is ignored.
@@ -112,7 +121,7 @@ public final class ScheduledBackups {
         var state = store.state();
         var last = new EntryId(state.term(), state.appliedIndex());
         try (var snapshot = new SnapshotWriter(content, cluster, last, sorting)) {
-            var now = Instant.now();
+            var now = runtime.wallClock().instant();
             var file =
                     directory.save(
                             now,
@@ -122,7 +131,7 @@ public final class ScheduledBackups {
                                 buffered.flush();
                             });
             newest = now;
-            LOG.info("saved {}", file);
+            LOG.info("saved {}", schedule.directory.resolve(file));
             directory.keep(schedule.keptMax);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

@@ -7,19 +7,18 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.compaction.CompactionPolicy.KeyStats;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
+import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.concurrent.ScheduledExecutorService;
-
 /// Compacts the store when its history exceeds the limits, and frees the memory.
 public final class AutomaticCompaction {
-    private static final long PERIOD_MILLIS = 100;
+    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
     private final ReplicatedStore store;
     private final CompactionPolicy policy;
-    private final ScheduledExecutorService clock;
+    private final Scheduler clock;
 
     // Confined to the scheduler thread.
     private boolean isBusy;
@@ -37,20 +36,16 @@ public final class AutomaticCompaction {
         }
     }
 
-    private AutomaticCompaction(
-            ReplicatedStore store, Retention retention, ScheduledExecutorService clock) {
+    private AutomaticCompaction(ReplicatedStore store, Retention retention, Scheduler clock) {
         this.store = store;
         this.policy = new CompactionPolicy(retention);
         this.clock = clock;
     }
 
     /// Starts the periodic check, which runs until the scheduler shuts down.
-    public static void start(
-            ReplicatedStore store, Retention retention, ScheduledExecutorService clock) {
+    public static void start(ReplicatedStore store, Retention retention, Scheduler clock) {
         var compaction = new AutomaticCompaction(store, retention, clock);
-        var _ =
-                clock.scheduleWithFixedDelay(
-                        compaction::poll, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
+        clock.repeat(compaction::poll, PERIOD_NANOS);
     }
 
     /// Skips the measurement if nothing was applied since the last one.
@@ -86,7 +81,7 @@ public final class AutomaticCompaction {
     private void decide() {
         var state = store.state();
         var isLeader = state.member().equals(state.leader());
-        var target = policy.target(keyStats, System.nanoTime(), isLeader);
+        var target = policy.target(keyStats, clock.nanoTime(), isLeader);
         if (target > Math.max(keyStats.compacted(), 0)) {
             isBusy = true;
             var _ =

@@ -1,11 +1,11 @@
 package io.balsa.server.service.health;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import java.time.Duration;
@@ -19,18 +19,18 @@ public final class ApplyProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final Supplier<CompletableFuture<?>> localRead;
-    private final Duration timeout;
+    private final Scheduler scheduler;
 
     // Guarded by this.
     private CompletableFuture<Optional<String>> latest = completedFuture(Optional.empty());
 
-    public ApplyProbe(ReplicatedStore store) {
-        this(() -> store.queryAsCluster(KvStore::revision, Consistency.LOCAL), TIMEOUT);
+    public ApplyProbe(ReplicatedStore store, Scheduler scheduler) {
+        this(() -> store.queryAsCluster(KvStore::revision, Consistency.LOCAL), scheduler);
     }
 
-    ApplyProbe(Supplier<CompletableFuture<?>> localRead, Duration timeout) {
+    ApplyProbe(Supplier<CompletableFuture<?>> localRead, Scheduler scheduler) {
         this.localRead = localRead;
-        this.timeout = timeout;
+        this.scheduler = scheduler;
     }
 
     /// The problem, or empty if healthy. Completes within three seconds, never exceptionally.
@@ -38,7 +38,7 @@ public final class ApplyProbe {
         if (latest.isDone()) {
             var stuck =
                     "the apply thread has not served a read for %d ms"
-                            .formatted(timeout.toMillis());
+                            .formatted(TIMEOUT.toMillis());
             latest =
                     localRead
                             .get()
@@ -46,8 +46,8 @@ public final class ApplyProbe {
                                     Optional.ofNullable(failure)
                                             .map(cause ->
                                                     String.valueOf(
-                                                            FailureCauses.of(cause).getMessage())))
-                            .completeOnTimeout(Optional.of(stuck), timeout.toNanos(), NANOSECONDS);
+                                                            FailureCauses.of(cause).getMessage())));
+            var _ = scheduler.completeOnTimeout(latest, Optional.of(stuck), TIMEOUT.toNanos());
         }
         return latest.copy();
     }

@@ -3,36 +3,36 @@ package io.balsa.server.service.health;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.grpc.BindableService;
-import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
-import io.grpc.protobuf.services.HealthStatusManager;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 
 /// Checks whether this member can serve a linearizable read now, by serving one.
 ///
 /// Concurrent callers share one check. `grpc.health.v1` reports the result of a separate periodic
 /// check.
 public final class Readiness {
-    private static final long POLL_MILLIS = 250;
+    private static final long POLL_NANOS = MILLISECONDS.toNanos(250);
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    private final HealthStatusManager health = new HealthStatusManager();
+    private final ServiceRuntime runtime;
     private final ReplicatedStore store;
 
     private volatile boolean isReady;
 
     // Guarded by this.
     private @Nullable CompletableFuture<Report> inFlight;
+    private Consumer<Boolean> listener = _ -> {};
+    private boolean hasEnded;
 
-    public Readiness(ReplicatedStore store) {
+    public Readiness(ReplicatedStore store, ServiceRuntime runtime) {
         this.store = store;
-        publish(false);
+        this.runtime = runtime;
     }
 
     /// The result of a check.
@@ -42,13 +42,16 @@ public final class Readiness {
     public record Report(
             boolean isReady, long latencyNanos, @Nullable String error, long checkedAtMillis) {}
 
-    public BindableService service() {
-        return health.getHealthService();
+    /// Passes [#isReady] to `listener`, now and after every change. It replaces any other listener.
+    public synchronized void listen(Consumer<Boolean> listener) {
+        this.listener = listener;
+        listener.accept(isReady);
     }
 
-    /// Starts the periodic check for `grpc.health.v1`.
-    public void startPolling(ScheduledExecutorService clock) {
-        var _ = clock.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, MILLISECONDS);
+    /// Starts the periodic check.
+    public void startPolling() {
+        runtime.scheduler().execute(this::poll);
+        runtime.scheduler().repeat(this::poll, POLL_NANOS);
     }
 
     /// Without a known leader, the member is not ready, and no read is needed to know that.
@@ -65,11 +68,11 @@ public final class Readiness {
         return isReady;
     }
 
-    private void publish(boolean isReady) {
-        this.isReady = isReady;
-        health.setStatus(
-                HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
-                isReady ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
+    private synchronized void publish(boolean isReadyNow) {
+        if (isReadyNow != isReady && !hasEnded) {
+            isReady = isReadyNow;
+            listener.accept(isReady);
+        }
     }
 
     /// Checks now. Completes within little more than a second, never exceptionally.
@@ -81,7 +84,7 @@ public final class Readiness {
             }
             inFlight = report;
         }
-        var since = System.nanoTime();
+        var since = runtime.scheduler().nanoTime();
         var _ =
                 store.confirm(TIMEOUT)
                         .whenComplete((_, failure) -> {
@@ -93,9 +96,9 @@ public final class Readiness {
         return report.copy();
     }
 
-    private static Report report(long since, @Nullable Throwable failure) {
-        var latency = System.nanoTime() - since;
-        return new Report(failure == null, latency, reason(failure), System.currentTimeMillis());
+    private Report report(long since, @Nullable Throwable failure) {
+        var latency = runtime.scheduler().nanoTime() - since;
+        return new Report(failure == null, latency, reason(failure), runtime.wallClock().millis());
     }
 
     private static @Nullable String reason(@Nullable Throwable failure) {
@@ -105,8 +108,9 @@ public final class Readiness {
         return String.valueOf(FailureCauses.of(failure).getMessage());
     }
 
-    /// Reports `NOT_SERVING` from now on, because the member is shutting down.
-    public void end() {
-        health.enterTerminalState();
+    /// The member is not ready from now on, because it is shutting down.
+    public synchronized void end() {
+        publish(false);
+        hasEnded = true;
     }
 }

@@ -4,13 +4,12 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.lease.LeaseClock;
+import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
-
-import java.util.concurrent.ScheduledExecutorService;
 
 /// On the leader, proposes the lease checkpoints that are due, which revokes expired leases.
 final class LeaseExpiryTask {
-    private static final long PERIOD_MILLIS = 50;
+    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(50);
 
     /// The maximum number of leases per log entry, so that other commands are not delayed for long.
     private static final int BATCH_MAX = 500;
@@ -20,24 +19,21 @@ final class LeaseExpiryTask {
 
     private final ReplicatedStore store;
     private final LeaseClock leases;
-    private final ScheduledExecutorService tasks;
+    private final Scheduler tasks;
 
     /// Confined to the scheduler thread.
     private int entries;
 
-    private LeaseExpiryTask(
-            ReplicatedStore store, LeaseClock leases, ScheduledExecutorService tasks) {
+    private LeaseExpiryTask(ReplicatedStore store, LeaseClock leases, Scheduler tasks) {
         this.store = store;
         this.leases = leases;
         this.tasks = tasks;
     }
 
     /// Runs until `tasks` shuts down.
-    static void start(ReplicatedStore store, LeaseClock leases, ScheduledExecutorService tasks) {
+    static void start(ReplicatedStore store, LeaseClock leases, Scheduler tasks) {
         var expiry = new LeaseExpiryTask(store, leases, tasks);
-        var _ =
-                tasks.scheduleWithFixedDelay(
-                        expiry::poll, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
+        tasks.repeat(expiry::poll, PERIOD_NANOS);
     }
 
     private void poll() {

@@ -11,6 +11,7 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreResult;
 
@@ -20,7 +21,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Stream;
 
 /// Batches lease renewals: all that arrive within a few milliseconds share one read and one log
@@ -31,12 +31,12 @@ import java.util.stream.Stream;
 /// leases out of the log.
 final class LeaseRenewalBatcher {
     /// Renewals are not urgent, and an entry costs more than one more lease in it.
-    private static final long GATHER_MILLIS = 10;
+    private static final long GATHER_NANOS = MILLISECONDS.toNanos(10);
 
     private static final int BATCH_LEASES = 5_000;
 
     private final ReplicatedStore store;
-    private final ScheduledExecutorService tasks;
+    private final Scheduler tasks;
 
     // Guarded by this.
     private List<Renewal> gathered = new ArrayList<>();
@@ -51,7 +51,7 @@ final class LeaseRenewalBatcher {
     /// @param existing the leases to renew
     private record Checked(long revision, List<Optional<Problem>> problems, List<Long> existing) {}
 
-    LeaseRenewalBatcher(ReplicatedStore store, ScheduledExecutorService tasks) {
+    LeaseRenewalBatcher(ReplicatedStore store, Scheduler tasks) {
         this.store = store;
         this.tasks = tasks;
     }
@@ -70,7 +70,7 @@ final class LeaseRenewalBatcher {
         if (!full.isEmpty()) {
             send(full);
         } else if (isFirst) {
-            var _ = tasks.schedule(() -> send(take()), GATHER_MILLIS, MILLISECONDS);
+            tasks.schedule(() -> send(take()), GATHER_NANOS);
         }
         return renewal.result;
     }

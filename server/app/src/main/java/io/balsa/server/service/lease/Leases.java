@@ -24,19 +24,18 @@ import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreResult;
 
 import org.jspecify.annotations.Nullable;
 
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 
 /// Creates lease requests for all APIs. Every member accepts every request.
@@ -55,12 +54,12 @@ public final class Leases {
     private static final PermissionCheck TO_LIST = PermissionCheck.toRead(KeyRange.ALL);
 
     /// The delay before retrying a step of a revocation that was rejected for lack of memory.
-    private static final long STEP_DELAY_MILLIS = 50;
+    private static final long STEP_DELAY_NANOS = MILLISECONDS.toNanos(50);
 
     /// One minute of retries.
     private static final int STEP_ATTEMPTS_MAX = 1_200;
 
-    private static final SecureRandom RANDOM = new SecureRandom();
+    private final ServiceRuntime runtime;
 
     private final StoreRequests requests;
     private final ReplicatedStore store;
@@ -97,28 +96,23 @@ public final class Leases {
     }
 
     private Leases(
-            StoreRequests requests,
-            LeaseClock clock,
-            Limits limits,
-            ScheduledExecutorService tasks) {
+            StoreRequests requests, LeaseClock clock, Limits limits, ServiceRuntime runtime) {
         this.requests = requests;
         this.store = requests.store();
         this.limits = limits;
         this.clock = clock;
-        this.renewals = new LeaseRenewalBatcher(store, tasks);
-        this.quota = new LeaseQuota(limits.leasesMax(), clock::contains, System::nanoTime);
+        this.runtime = runtime;
+        this.renewals = new LeaseRenewalBatcher(store, runtime.scheduler());
+        this.quota =
+                new LeaseQuota(limits.leasesMax(), clock::contains, runtime.scheduler()::nanoTime);
     }
 
     /// Starts serving leases and revoking expired ones.
-    ///
-    /// @param tasks runs short tasks until the member stops
+
     public static Leases start(
-            StoreRequests requests,
-            LeaseClock clock,
-            Limits limits,
-            ScheduledExecutorService tasks) {
-        LeaseExpiryTask.start(requests.store(), clock, tasks);
-        return new Leases(requests, clock, limits, tasks);
+            StoreRequests requests, LeaseClock clock, Limits limits, ServiceRuntime runtime) {
+        LeaseExpiryTask.start(requests.store(), clock, runtime.scheduler());
+        return new Leases(requests, clock, limits, runtime);
     }
 
     /// The minimum TTL, in milliseconds.
@@ -157,8 +151,8 @@ public final class Leases {
 
     /// A new lease id. It is positive and unguessable, because anyone who knows the id of a lease
     /// without keys can revoke it.
-    public static long newId() {
-        return RANDOM.nextLong(1, Long.MAX_VALUE);
+    public long newId() {
+        return runtime.random().nextLong(1, Long.MAX_VALUE);
     }
 
     /// Deletes a lease with its keys.
@@ -201,7 +195,7 @@ public final class Leases {
                                                 && attempts > 1
                                         ? nextStep(caller, id, attempts - 1)
                                         : failedFuture(failure),
-                        CompletableFuture.delayedExecutor(STEP_DELAY_MILLIS, MILLISECONDS));
+                        task -> runtime.scheduler().schedule(task, STEP_DELAY_NANOS));
     }
 
     /// Gives leases their full TTL again. The result is a [LeaseResult] with the TTL of each, or 0
@@ -265,12 +259,12 @@ public final class Leases {
         for (var next = first.keys(); next.size() == KEYS_PER_READ; keys.addAll(next)) {
             var last = keys.getLast();
             next =
-                    store.query(
+                    caller.await(
+                            store.query(
                                     caller,
                                     toListKeys(id),
                                     replica -> replica.leaseKeys(id, last, KEYS_PER_READ),
-                                    Consistency.LOCAL)
-                            .join();
+                                    Consistency.LOCAL));
         }
         return new Status(first.ttlMillis(), first.remainingMillis(), keys);
     }

@@ -18,7 +18,6 @@ import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
@@ -104,7 +103,7 @@ public final class LockAttempt {
             return;
         }
         isOwnLease = wantedLease == 0;
-        lease = isOwnLease ? Leases.newId() : wantedLease;
+        lease = isOwnLease ? locks.leases().newId() : wantedLease;
         var id = Long.toString(lease, 16).getBytes(US_ASCII);
         var bytes = new byte[queue.size() + id.length];
         queue.buffer().get(bytes, 0, queue.size());

@@ -20,15 +20,17 @@ import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.server.service.watch.WatchHub;
 
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
@@ -44,10 +46,10 @@ public final class Locks {
     /// How long clients keep waiting without a leader before they fail and can try another member.
     private static final long NO_LEADER_NANOS_MAX = SECONDS.toNanos(10);
 
-    private static final long POLL_MILLIS = 500;
+    private static final long POLL_NANOS = MILLISECONDS.toNanos(500);
 
     /// The delay between attempts to delete the key or lease of a client that has left.
-    private static final long RETRY_MILLIS = 1_000;
+    private static final long RETRY_NANOS = SECONDS.toNanos(1);
 
     /// The memory for these retries while there is no quorum. Beyond it, keys stay until their
     /// leases expire.
@@ -60,15 +62,11 @@ public final class Locks {
     private final ReplicatedStore store;
     private final WatchHub watches;
     private final Leases leases;
-    private final ScheduledExecutorService tasks;
+    private final Scheduler tasks;
     private final Semaphore retryBytes = new Semaphore(RETRY_BYTES_MAX);
-    private final Set<LockAttempt> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<LockAttempt> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
-    private Locks(
-            StoreRequests requests,
-            WatchHub watches,
-            Leases leases,
-            ScheduledExecutorService tasks) {
+    private Locks(StoreRequests requests, WatchHub watches, Leases leases, Scheduler tasks) {
         this.requests = requests;
         this.store = requests.store();
         this.watches = watches;
@@ -80,14 +78,9 @@ public final class Locks {
     ///
     /// @param tasks runs short tasks until the member stops
     public static Locks start(
-            StoreRequests requests,
-            WatchHub watches,
-            Leases leases,
-            ScheduledExecutorService tasks) {
+            StoreRequests requests, WatchHub watches, Leases leases, Scheduler tasks) {
         var locks = new Locks(requests, watches, leases, tasks);
-        var _ =
-                tasks.scheduleWithFixedDelay(
-                        locks::checkLeader, POLL_MILLIS, POLL_MILLIS, MILLISECONDS);
+        tasks.repeat(locks::checkLeader, POLL_NANOS);
         return locks;
     }
 
@@ -154,7 +147,7 @@ public final class Locks {
                                             retryBytes.release(bytes);
                                             retry(attempt, keyBytes);
                                         };
-                                var _ = tasks.schedule(next, RETRY_MILLIS, MILLISECONDS);
+                                tasks.schedule(next, RETRY_NANOS);
                             }
                         });
     }
@@ -172,7 +165,7 @@ public final class Locks {
     }
 
     private <T> CompletableFuture<T> later(Supplier<CompletableFuture<T>> attempt) {
-        var delayed = CompletableFuture.delayedExecutor(POLL_MILLIS, MILLISECONDS, tasks);
+        Executor delayed = task -> tasks.schedule(task, POLL_NANOS);
         return CompletableFuture.runAsync(() -> {}, delayed).thenCompose(_ -> attempt.get());
     }
 
@@ -190,8 +183,18 @@ public final class Locks {
     private void checkLeader() {
         // No leader is known during an election, which alone is no reason to fail.
         if (store.state().leaderContactAgeNanos() > NO_LEADER_NANOS_MAX) {
-            waiting.forEach(LockAttempt::onNoLeader);
+            List.copyOf(waiting).forEach(LockAttempt::onNoLeader);
         }
+    }
+
+    /// How many clients are waiting for a lock.
+    public int waiting() {
+        return waiting.size();
+    }
+
+    /// The memory of the pending cleanups for clients that have left.
+    public int retryBytes() {
+        return RETRY_BYTES_MAX - retryBytes.availablePermits();
     }
 
     void addWaiting(LockAttempt attempt) {

@@ -8,6 +8,7 @@ import io.balsa.server.service.admission.Pacer;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.Scheduler;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +42,11 @@ final class AuditLog {
     private final Pacer rejections = new Pacer(REJECTION_BURST * REJECTION_NANOS);
     private final Pacer volume = new Pacer(SECONDS.toNanos(1));
     private final AtomicLong omitted = new AtomicLong();
+    private final Scheduler clock;
+
+    AuditLog(Scheduler clock) {
+        this.clock = clock;
+    }
 
     /// @param event null for the name of the call's endpoint
     /// @param failure null if the request succeeded
@@ -63,7 +69,7 @@ final class AuditLog {
     /// throttles a client with long descriptions before the log has to drop lines.
     long pauseNanos(Call call, @Nullable AuditEvent event) {
         return event != null && LOG.isEnabledForLevel(event.isChange() ? Level.INFO : Level.DEBUG)
-                ? volume.charge(call.owner(), 0, System.nanoTime())
+                ? volume.charge(call.owner(), 0, clock.nanoTime())
                 : 0;
     }
 
@@ -74,7 +80,7 @@ final class AuditLog {
                     call,
                     describe(call, event),
                     "may have been applied: " + known.getMessage());
-        } else if (rejections.tryCharge(payer(call, failure), REJECTION_NANOS, System.nanoTime())) {
+        } else if (rejections.tryCharge(payer(call, failure), REJECTION_NANOS, clock.nanoTime())) {
             var count = omitted.getAndSet(0);
             if (count > 0) {
                 LOG.info(
@@ -127,7 +133,7 @@ final class AuditLog {
     private void log(Level level, Call call, String what, String outcome) {
         if (what.length() > FREE_CHARACTERS) {
             var cost = (what.length() - FREE_CHARACTERS) * CHARACTER_NANOS;
-            var _ = volume.charge(call.owner(), cost, System.nanoTime());
+            var _ = volume.charge(call.owner(), cost, clock.nanoTime());
         }
         var user = call.principal() instanceof Principal.User(var name, _) ? name : "anonymous";
         var address = call.address();

@@ -14,6 +14,7 @@ import io.balsa.server.service.auth.Identity;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.Credentials;
 import io.balsa.server.service.request.RequestMemory;
+import io.balsa.server.service.runtime.ServiceRuntime;
 
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +111,11 @@ public final class Call implements CallerContext {
     /// Runs short tasks: the event loop of the connection, if there is one.
     public Executor executor() {
         return executor;
+    }
+
+    @Override
+    public ServiceRuntime runtime() {
+        return pipeline.runtime();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.balsa.server.service.pipeline;
 
 import io.balsa.server.service.admission.WorkClass;
-import io.grpc.BindableService;
 
 import org.jspecify.annotations.Nullable;
 
@@ -153,19 +152,6 @@ public final class Endpoints {
                     name + " does not declare who may call it: add it to Endpoints");
         }
         return endpoint;
-    }
-
-    /// Checks a third-party service, whose calls bypass the [Pipeline].
-    ///
-    /// @throws IllegalStateException unless all of its methods are declared public
-    public static BindableService requirePublic(BindableService service) {
-        for (var method : service.bindService().getMethods()) {
-            var endpoint = named(method.getMethodDescriptor().getFullMethodName());
-            if (endpoint.access() != Endpoint.Access.PUBLIC) {
-                throw new IllegalStateException(endpoint.name() + " would bypass the pipeline");
-            }
-        }
-        return service;
     }
 
     /// Whether a call is a health check.

@@ -11,13 +11,13 @@ import io.balsa.server.service.admission.AdmissionController;
 import io.balsa.server.service.admission.FairQueue;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 
 /// The path of every request of every API: authenticate, validate, authorize, admit, execute,
 /// audit.
@@ -45,23 +45,25 @@ import java.util.concurrent.Executor;
 ///
 /// **Threads.** The pipeline is thread-safe and never blocks. A request that does not have to wait
 /// runs all stages on its connection's event loop, without a thread hop; after a wait it resumes
-/// there. In-process calls resume on a virtual thread instead. Expensive decoding and encoding run
-/// on a worker. The result may complete on the apply thread, so whatever is chained to it must be
-/// cheap.
+/// there. In-process calls resume on a background thread instead. Expensive decoding and encoding
+/// run on a worker. The result may complete on the apply thread, so whatever is chained to it must
+/// be cheap.
 ///
 /// **Crashes.** Nothing here is durable. A client that gets no response must assume that its write
 /// may have been applied. The audit record is written on completion, so a crash can lose the record
 /// of a write that was applied.
 public final class Pipeline {
-    private static final Executor VIRTUAL_THREADS = Thread::startVirtualThread;
+    private final ServiceRuntime runtime;
 
     private final AccessControl access;
     private final ReplicatedStore store;
     private final AdmissionController admission;
 
-    private final AuditLog audit = new AuditLog();
+    private final AuditLog audit;
 
-    public Pipeline(AccessControl access, AdmissionController admission) {
+    public Pipeline(AccessControl access, AdmissionController admission, ServiceRuntime runtime) {
+        this.runtime = runtime;
+        this.audit = new AuditLog(runtime.scheduler());
         this.access = access;
         this.store = access.store();
         this.admission = admission;
@@ -81,7 +83,8 @@ public final class Pipeline {
     public Call open(Endpoint endpoint, Call.Transport transport) {
         var executor =
                 store.tracer()
-                        .inCurrentTrace(requireNonNullElse(transport.eventLoop(), VIRTUAL_THREADS));
+                        .inCurrentTrace(
+                                requireNonNullElse(transport.eventLoop(), runtime.background()));
         return new Call(
                 this, endpoint, transport, executor, access.identify(transport.credentials()));
     }
@@ -201,7 +204,11 @@ public final class Pipeline {
         return problem;
     }
 
-    AccessControl access() {
+    ServiceRuntime runtime() {
+        return runtime;
+    }
+
+    public AccessControl access() {
         return access;
     }
 

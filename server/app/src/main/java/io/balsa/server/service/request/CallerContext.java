@@ -1,6 +1,7 @@
 package io.balsa.server.service.request;
 
 import io.balsa.kv.store.auth.Principal;
+import io.balsa.server.service.runtime.ServiceRuntime;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ public interface CallerContext {
     /// The event loop of the client's connection; null for an in-process client.
     @Nullable Executor eventLoop();
 
+    /// The threads of the member, for tasks that block.
+    ServiceRuntime runtime();
+
     /// Runs an expensive task on a worker thread, scheduled fairly among callers. Fails with a
     /// [RequestFailure] if the task was dropped.
     <T> CompletableFuture<T> compute(Callable<T> task);
@@ -33,4 +37,9 @@ public interface CallerContext {
     ///
     /// @param keys the maximum number of keys that the transaction may visit
     <T> CompletableFuture<T> dryRun(long keys, Callable<T> task);
+
+    /// Blocks a worker or a background task: see [ServiceRuntime#await].
+    default <T> T await(CompletableFuture<T> future) {
+        return runtime().await(future);
+    }
 }

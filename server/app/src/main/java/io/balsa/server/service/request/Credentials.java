@@ -1,9 +1,5 @@
 package io.balsa.server.service.request;
 
-import io.grpc.Attributes;
-import io.grpc.Grpc;
-import io.grpc.Metadata;
-
 import org.jspecify.annotations.Nullable;
 
 import java.net.SocketAddress;
@@ -18,19 +14,14 @@ import javax.net.ssl.SSLSession;
 /// @param address of the client; null if unknown
 public record Credentials(
         @Nullable String token, @Nullable SSLSession session, @Nullable SocketAddress address) {
-    private static final Metadata.Key<String> TOKEN =
-            Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
     private static final String SCHEME = "Bearer ";
 
-    /// The credentials of a gRPC call. The token is in the header `token`, else `authorization`.
-    public static Credentials of(Metadata headers, Attributes attributes) {
-        var token = headers.get(TOKEN);
-        return new Credentials(
-                withoutScheme(token == null ? headers.get(AUTHORIZATION) : token),
-                attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION),
-                attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+    /// Credentials whose token is the value of a header, with or without a `Bearer` prefix.
+    public static Credentials ofHeader(
+            @Nullable String header,
+            @Nullable SSLSession session,
+            @Nullable SocketAddress address) {
+        return new Credentials(withoutScheme(header), session, address);
     }
 
     /// The credentials of an HTTP request. The token is in the header `authorization`, else
@@ -44,7 +35,7 @@ public record Credentials(
         var token = headers.get("authorization");
         token = token == null ? headers.get("grpc-metadata-token") : token;
         token = token == null ? headers.get("grpc-metadata-authorization") : token;
-        return new Credentials(withoutScheme(token), session, address);
+        return ofHeader(token, session, address);
     }
 
     private static @Nullable String withoutScheme(@Nullable String header) {

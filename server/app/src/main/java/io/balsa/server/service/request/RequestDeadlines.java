@@ -1,12 +1,12 @@
 package io.balsa.server.service.request;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import io.balsa.server.service.runtime.Scheduler;
 
+import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Times out requests.
 ///
@@ -17,14 +17,15 @@ public final class RequestDeadlines {
 
     private final Set<Waiting> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isSweepScheduled = new AtomicBoolean();
-    private final ScheduledExecutorService clock;
+    private final AtomicLong numbers = new AtomicLong();
+    private final Scheduler clock;
     private final long timeoutNanos;
 
     /// Creates the deadlines for one member's requests.
     ///
     /// @param clock runs short tasks
     /// @param timeoutNanos the timeout of each request
-    public RequestDeadlines(ScheduledExecutorService clock, long timeoutNanos) {
+    public RequestDeadlines(Scheduler clock, long timeoutNanos) {
         this.clock = clock;
         this.timeoutNanos = timeoutNanos;
     }
@@ -36,7 +37,20 @@ public final class RequestDeadlines {
 
     /// Whether a request that arrived at `since` has timed out.
     boolean hasExpired(long since) {
-        return System.nanoTime() - since > timeoutNanos;
+        return now() - since > timeoutNanos;
+    }
+
+    long now() {
+        return clock.nanoTime();
+    }
+
+    long nextNumber() {
+        return numbers.incrementAndGet();
+    }
+
+    /// The number of requests that have not completed.
+    public int inFlight() {
+        return inFlight.size();
     }
 
     void add(Waiting request) {
@@ -50,26 +64,22 @@ public final class RequestDeadlines {
 
     /// Runs a short task after a delay.
     public void later(Runnable task, long delayNanos) {
-        var _ = clock.schedule(task, delayNanos, NANOSECONDS);
+        clock.schedule(task, delayNanos);
     }
 
     private void scheduleSweep() {
         if (!isSweepScheduled.get() && isSweepScheduled.compareAndSet(false, true)) {
-            try {
-                later(this::sweep, SWEEP_NANOS);
-            } catch (RejectedExecutionException shuttingDown) {
-                // The member is shutting down, which fails all requests.
-            }
+            later(this::sweep, SWEEP_NANOS);
         }
     }
 
     private void sweep() {
         isSweepScheduled.set(false); // Requests added from here on schedule the next sweep.
-        for (var request : inFlight) {
-            if (hasExpired(request.since())) {
-                request.expire();
-            }
-        }
+        inFlight.stream()
+                .filter(request -> hasExpired(request.since()))
+                .sorted(Comparator.comparingLong(Waiting::number))
+                .toList()
+                .forEach(Waiting::expire);
         if (!inFlight.isEmpty()) {
             scheduleSweep();
         }
@@ -77,8 +87,11 @@ public final class RequestDeadlines {
 
     /// A request in flight.
     interface Waiting {
-        /// Its arrival time, from `System.nanoTime`.
+        /// Its arrival time, from [RequestDeadlines#now].
         long since();
+
+        /// Its position in the order of arrival, in which requests time out.
+        long number();
 
         /// Called on every sweep after the deadline, until the request is removed.
         void expire();

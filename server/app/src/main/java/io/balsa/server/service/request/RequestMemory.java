@@ -1,7 +1,5 @@
 package io.balsa.server.service.request;
 
-import io.grpc.Context;
-
 /// The memory that is accounted to the request of a call.
 ///
 /// By default the whole request counts until its response is sent. A service reports a long-lived
@@ -9,8 +7,6 @@ import io.grpc.Context;
 /// memory, so that some always remains for short ones.
 @FunctionalInterface
 public interface RequestMemory {
-    /// The context key under which a service finds the memory of the current call.
-    Context.Key<RequestMemory> KEY = Context.keyWithDefault("balsa.request-memory", _ -> true);
 
     /// Marks the call as long-lived, retaining only `bytes` of what the client has sent. May be
     /// called again when that changes.

@@ -29,7 +29,8 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     /// be rejected immediately too, and then the client knows that the request had no effect.
     private static final long LAST_RETRY_NANOS = 1_000_000_000;
 
-    private final long since = System.nanoTime();
+    private final long since;
+    private final long number;
     private final CompletableFuture<A> response = new CompletableFuture<>();
     private final RequestDeadlines deadlines;
     private final Supplier<CompletableFuture<R>> attempt;
@@ -42,7 +43,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private boolean isFinished;
     private boolean mayHaveBeenApplied;
     private @Nullable RequestFailure lastFailure;
-    private long awaitsRetryUntil = since;
+    private long awaitsRetryUntil;
 
     /// Determines when a request may be retried.
     public enum Kind {
@@ -74,6 +75,9 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
             Kind kind,
             UnaryOperator<RequestFailure> explanation) {
         this.deadlines = deadlines;
+        this.since = deadlines.now();
+        this.number = deadlines.nextNumber();
+        this.awaitsRetryUntil = since;
         this.attempt = attempt;
         this.delivery = delivery;
         this.kind = kind;
@@ -95,7 +99,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
                 return;
             }
             lastFailure = null;
-            awaitsRetryUntil = System.nanoTime() + LAST_RETRY_NANOS;
+            awaitsRetryUntil = deadlines.now() + LAST_RETRY_NANOS;
         }
         var _ = attempt.get().whenComplete(this::onEnd);
     }
@@ -216,11 +220,16 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     }
 
     @Override
+    public long number() {
+        return number;
+    }
+
+    @Override
     public void expire() {
         RequestFailure failure;
         synchronized (this) {
             isFinished = true;
-            if (lastFailure == null && System.nanoTime() - awaitsRetryUntil < 0) {
+            if (lastFailure == null && deadlines.now() - awaitsRetryUntil < 0) {
                 return;
             }
             failure = lastFailure != null ? lastFailure : timeout();

@@ -25,8 +25,6 @@ import java.util.stream.Stream;
 /// Such key-values stay on the heap until they are compacted. With the on-disk engine they can
 /// exceed the heap, which would crash every member, and again on every restart.
 public final class DeletionLimit {
-    /// For the in-memory engine, where deleted key-values take no more space than before.
-    public static final DeletionLimit NONE = new DeletionLimit(Long.MAX_VALUE, () -> 0);
 
     /// A write that displaces at most this much beyond its own size is not measured. The request
     /// limits keep the total of such writes small.
@@ -38,7 +36,8 @@ public final class DeletionLimit {
     /// The total size of admitted deletions that are still in flight.
     private final AtomicLong inFlight = new AtomicLong();
 
-    /// @param bytesMax the memory for the history, above which it is compacted
+    /// @param bytesMax the memory for the history, above which it is compacted. `Long.MAX_VALUE`
+    ///   for the in-memory engine, where deleted key-values take no more space
     /// @param largestKeyValue see [KvStore#largestKeyValueOnDisk]
     public DeletionLimit(long bytesMax, LongSupplier largestKeyValue) {
         this.bytesMax = bytesMax;

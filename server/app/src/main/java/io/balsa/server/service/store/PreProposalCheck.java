@@ -89,8 +89,9 @@ record PreProposalCheck(
                                 keys,
                                 () ->
                                         Optional.ofNullable(
-                                                store.queryAsCluster(freeze, Consistency.LOCAL)
-                                                        .join()
+                                                caller.await(
+                                                                store.queryAsCluster(
+                                                                        freeze, Consistency.LOCAL))
                                                         .get())));
     }
 

@@ -191,7 +191,8 @@ public final class ReplicatedStore {
             Function<KvStore, LazyResult> reader,
             CompletableFuture<StoreResult> response) {
         var _ =
-                caller.compute(() -> queryAsCluster(reader, Consistency.LOCAL).join().result())
+                caller.compute(() ->
+                                caller.await(queryAsCluster(reader, Consistency.LOCAL)).result())
                         .whenComplete((result, failure) -> {
                             if (failure == null) {
                                 complete(response, now(), result);
@@ -252,8 +253,12 @@ public final class ReplicatedStore {
             CallerContext caller, PermissionCheck requirement, Function<OrderedKeyValues, T> scan) {
         return caller.compute(() ->
                 scan.apply(
-                        query(caller, requirement, KvStore::frozenKeyValues, Consistency.LOCAL)
-                                .join()));
+                        caller.await(
+                                query(
+                                        caller,
+                                        requirement,
+                                        KvStore::frozenKeyValues,
+                                        Consistency.LOCAL))));
     }
 
     private Consistency forClient(Consistency wanted) {
@@ -302,7 +307,9 @@ public final class ReplicatedStore {
     /// Frees the memory of compacted revisions, in steps short enough not to delay other requests.
     public CompletableFuture<Boolean> freeCompacted() {
         return queryAsCluster(KvStore::freeSome, Consistency.LOCAL)
-                .thenComposeAsync(isMore -> isMore ? freeCompacted() : completedFuture(true));
+                .thenComposeAsync(
+                        isMore -> isMore ? freeCompacted() : completedFuture(true),
+                        task -> deadlines.later(task, 0));
     }
 
     // ---- State ----

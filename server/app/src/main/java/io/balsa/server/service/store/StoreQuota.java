@@ -6,26 +6,25 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.raft.node.Consistency;
-
-import java.util.concurrent.ScheduledExecutorService;
+import io.balsa.server.service.runtime.Scheduler;
 
 /// On the leader, replicates the configured quota if the store's differs. A store that never had a
 /// quota gets it only when its size approaches it.
 public final class StoreQuota {
-    private static final long PERIOD_MILLIS = 100;
+    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
     /// More than clients can write in a period.
     private static final long NEAR_BYTES = 64L << 20;
 
     private final ReplicatedStore store;
     private final long bytes;
-    private final ScheduledExecutorService clock;
+    private final Scheduler clock;
 
     // Confined to the scheduler thread.
     private boolean isBusy;
     private long comparedAt = -1;
 
-    private StoreQuota(ReplicatedStore store, long bytes, ScheduledExecutorService clock) {
+    private StoreQuota(ReplicatedStore store, long bytes, Scheduler clock) {
         this.store = store;
         this.bytes = bytes;
         this.clock = clock;
@@ -34,11 +33,9 @@ public final class StoreQuota {
     /// Starts the periodic check, which runs until the scheduler shuts down.
     ///
     /// @param bytes the quota of this member: see [KvStore#isFull]
-    public static void start(ReplicatedStore store, long bytes, ScheduledExecutorService clock) {
+    public static void start(ReplicatedStore store, long bytes, Scheduler clock) {
         var quota = new StoreQuota(store, bytes, clock);
-        var _ =
-                clock.scheduleWithFixedDelay(
-                        quota::poll, PERIOD_MILLIS, PERIOD_MILLIS, MILLISECONDS);
+        clock.repeat(quota::poll, PERIOD_NANOS);
     }
 
     private void poll() {

@@ -4,12 +4,17 @@ import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
+import io.balsa.raft.node.runtime.Lane;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.watch.JobStack.Job;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -17,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -35,7 +39,7 @@ import java.util.function.LongSupplier;
 ///
 /// **Threads.** One thread owns all watch state, and makes all calls to a [WatchClient] until the
 /// hub is closed; then the closing thread notifies the remaining clients. Other threads only open
-/// streams and enqueue requests. The apply thread only unparks the hub's thread.
+/// streams and enqueue requests. The apply thread only wakes the hub's thread.
 ///
 /// **Fairness.** Each principal is a [WatchOwner] with its own request queue, watch index and
 /// position in the log, so it can fall behind without delaying others.
@@ -73,12 +77,12 @@ public final class WatchHub implements AutoCloseable {
     private final long responseBytesMax;
     private final LongSupplier clock;
     private final ConcurrentMap<Object, WatchOwner> owners = new ConcurrentHashMap<>();
-    private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
+    private final Set<WatchStream> streams = Collections.synchronizedSet(new LinkedHashSet<>());
 
     /// Owners with new requests.
     private final Queue<WatchOwner> signalled = new ConcurrentLinkedQueue<>();
 
-    private final Thread thread;
+    private final Lane lane;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
     /// Whether new changes must wake the thread.
@@ -95,19 +99,20 @@ public final class WatchHub implements AutoCloseable {
     private final EncodingCache encodings;
     private final List<Runnable> lastTasks = new ArrayList<>();
     private final ProgressSchedule schedule;
+    private long revisionBefore;
     private long behind;
     private long events;
 
-    /// Creates a hub without a running thread. Tests call [#turn] themselves.
-    ///
-    /// @param clock like `System.nanoTime`
+    /// @param clock like [Scheduler#nanoTime]
     /// @param price see [OwnerQueue]
+    /// @param lanes creates the hub's lane for its task
     WatchHub(
             KeyChangeLog log,
             EventEncoder encoder,
             WatchLimits limits,
             LongSupplier clock,
-            int price) {
+            int price,
+            Function<Runnable, Lane> lanes) {
         this.log = log;
         this.encoder = encoder;
         this.responseBytesMax = limits.responseBytesMax();
@@ -117,16 +122,25 @@ public final class WatchHub implements AutoCloseable {
         this.idle = new IdleOwners(log, owner -> queue.add(owner, clock.getAsLong()));
         this.encodings = new EncodingCache(encoder);
         this.schedule = new ProgressSchedule(limits.progressIntervalNanos());
-        this.thread = Thread.ofPlatform().daemon().name("watches").unstarted(this::run);
+        this.revisionBefore = log.lastRevision();
+        this.lane = lanes.apply(this::run);
     }
 
     /// Starts a hub, which becomes the only listener of the log.
-    public static WatchHub start(KeyChangeLog log, EventEncoder encoder, WatchLimits limits) {
-        var isSmall = Runtime.getRuntime().availableProcessors() <= SMALL_MACHINE_CPUS;
+    public static WatchHub start(
+            KeyChangeLog log, EventEncoder encoder, WatchLimits limits, ServiceRuntime runtime) {
+        var isSmall = runtime.cpus().count() <= SMALL_MACHINE_CPUS;
         var price = isSmall ? SMALL_MACHINE_PRICE : 1;
-        var hub = new WatchHub(log, encoder, limits, System::nanoTime, price);
+        var hub =
+                new WatchHub(
+                        log,
+                        encoder,
+                        limits,
+                        runtime.scheduler()::nanoTime,
+                        price,
+                        task -> runtime.lane("watches", task));
         log.listen(hub::onChanges);
-        hub.thread.start();
+
         return hub;
     }
 
@@ -149,7 +163,7 @@ public final class WatchHub implements AutoCloseable {
         if (isClosed) {
             stop(stream);
         }
-        LockSupport.unpark(thread);
+        lane.wake();
         return stream;
     }
 
@@ -182,7 +196,7 @@ public final class WatchHub implements AutoCloseable {
     private void onChanges() {
         if (awaitsChanges) {
             awaitsChanges = false;
-            LockSupport.unpark(thread);
+            lane.wake();
         }
     }
 
@@ -199,13 +213,8 @@ public final class WatchHub implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        LockSupport.unpark(thread);
-        try {
-            thread.join();
-            streams.forEach(this::stop);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        lane.close();
+        List.copyOf(streams).forEach(this::stop);
     }
 
     private void stop(WatchStream stream) {
@@ -222,19 +231,20 @@ public final class WatchHub implements AutoCloseable {
         owner.submit(request);
         if (owner.isSignalled.compareAndSet(false, true)) {
             signalled.add(owner);
-            LockSupport.unpark(thread);
+            lane.wake();
         }
     }
 
     private void run() {
+        if (isClosed || failure.isDone()) {
+            return;
+        }
         try {
-            var before = revision();
-            while (!isClosed) {
-                var revision = revision();
-                turn();
-                park(revision - before >= BUSY_REVISIONS);
-                before = revision;
-            }
+            awaitsChanges = false;
+            var revision = revision();
+            turn();
+            scheduleTurn(revision - revisionBefore >= BUSY_REVISIONS);
+            revisionBefore = revision;
         } catch (RuntimeException | Error broken) {
             failure.complete(broken);
         }
@@ -284,20 +294,23 @@ public final class WatchHub implements AutoCloseable {
         return now;
     }
 
-    /// Waits until there is something to do.
-    private void park(boolean isBusy) {
+    /// Requests the next turn for when there is something to do.
+    private void scheduleTurn(boolean isBusy) {
         var now = clock.getAsLong();
         var nanos = Math.min(queue.nanosToNext(now), schedule.nanosToNext(now));
         if (nanos == 0) {
+            lane.wake();
             return;
         }
         encodings.clear();
         var collects = isBusy && !idle.isEmpty();
         awaitsChanges = !collects && !idle.isEmpty();
-        if (signalled.isEmpty() && !idle.hasWork() && !isClosed) {
-            LockSupport.parkNanos(this, collects ? Math.min(nanos, COLLECT_NANOS) : nanos);
+        var pause = collects ? Math.min(nanos, COLLECT_NANOS) : nanos;
+        if (idle.hasWork()) {
+            lane.wake();
+        } else {
+            lane.wakeAt(pause == Long.MAX_VALUE ? Long.MAX_VALUE : now + pause);
         }
-        awaitsChanges = false;
     }
 
     /// Runs a task at the end of the current slice. Call it on the hub's thread, such as from a

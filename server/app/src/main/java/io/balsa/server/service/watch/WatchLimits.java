@@ -1,7 +1,5 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.kv.store.model.WorkLimits;
-
 import java.util.concurrent.TimeUnit;
 
 /// Limits on watches.
@@ -19,17 +17,8 @@ public record WatchLimits(
         long responseBytesMax,
         long progressIntervalNanos) {
     public static final int HEAP_PERCENT = 10;
+    public static final int CONNECTION_WATCHES_MAX = 200_000;
 
-    /// The progress interval is etcd's default.
-    public static final WatchLimits DEFAULT =
-            new WatchLimits(
-                    ofHeap(HEAP_PERCENT),
-                    200_000,
-                    WorkLimits.DEFAULT.responseBytesMax(),
-                    TimeUnit.MINUTES.toNanos(10));
-
-    /// A percentage of the JVM's maximum heap.
-    public static long ofHeap(int percent) {
-        return Runtime.getRuntime().maxMemory() / 100 * percent;
-    }
+    /// etcd's default.
+    public static final long PROGRESS_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
 }

@@ -3,16 +3,17 @@ package io.balsa.server.telemetry.metrics;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.server.service.runtime.ServiceRuntime;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
@@ -31,6 +32,7 @@ public final class RecentMetrics {
 
     private final List<Series> series = new ArrayList<>();
     private int samples;
+    private volatile InstantSource wallClock = InstantSource.system();
 
     /// @param next measures the interval since its previous call; NaN if there was nothing to
     ///   measure
@@ -105,9 +107,11 @@ public final class RecentMetrics {
         return Double.NaN;
     }
 
-    /// Starts sampling, until `clock` shuts down.
-    void start(ScheduledExecutorService clock) {
-        var _ = clock.scheduleAtFixedRate(this::sample, 0, INTERVAL_MILLIS, MILLISECONDS);
+    /// Starts sampling, until the member stops.
+    void start(ServiceRuntime runtime) {
+        wallClock = runtime.wallClock();
+        runtime.scheduler().execute(this::sample);
+        runtime.scheduler().repeat(this::sample, MILLISECONDS.toNanos(INTERVAL_MILLIS));
     }
 
     synchronized void sample() {
@@ -129,6 +133,6 @@ public final class RecentMetrics {
             }
             found.put(each.name, values);
         }
-        return new Recording(System.currentTimeMillis(), INTERVAL_MILLIS, found);
+        return new Recording(wallClock.millis(), INTERVAL_MILLIS, found);
     }
 }

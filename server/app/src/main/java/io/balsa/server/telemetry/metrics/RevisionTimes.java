@@ -5,11 +5,11 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ScheduledExecutorService;
 
 /// The approximate times of the revisions since this member started. Revisions carry no timestamp.
 ///
@@ -33,25 +33,22 @@ public final class RevisionTimes {
     /// @param after exclusive; 0 if the revision predates this member's samples
     public record Span(long after, long until) {}
 
-    /// Polls the store until `clock` shuts down. The reads are linearizable, because a lagging
-    /// member would mistake old revisions for new ones.
-    void start(ReplicatedStore store, ScheduledExecutorService clock) {
-        var _ =
-                clock.scheduleAtFixedRate(
-                        () -> {
-                            var requestedAt = currentTimeMillis();
-                            var _ =
-                                    store.queryAsCluster(
-                                                    KvStore::revision, Consistency.LINEARIZABLE)
-                                            .thenAccept(revision ->
-                                                    add(
-                                                            revision,
-                                                            requestedAt,
-                                                            currentTimeMillis()));
-                        },
-                        0,
-                        INTERVAL_MILLIS,
-                        MILLISECONDS);
+    /// Polls the store until the member stops. The reads are linearizable, because a lagging member
+    /// would mistake old revisions for new ones.
+    void start(ReplicatedStore store, ServiceRuntime runtime) {
+        Runnable poll =
+                () -> {
+                    var requestedAt = runtime.wallClock().millis();
+                    var _ =
+                            store.queryAsCluster(KvStore::revision, Consistency.LINEARIZABLE)
+                                    .thenAccept(revision ->
+                                            add(
+                                                    revision,
+                                                    requestedAt,
+                                                    runtime.wallClock().millis()));
+                };
+        runtime.scheduler().execute(poll);
+        runtime.scheduler().repeat(poll, MILLISECONDS.toNanos(INTERVAL_MILLIS));
     }
 
     /// The store had this revision at some time between these two.

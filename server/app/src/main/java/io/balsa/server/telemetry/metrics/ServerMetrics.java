@@ -17,6 +17,7 @@ import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.server.net.CallCounts;
 import io.balsa.server.net.http.HttpRoutes;
 import io.balsa.server.service.backup.ScheduledBackups;
+import io.balsa.server.service.member.Member;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.RequestListener.Access;
@@ -34,7 +35,6 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -87,12 +87,9 @@ public final class ServerMetrics implements AutoCloseable {
     ///
     /// @param peers its peer traffic statistics
     /// @param quotaBytes its storage quota; 0 for none
-    public void bind(
-            RaftNode<LazyResult> node,
-            ReplicatedStore replicated,
-            Supplier<TransportStatistics> peers,
-            long quotaBytes) {
-        store.set(replicated);
+    public void bind(Member member, Supplier<TransportStatistics> peers, long quotaBytes) {
+        var node = member.node();
+        store.set(member.store());
         var meters = new RaftMeters(node, Tags.empty());
         meters.bindTo(registry);
         raftMeters.set(meters);
@@ -102,6 +99,13 @@ public final class ServerMetrics implements AutoCloseable {
         registry.getPrometheusRegistry().register(etcd);
         etcdMetrics.set(etcd);
         bindRecent(node);
+        bindWatches(member.watches()::statistics);
+        var backups = member.backups();
+        if (backups != null) {
+            bindBackups(backups);
+        }
+        recent.start(member.environment().runtime());
+        revisionTimes.start(member.store(), member.environment().runtime());
     }
 
     private void bindRecent(RaftNode<LazyResult> node) {
@@ -117,14 +121,6 @@ public final class ServerMetrics implements AutoCloseable {
         recent.value("watches", () -> watches().watches());
         var runtime = Runtime.getRuntime();
         recent.value("heap_bytes", () -> runtime.totalMemory() - runtime.freeMemory());
-    }
-
-    /// Starts recording the last hour's metrics and the times of revisions.
-    ///
-    /// @param clock runs until the member stops
-    public void startRecording(ScheduledExecutorService clock) {
-        recent.start(clock);
-        revisionTimes.start(store.get(), clock);
     }
 
     private static Histogram stage(RaftNode<LazyResult> node, EntryStage stage) {
@@ -155,7 +151,7 @@ public final class ServerMetrics implements AutoCloseable {
 
     /// Adds the metrics of watches: `watch_streams`, `watch_watchers`, `watch_watchers_behind` and
     /// `watch_events_total`.
-    public void bindWatches(Supplier<WatchStatistics> statistics) {
+    private void bindWatches(Supplier<WatchStatistics> statistics) {
         watches("watch_streams", "open watch streams", () -> statistics.get().streams());
         watches("watch_watchers", "active watchers", () -> statistics.get().watches());
         watches(
@@ -184,7 +180,7 @@ public final class ServerMetrics implements AutoCloseable {
 
     /// Adds `backup_newest_timestamp_seconds`: the Unix time of the latest backup; 0 if there is
     /// none.
-    public void bindBackups(ScheduledBackups backups) {
+    private void bindBackups(ScheduledBackups backups) {
         Gauge.builder("backup_newest_timestamp_seconds", () -> seconds(backups.newest()))
                 .description("Unix time of the latest backup")
                 .strongReference(true)

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 
+import io.balsa.server.service.runtime.TestRuntime;
+
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -17,8 +18,8 @@ class AdmissionControllerTest {
         var requester = new Requester("owner", "connection", new Cancellation());
         var allQueued = new CompletableFuture<Void>();
         var unencoded = new AtomicInteger();
-        try (var timer = Executors.newSingleThreadScheduledExecutor();
-                var admission = new AdmissionController(timer, MINUTES.toNanos(1))) {
+        try (var runtime = new TestRuntime(System::nanoTime)) {
+            var admission = new AdmissionController(runtime, MINUTES.toNanos(1));
             var counts =
                     Stream.generate(() ->
                                     admission
@@ -31,11 +32,11 @@ class AdmissionControllerTest {
                                             .thenCompose(_ ->
                                                     admission.encode(
                                                             requester, unencoded::getAndDecrement)))
-                            .limit(4L * Workers.CPUS)
+                            .limit(4L * runtime.count())
                             .toList();
             allQueued.complete(null);
 
-            assertThat(counts).allMatch(count -> count.join() <= Workers.CPUS);
+            assertThat(counts).allMatch(count -> count.join() <= runtime.count());
         }
     }
 }

@@ -2,8 +2,11 @@ package io.balsa.server.service.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.server.service.runtime.ManualScheduler;
+
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,7 +14,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
 class FairQueueTest {
@@ -114,13 +116,14 @@ class FairQueueTest {
     void aPauseHoldsUpOnlyItsOwner() {
         var queue = queue(1, 1, 100);
         submit(queue, "a1 a1 b1");
-        var timer = Executors.newSingleThreadScheduledExecutor();
+        var timer = new ManualScheduler();
 
-        running.remove().releaseAfter(Long.MAX_VALUE / 2, timer);
+        running.remove().releaseAfter(1_000, timer);
         finishAll();
 
         assertThat(served).containsExactly("a1", "b1");
-        assertThat(timer.shutdownNow()).hasSize(1);
+        timer.advance(Duration.ofNanos(1_000));
+        assertThat(served).containsExactly("a1", "b1", "a1");
     }
 
     @Test

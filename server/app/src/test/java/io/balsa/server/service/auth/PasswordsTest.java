@@ -4,26 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.service.admission.Cancellation;
 import io.balsa.server.service.admission.Requester;
+import io.balsa.server.service.runtime.TestRuntime;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 class PasswordsTest {
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+
     private final AtomicLong now = new AtomicLong();
-    private final Passwords passwords = new Passwords(timer, Long.MAX_VALUE, now::get);
+    private final TestRuntime runtime = new TestRuntime(now::get);
+    private final Passwords passwords =
+            new Passwords(runtime, Passwords.Cost.DEFAULT, Long.MAX_VALUE);
     private final Requester here = new Requester("here", 1, new Cancellation());
 
     @AfterEach
     void close() {
-        passwords.close();
-        timer.shutdownNow();
+        runtime.close();
     }
 
     @Test

@@ -13,6 +13,7 @@ import ch.qos.logback.core.AppenderBase;
 import com.google.protobuf.ByteString;
 
 import io.balsa.server.TestMembers;
+import io.balsa.server.process.BackupFiles;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
@@ -111,7 +112,7 @@ class ScheduledBackupsIT {
 
     @Test
     void leavesNothingOfABackupThatFails() throws IOException {
-        var backups = new BackupDirectory(directory.resolve("new"), 7);
+        var backups = new BackupDirectory(new BackupFiles(directory.resolve("new")), 7);
         assertThat(backups.newest()).isNull();
         backups.save(TEN, out -> out.write("whole".getBytes(UTF_8)));
 
@@ -133,8 +134,8 @@ class ScheduledBackupsIT {
 
     @Test
     void countsOnlyBackupsOfThisMember() throws IOException {
-        var one = new BackupDirectory(directory, 1);
-        var eleven = new BackupDirectory(directory, 11);
+        var one = new BackupDirectory(new BackupFiles(directory), 1);
+        var eleven = new BackupDirectory(new BackupFiles(directory), 11);
         one.save(TEN, out -> {});
         eleven.save(TEN.plusSeconds(60), out -> {});
         one.keep(0);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.balsa.server.service.runtime.ManualScheduler;
+
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -15,14 +17,17 @@ import java.util.concurrent.CompletableFuture;
 
 class ApplyProbeTest {
     private final Queue<CompletableFuture<?>> reads = new ArrayDeque<>();
+    private final ManualScheduler scheduler = new ManualScheduler();
 
     @Test
     void reportsAnApplyThreadThatServesNoReadAndItsRecovery() {
         reads.add(new CompletableFuture<>());
         reads.add(completedFuture(1));
-        var probe = new ApplyProbe(reads::remove, Duration.ofMillis(1));
+        var probe = new ApplyProbe(reads::remove, scheduler);
+        var stuck = probe.problem();
+        scheduler.advance(Duration.ofSeconds(3));
 
-        assertThat(probe.problem().join())
+        assertThat(stuck.resultNow())
                 .hasValueSatisfying(problem -> assertThat(problem).contains("apply thread"));
         assertThat(probe.problem().join()).isEmpty();
     }
@@ -31,7 +36,7 @@ class ApplyProbeTest {
     void callersShareACheck() {
         var read = new CompletableFuture<Integer>();
         reads.add(read);
-        var probe = new ApplyProbe(reads::remove, Duration.ofHours(1));
+        var probe = new ApplyProbe(reads::remove, scheduler);
 
         var checks = List.of(probe.problem(), probe.problem());
         read.complete(1);

@@ -12,6 +12,7 @@ import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.TestHttpClient;
 import io.balsa.server.TestMembers;
+import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.pipeline.Probe.Outcome;
 import io.balsa.wire.etcd.KVGrpc;
 
@@ -293,7 +294,7 @@ class EveryEndpointIT {
     void anEndpointThatDeclaresNothingCannotBeRegistered() {
         assertThatThrownBy(() -> Endpoints.named("GET /debug"))
                 .hasMessageContaining("does not declare who may call it");
-        assertThatThrownBy(() -> Endpoints.requirePublic(new KVGrpc.KVImplBase() {}))
+        assertThatThrownBy(() -> GrpcService.requirePublic(new KVGrpc.KVImplBase() {}))
                 .hasMessageContaining("would bypass the pipeline");
     }
 }

@@ -11,6 +11,7 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.RaftException;
 import io.balsa.server.service.request.RequestFailure.Outcome;
 import io.balsa.server.service.request.RetryingRequest.Kind;
+import io.balsa.server.service.runtime.TestRuntime;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,8 +23,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -39,13 +38,13 @@ class RetryingRequestTest {
     private final RaftException unknown = new RaftException.OutcomeUnknown("unknown");
     private final RaftException overloaded = new RaftException.Overloaded("someMax", "full");
 
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+    private final TestRuntime clock = new TestRuntime(System::nanoTime);
     private final RequestDeadlines longDeadlines = new RequestDeadlines(clock, LONG_NANOS);
     private final RequestDeadlines brief = new RequestDeadlines(clock, SHORT_NANOS);
 
     @AfterEach
     void stopTheClock() {
-        clock.shutdownNow();
+        clock.close();
     }
 
     @Test

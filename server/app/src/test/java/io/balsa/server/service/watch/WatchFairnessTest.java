@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.server.service.runtime.IdleLane;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,8 @@ class WatchFairnessTest {
                     (_, _) -> encode(),
                     new WatchLimits(1 << 30, 200_000, 1 << 30, Long.MAX_VALUE / 2),
                     () -> now += MICROSECOND,
-                    4);
+                    4,
+                    _ -> new IdleLane());
     private final RecordingClient honest = new RecordingClient();
     private final RecordingClient hostile = new RecordingClient();
     private final WatchStream attack = open(hostile, "hostile");

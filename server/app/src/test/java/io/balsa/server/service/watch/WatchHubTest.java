@@ -9,6 +9,7 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.server.TestMembers;
+import io.balsa.server.service.runtime.IdleLane;
 import io.balsa.server.service.watch.WatchOptions.Filter;
 
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,13 @@ class WatchHubTest {
     /// @param stepNanos how long each step takes
     private static WatchHub hub(KeyChangeLog log, WatchLimits limits, long stepNanos) {
         var now = new AtomicLong();
-        return new WatchHub(log, (_, _) -> new byte[0], limits, () -> now.addAndGet(stepNanos), 1);
+        return new WatchHub(
+                log,
+                (_, _) -> new byte[0],
+                limits,
+                () -> now.addAndGet(stepNanos),
+                1,
+                _ -> new IdleLane());
     }
 
     private WeakReference<WatchClient> openForOtherOwner() {

@@ -7,9 +7,8 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import io.balsa.server.api.admin.health.HealthChecks.Check;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.service.health.ApplyProbe;
-import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.health.Readiness;
+import io.balsa.server.service.member.Member;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import java.util.List;
@@ -21,10 +20,12 @@ public final class HealthRoutes {
     private HealthRoutes() {}
 
     /// Adds the routes for health and readiness.
-    public static void addProbes(
-            HttpApi routes, ReplicatedStore store, DiskProbe disk, Readiness readiness) {
+    public static void addProbes(HttpApi routes, Member member) {
+        var store = member.store();
+        var disk = member.diskProbe();
+        var readiness = member.readiness();
         var self = store.state().member();
-        var apply = new ApplyProbe(store);
+        var apply = member.applyProbe();
         var health = new HealthRoute(store, disk, apply);
         var localRead = new Check("serializable_read", apply::problem);
         var isAlive = new HealthChecks(List.of(new Check("disk", health::problem), localRead));

@@ -1,0 +1,33 @@
+package io.balsa.server.process;
+
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.server.service.backup.BackupStorage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+/// Stores backups in a directory, which is created if necessary.
+import java.util.List;
+
+public record BackupFiles(Path directory) implements BackupStorage {
+    @Override
+    public List<String> list() throws IOException {
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
+        try (var files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+
+    @Override
+    public void save(String unfinished, String name, FileDisk.Content content) throws IOException {
+        Files.createDirectories(directory);
+        FileDisk.save(directory.resolve(unfinished), directory.resolve(name), content);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Files.delete(directory.resolve(name));
+    }
+}

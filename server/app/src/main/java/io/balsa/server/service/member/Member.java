@@ -1,0 +1,320 @@
+package io.balsa.server.service.member;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.RequestValidation;
+import io.balsa.kv.store.model.LazyResult;
+import io.balsa.raft.core.Role;
+import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.Subscription;
+import io.balsa.server.service.admission.AdmissionController;
+import io.balsa.server.service.auth.AdminPolicy;
+import io.balsa.server.service.auth.Authenticator;
+import io.balsa.server.service.auth.Login;
+import io.balsa.server.service.auth.Passwords;
+import io.balsa.server.service.auth.UserTokens;
+import io.balsa.server.service.backup.ScheduledBackups;
+import io.balsa.server.service.compaction.AutomaticCompaction;
+import io.balsa.server.service.health.ApplyProbe;
+import io.balsa.server.service.health.DiskProbe;
+import io.balsa.server.service.health.Readiness;
+import io.balsa.server.service.lease.Leases;
+/// One member without its ports: the Raft node, the store and all services. Thread-safe.
+///
+/// **Life cycle.** [#start] it, open its ports, then call [#onListening]. To shut it down:
+///
+/// 1. [#transferLeadership], while requests are still forwarded to the next leader.
+/// 2. [#endStreams], so that clients move to other members and the ports can drain.
+/// 3. Close the ports, then [#close] the member, and then its runtime.
+import io.balsa.server.service.lock.Locks;
+import io.balsa.server.service.membership.ClusterAdmin;
+import io.balsa.server.service.pipeline.AccessControl;
+import io.balsa.server.service.pipeline.MembershipRequests;
+import io.balsa.server.service.pipeline.Pipeline;
+import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.service.request.RequestDeadlines;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.server.service.store.DeletionLimit;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.StoreQuota;
+import io.balsa.server.service.watch.WatchEvent;
+import io.balsa.server.service.watch.WatchHub;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+public final class Member implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Member.class);
+
+    /// The request timeout is this plus two election timeouts, as in etcd.
+    private static final long BASE_TIMEOUT_NANOS = SECONDS.toNanos(5);
+
+    private final MemberSettings settings;
+    private final MemberEnvironment environment;
+    private final Scheduler scheduler;
+    private final RaftNode<LazyResult> node;
+    private final RequestDeadlines deadlines;
+    private final ReplicatedStore store;
+    private final StoreRequests requests;
+    private final AdmissionController admission;
+    private final Login login;
+    private final Pipeline pipeline;
+    private final MembershipRequests membership;
+    private final WatchHub watches;
+    private final Subscription removal;
+    private final Leases leases;
+    private final Locks locks;
+    private final Readiness readiness;
+    private final DiskProbe diskProbe;
+    private final ApplyProbe applyProbe;
+    private final @Nullable ScheduledBackups backups;
+
+    private Member(
+            RaftSetup<LazyResult> raft,
+            KvStore replica,
+            WatchEvent.EventEncoder events,
+            MemberSettings settings,
+            MemberEnvironment environment) {
+        var runtime = environment.runtime();
+        var electionNanos = raft.timing().electionMinNanos();
+        this.settings = settings;
+        this.environment = environment;
+        this.scheduler = runtime.scheduler();
+        var leaseClock = replica.newLeaseClock(() -> NANOSECONDS.toMillis(scheduler.nanoTime()));
+        this.node = RaftNode.start(raft);
+        this.deadlines = new RequestDeadlines(scheduler, BASE_TIMEOUT_NANOS + 2 * electionNanos);
+        this.store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, replica));
+        var validation = new RequestValidation(settings.requests());
+        this.requests = new StoreRequests(store, validation, environment.listener());
+        this.admission = new AdmissionController(runtime, deadlines.timeoutNanos());
+        var tokens = new UserTokens(runtime.wallClock(), runtime.random());
+        var passwords =
+                new Passwords(runtime, environment.passwordCost(), deadlines.timeoutNanos());
+        this.login = new Login(store, passwords, tokens);
+        this.pipeline = new Pipeline(accessControl(tokens), admission, runtime);
+        this.membership = membership(electionNanos);
+        this.watches = WatchHub.start(replica.changes(), events, settings.watches(), runtime);
+        this.removal = node.watchGroup(this::closeWatchesIfRemoved);
+        var leaseLimits = Leases.Limits.of(electionNanos, settings.leasesMax());
+        this.leases = Leases.start(requests, leaseClock, leaseLimits, runtime);
+        this.locks = Locks.start(requests, watches, leases, scheduler);
+        this.readiness = new Readiness(store, runtime);
+        this.diskProbe = new DiskProbe(environment.disks().probe(), runtime);
+        this.applyProbe = new ApplyProbe(store, scheduler);
+        this.backups = startBackups();
+    }
+
+    /// Starts a member, which restores its store from its snapshot and its log.
+    ///
+    /// @param raft its state machine must be `replica`, or delegate to it
+    /// @param replica an empty store
+    /// @param events encodes watch events for the wire, once for all watches
+    /// @throws java.io.UncheckedIOException if its log or its snapshot cannot be used
+    public static Member start(
+            RaftSetup<LazyResult> raft,
+            KvStore replica,
+            WatchEvent.EventEncoder events,
+            MemberSettings settings,
+            MemberEnvironment environment) {
+        var member = new Member(raft, replica, events, settings, environment);
+        AutomaticCompaction.start(member.store, settings.history(), member.scheduler);
+        StoreQuota.start(member.store, settings.quotaBytes(), member.scheduler);
+        return member;
+    }
+
+    private ReplicatedStore.Options storeOptions(RaftSetup<LazyResult> raft, KvStore replica) {
+        return new ReplicatedStore.Options(
+                settings.requests().work(),
+                new DeletionLimit(settings.deletionBytesMax(), replica::largestKeyValueOnDisk),
+                raft.options().hasLease() ? Consistency.LEASE : Consistency.LINEARIZABLE,
+                environment.tracer());
+    }
+
+    private AccessControl accessControl(UserTokens tokens) {
+        var adminToken = environment.adminToken();
+        var authenticator =
+                new Authenticator(tokens, adminToken, settings.access().commonNameIsUser());
+        return new AccessControl(store, authenticator, adminPolicy());
+    }
+
+    private AdminPolicy adminPolicy() {
+        return new AdminPolicy(
+                environment.adminToken() != null, settings.access().adminCertificates());
+    }
+
+    /// If only administrators may bootstrap a cluster, they are trusted to know that none exists.
+    private MembershipRequests membership(long electionNanos) {
+        var hasListened = new CompletableFuture<Boolean>();
+        if (adminPolicy().hasToken() || adminPolicy().admitsCertificates()) {
+            hasListened.complete(true);
+        } else {
+            var nanos = settings.access().peerContactNanos() + electionNanos;
+            scheduler.schedule(() -> hasListened.complete(true), nanos);
+        }
+        return new MembershipRequests(
+                new ClusterAdmin(node, deadlines), settings.access().isJoining(), hasListened);
+    }
+
+    /// A removed member receives no more changes, so clients must watch at another member.
+    private void closeWatchesIfRemoved(RaftState state) {
+        if (NotAMember.isRemoved(state)) {
+            watches.close();
+        }
+    }
+
+    private @Nullable ScheduledBackups startBackups() {
+        var schedule = settings.backups();
+        var disks = environment.disks();
+        return schedule == null
+                ? null
+                : ScheduledBackups.start(
+                        schedule,
+                        disks.backups().apply(schedule.directory()),
+                        store,
+                        environment.cluster(),
+                        disks.sorting(),
+                        environment.runtime());
+    }
+
+    // ---- Life cycle ----
+
+    /// The ports are open. A sole voter now leads without waiting for an election timeout.
+    public void onListening() {
+        readiness.startPolling();
+        var state = node.state();
+        if (state.membership().voters().equals(Set.of(state.member()))) {
+            node.trigger().elect(false);
+        }
+    }
+
+    /// Completes with the cause as soon as the member can no longer serve. It must then be shut
+    /// down, so that the others take over.
+    public CompletableFuture<Throwable> failure() {
+        return node.failure().applyToEither(watches.failure(), cause -> cause);
+    }
+
+    /// Transfers leadership, so that the cluster need not wait for an election timeout. Completes
+    /// when the transfer has succeeded, failed or timed out, or at once if there is nothing to do.
+    public CompletableFuture<?> transferLeadership() {
+        var state = node.state();
+        var isNeeded =
+                state.role() instanceof Role.Leader && state.membership().voters().size() > 1;
+        if (settings.transferNanos() == 0 || !isNeeded || node.termination().isDone()) {
+            return completedFuture(true);
+        }
+        var problem =
+                node.membership()
+                        .transferLeadershipIfLeader()
+                        .handle((_, failure) ->
+                                Optional.ofNullable(failure)
+                                        .map(cause ->
+                                                "failed: " + FailureCauses.of(cause).getMessage()));
+        var timeout = Optional.of("did not complete within raft.transfer_timeout_ms");
+        return scheduler
+                .completeOnTimeout(problem, timeout, settings.transferNanos())
+                .thenAccept(
+                        found -> found.ifPresent(why -> LOG.info("leadership transfer {}", why)));
+    }
+
+    /// Reports the member as not ready, and ends its watches and its waits for locks.
+    public void endStreams() {
+        readiness.end();
+        watches.close();
+    }
+
+    /// Stops the node. Pending requests fail.
+    @Override
+    public void close() {
+        endStreams();
+        removal.close();
+        node.close();
+    }
+
+    /// What the member holds on behalf of clients, by name. All values are 0 once all clients have
+    /// left.
+    public SortedMap<String, Long> budgetsInUse() {
+        var budgets = new TreeMap<String, Long>();
+        budgets.put("admission queues", (long) admission.budgetsInUse());
+        budgets.put("password queues", (long) login.passwords().budgetsInUse());
+        budgets.put("requests in flight", (long) deadlines.inFlight());
+        budgets.put("lock waiters", (long) locks.waiting());
+        budgets.put("lock cleanup bytes", (long) locks.retryBytes());
+        budgets.put("watch streams", (long) watches.statistics().streams());
+        budgets.put("watches", (long) watches.statistics().watches());
+        return budgets;
+    }
+
+    // ---- Services ----
+
+    public MemberEnvironment environment() {
+        return environment;
+    }
+
+    public RaftNode<LazyResult> node() {
+        return node;
+    }
+
+    public ReplicatedStore store() {
+        return store;
+    }
+
+    public StoreRequests requests() {
+        return requests;
+    }
+
+    public Pipeline pipeline() {
+        return pipeline;
+    }
+
+    public Login login() {
+        return login;
+    }
+
+    public MembershipRequests membership() {
+        return membership;
+    }
+
+    public WatchHub watches() {
+        return watches;
+    }
+
+    public Leases leases() {
+        return leases;
+    }
+
+    public Locks locks() {
+        return locks;
+    }
+
+    public Readiness readiness() {
+        return readiness;
+    }
+
+    public DiskProbe diskProbe() {
+        return diskProbe;
+    }
+
+    public ApplyProbe applyProbe() {
+        return applyProbe;
+    }
+
+    /// Null if it takes no scheduled backups.
+    public @Nullable ScheduledBackups backups() {
+        return backups;
+    }
+}

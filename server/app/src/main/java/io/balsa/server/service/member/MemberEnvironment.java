@@ -1,0 +1,34 @@
+package io.balsa.server.service.member;
+
+import io.balsa.server.service.auth.Passwords;
+import io.balsa.server.service.backup.BackupStorage;
+import io.balsa.server.service.backup.snapshot.SortSpace;
+import io.balsa.server.service.health.DiskProbe;
+import io.balsa.server.service.runtime.ServiceRuntime;
+import io.balsa.server.service.store.RequestListener;
+import io.balsa.server.service.store.WriteTracer;
+/// What the services of a member run on, apart from its Raft node. The simulator replaces it.
+///
+/// @param cluster the cluster id
+/// @param adminToken whether a token is the admin token; null if there is none
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+public record MemberEnvironment(
+        long cluster,
+        ServiceRuntime runtime,
+        Disks disks,
+        @Nullable Predicate<String> adminToken,
+        Passwords.Cost passwordCost,
+        RequestListener listener,
+        WriteTracer tracer) {
+    /// The files of a member, other than its log and its snapshots.
+    ///
+    /// @param backups opens the configured backup directory
+    public record Disks(
+            DiskProbe.Target probe, Function<Path, BackupStorage> backups, SortSpace sorting) {}
+}

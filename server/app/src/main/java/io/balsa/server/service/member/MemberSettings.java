@@ -1,0 +1,38 @@
+package io.balsa.server.service.member;
+
+import io.balsa.kv.store.model.KvLimits;
+import io.balsa.server.service.backup.ScheduledBackups.Schedule;
+import io.balsa.server.service.compaction.CompactionPolicy.Retention;
+/// What an operator decides about the services of one member. Members of a cluster may differ.
+///
+/// @param requests the size limits of requests
+/// @param quotaBytes the storage quota, which applies while this member is the leader
+/// @param deletionBytesMax how much one command may delete; `Long.MAX_VALUE` for no limit
+/// @param backups null for no scheduled backups
+/// @param transferNanos how long a shutdown waits for a leadership transfer; 0 for no transfer
+import io.balsa.server.service.watch.WatchLimits;
+
+import org.jspecify.annotations.Nullable;
+
+public record MemberSettings(
+        KvLimits requests,
+        WatchLimits watches,
+        Retention history,
+        long quotaBytes,
+        int leasesMax,
+        long deletionBytesMax,
+        @Nullable Schedule backups,
+        Access access,
+        long transferNanos) {
+    /// Who may do what before there are users.
+    ///
+    /// @param adminCertificates whether a client certificate makes its owner an administrator
+    /// @param commonNameIsUser whether the common name of a client certificate is a user name
+    /// @param isJoining whether this member must join a cluster, and never bootstrap one
+    /// @param peerContactNanos the longest time that running peers need to connect to this member
+    public record Access(
+            boolean adminCertificates,
+            boolean commonNameIsUser,
+            boolean isJoining,
+            long peerContactNanos) {}
+}

@@ -1,0 +1,198 @@
+package io.balsa.server.startup;
+
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.server.api.admin.AdminService;
+import io.balsa.server.api.admin.ErrorDetailInterceptor;
+import io.balsa.server.api.admin.KvService;
+import io.balsa.server.api.admin.LeaseService;
+import io.balsa.server.api.admin.MemberAddressLookup;
+import io.balsa.server.api.admin.V1Errors;
+import io.balsa.server.api.admin.audit.AuditRoute;
+import io.balsa.server.api.admin.audit.RecentAuditLines;
+import io.balsa.server.api.admin.health.GrpcHealth;
+import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.etcd.EtcdAuth;
+import io.balsa.server.api.etcd.EtcdCluster;
+import io.balsa.server.api.etcd.EtcdElection;
+import io.balsa.server.api.etcd.EtcdKv;
+import io.balsa.server.api.etcd.EtcdLease;
+import io.balsa.server.api.etcd.EtcdLock;
+import io.balsa.server.api.etcd.EtcdMaintenance;
+import io.balsa.server.api.etcd.EtcdWatch;
+import io.balsa.server.api.etcd.LeaderRequirement;
+import io.balsa.server.api.etcd.ResponseHeaders;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.server.console.ConsoleRoutes;
+import io.balsa.server.net.http.AllowedHosts;
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpMethod;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.HttpRoutes;
+import io.balsa.server.net.http.LocalMember;
+import io.balsa.server.net.http.RequestIds;
+import io.balsa.server.net.http.WebOrigins;
+import io.balsa.server.service.lock.ClientElections;
+import io.balsa.server.service.member.Member;
+import io.balsa.server.service.pipeline.Endpoints;
+import io.balsa.server.telemetry.metrics.ServerMetrics;
+import io.balsa.server.telemetry.tracing.Tracing;
+import io.grpc.BindableService;
+import io.grpc.ServerInterceptors;
+import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+/// The gRPC services and HTTP routes of a member, without the port that serves them.
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+public final class ClientApis implements AutoCloseable {
+    /// What etcd adds to the maximum request size to get the size of a watch fragment.
+    private static final int FRAGMENT_MARGIN_BYTES = 512 << 10;
+
+    /// For how many election timeouts streams survive without a leader, as in etcd.
+    private static final int ELECTIONS_WITHOUT_A_LEADER = 3;
+
+    private final ServerConfig config;
+    private final Member member;
+    private final ClientUrls urls;
+    private final @Nullable Tracing tracing;
+    private final V1Errors errors;
+    private final AdminService admin;
+    private final List<BindableService> etcd;
+    private final OpenResources parts = new OpenResources();
+
+    /// @param tracing null if calls are not traced
+    public ClientApis(
+            ServerConfig config, Member member, ClientUrls urls, @Nullable Tracing tracing) {
+        this.config = config;
+        this.member = member;
+        this.urls = urls;
+        this.tracing = tracing;
+        this.errors =
+                new V1Errors(
+                        member.store()::state,
+                        new MemberAddressLookup(config.cluster().name(), urls::address));
+        this.admin =
+                parts.add(
+                        new AdminService(
+                                member.membership(),
+                                member.requests(),
+                                member.readiness(),
+                                member.login().tokens(),
+                                errors,
+                                urls.peer().toString()));
+        this.etcd = etcd();
+    }
+
+    /// Creates the gRPC services. Call it once.
+    public List<BindableService> grpc() {
+        var pipeline = member.pipeline();
+        var grpc = new ArrayList<>(etcd);
+        grpc.add(new KvService(member.requests(), errors).bind(pipeline));
+        grpc.add(new LeaseService(member.leases(), errors).bind(pipeline));
+        grpc.replaceAll(this::traced);
+        grpc.add(admin.bind(pipeline));
+        grpc.add(GrpcService.requirePublic(GrpcHealth.of(member.readiness())));
+        grpc.add(GrpcService.requirePublic(ProtoReflectionServiceV1.newInstance()));
+        return grpc;
+    }
+
+    private BindableService traced(BindableService service) {
+        var spans = tracing;
+        return spans == null ? service : () -> ServerInterceptors.intercept(service, spans.calls());
+    }
+
+    /// With error details for Balsa's own clients.
+    private List<BindableService> etcd() {
+        var store = member.store();
+        var requests = member.requests();
+        var pipeline = member.pipeline();
+        var headers = new ResponseHeaders(member.environment().cluster(), config.node().id());
+        var fragment = config.limits().requests().requestBytesMax() + FRAGMENT_MARGIN_BYTES;
+        var details = new ErrorDetailInterceptor(errors);
+        var leader =
+                new LeaderRequirement(
+                        () -> hasLeader(store.state()),
+                        ELECTIONS_WITHOUT_A_LEADER * config.timing().electionMinNanos(),
+                        member.environment().runtime().scheduler());
+        return Stream.of(
+                        new EtcdKv(requests, headers).bind(pipeline),
+                        new EtcdWatch(member.watches(), store, headers, fragment).bind(pipeline),
+                        new EtcdLease(member.leases(), headers).bind(pipeline),
+                        new EtcdLock(member.locks(), headers).bind(pipeline),
+                        new EtcdElection(new ClientElections(member.locks()), headers)
+                                .bind(pipeline),
+                        new EtcdAuth(requests, headers, member.login()).bind(pipeline),
+                        new EtcdCluster(store, member.membership(), headers, memberUrls())
+                                .bind(pipeline),
+                        maintenance(headers).bind(pipeline))
+                .<BindableService>map(
+                        service -> () -> ServerInterceptors.intercept(service, leader, details))
+                .toList();
+    }
+
+    /// Whether this member has heard from a leader recently. A member that cannot campaign keeps
+    /// reporting the last leader indefinitely.
+    private boolean hasLeader(RaftState state) {
+        return state.leader() != null
+                && state.leaderContactAgeNanos() <= config.timing().electionMinNanos();
+    }
+
+    private EtcdMaintenance maintenance(ResponseHeaders headers) {
+        var space =
+                new EtcdMaintenance.Space(
+                        config.limits().store().bytesMax(), member.environment().disks().sorting());
+        return new EtcdMaintenance(member.requests(), member.membership(), headers, space);
+    }
+
+    private EtcdCluster.Urls memberUrls() {
+        var peerScheme = config.security().peers() == null ? "http://" : "https://";
+        return new EtcdCluster.Urls(address -> peerScheme + address, urls::of);
+    }
+
+    /// Creates the HTTP routes. Call it once.
+    public HttpHandler http(ServerMetrics metrics) {
+        if (!config.http().enabled()) {
+            var off = HttpResponse.error(404, "HTTP is disabled on this member (http.enabled)");
+            return _ -> CompletableFuture.completedStage(off);
+        }
+        var self =
+                new LocalMember(
+                        config.node().id(), config.cluster().name(), urls.peer(), urls.own()::get);
+        var routes = new HttpRoutes(metrics.http());
+        var api = new HttpApi(routes, member.pipeline());
+        Supplier<Membership> members = () -> member.store().state().membership();
+        new HttpRouteTable(member, metrics, etcd, self, config.metrics().enabled()).addTo(api);
+        api.on(HttpMethod.GET, "/audit", new AuditRoute(parts.add(RecentAuditLines.attached())));
+        ConsoleRoutes.addTo(
+                api, config.console(), self.cluster(), () -> urls.reachable(members.get()));
+        var pages =
+                new WebOrigins(
+                        routes,
+                        config.http().corsOrigins(),
+                        () -> urls.origins(members.get().members()));
+        var hosts =
+                new AllowedHosts(
+                        pages,
+                        config.http().allowedHosts(),
+                        () -> urls.hosts(members.get()),
+                        request ->
+                                Endpoints.isProbe(
+                                        request.method() + " " + request.target().path()));
+        return new RequestIds(tracing == null ? hosts : tracing.traced(hosts));
+    }
+
+    /// Ends the streams of the member and of the APIs, so that the port can drain.
+    @Override
+    public void close() {
+        member.endStreams();
+        parts.close();
+    }
+}

@@ -1,0 +1,66 @@
+package io.balsa.server.startup;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.model.LazyResult;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.node.GroupId;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.transport.TransportTiming;
+import io.balsa.server.api.etcd.WatchResponses;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.member.Member;
+/// Starts a [Member] as its configuration says, on real or simulated hardware.
+import io.balsa.server.service.member.MemberEnvironment;
+import io.balsa.server.service.member.MemberSettings;
+
+public record MemberStarter(ServerConfig config) {
+    /// @param replica an empty store
+    /// @throws java.io.UncheckedIOException if the log or the snapshot cannot be used
+    public Member start(KvStore replica, RaftSetup.Environment raft, MemberEnvironment services) {
+
+        return Member.start(
+                raftSetup(replica, raft), replica, WatchResponses::encode, settings(), services);
+    }
+
+    /// The setup of the member's Raft node.
+    public RaftSetup<LazyResult> raftSetup(KvStore replica, RaftSetup.Environment environment) {
+        var raft = config.raft();
+        var commandBytesMax = MessageSizeLimits.commandBytesMax(config);
+        var setup =
+                new RaftSetup<>(
+                        config.node().id(),
+                        GroupId.FIRST,
+                        raft.timing(),
+                        raft.limits(),
+                        config.limits().member().withCommandBytesMax(commandBytesMax),
+                        raft.options(),
+                        config.snapshots(),
+                        config.cluster().bootstrap()
+                                ? Membership.ofVoters(ClusterId.initialMembers(config))
+                                : null,
+                        environment,
+                        replica);
+        return raft.checksContracts() ? setup.checked() : setup;
+    }
+
+    private MemberSettings settings() {
+        var limits = config.limits();
+        var tls = config.security().clients();
+        var transfer = config.raft().leadershipTransfer();
+        var isInMemory = config.storage().engine() == ServerConfig.Engine.MEMORY;
+        return new MemberSettings(
+                limits.requests(),
+                limits.watches(),
+                config.history(),
+                limits.store().bytesMax(),
+                limits.store().leasesMax(),
+                isInMemory ? Long.MAX_VALUE : config.history().bytes(),
+                config.backups(),
+                new MemberSettings.Access(
+                        config.security().admin().admitsCertificates(),
+                        tls == null || tls.commonNameIsUser(),
+                        config.cluster().isJoining(),
+                        TransportTiming.DEFAULT.backoffMaxNanos()),
+                transfer.enabled() ? transfer.timeoutNanos() : 0);
+    }
+}
