@@ -41,8 +41,8 @@ public final class BalsaClient implements AutoCloseable {
         return of(options, new ProcessRuntime());
     }
 
-    /// Creates a client with its own clock and threads, for tests in simulated time.
-    static BalsaClient of(ClientOptions options, ClientRuntime runtime) {
+    /// Creates a client that runs on the clock, threads and network of a simulator.
+    public static BalsaClient of(ClientOptions options, ClientRuntime runtime) {
         return new BalsaClient(CallContext.of(options, runtime));
     }
 

@@ -10,12 +10,15 @@ import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.wire.v1.MemberAddress;
+import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,13 +49,14 @@ public final class Connections implements AutoCloseable {
         this.runtime = runtime;
         this.sockets =
                 options.security() instanceof ConnectionSecurity.InProcess
+                                || runtime.network() != null
                         ? null
                         : new SocketChannels(options.security());
     }
 
     /// Whether it can connect to members that are not among the endpoints.
     boolean canReachOthers() {
-        return sockets != null;
+        return !(options.security() instanceof ConnectionSecurity.InProcess);
     }
 
     /// The connection to this member, which is created when first needed.
@@ -95,26 +99,35 @@ public final class Connections implements AutoCloseable {
         }
     }
 
+    Deadline deadlineAfter(long nanos) {
+        return runtime.deadlineAfter(nanos);
+    }
+
     public synchronized boolean isClosed() {
         return isClosed;
     }
 
     private ManagedChannel connect(Endpoint endpoint) {
-        var builder =
-                channel(endpoint)
-                        .executor(runtime::start)
-                        .disableRetry()
-                        .keepAliveTime(KEEPALIVE_SECONDS, SECONDS)
-                        .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, SECONDS)
-                        .maxInboundMessageSize(options.limits().responseBytesMax());
+        var interceptors = new ArrayList<ClientInterceptor>();
         var token = options.adminToken();
         if (token != null) {
-            builder.intercept(new AdminTokenInterceptor(token));
+            interceptors.add(new AdminTokenInterceptor(token));
         }
         if (options.login() != null) {
-            builder.intercept(new LoginInterceptor(options.login()));
+            interceptors.add(new LoginInterceptor(options.login(), runtime));
         }
-        return builder.build();
+        var network = runtime.network();
+        if (network != null) {
+            return network.connect(endpoint, interceptors);
+        }
+        return channel(endpoint)
+                .executor(runtime::start)
+                .disableRetry()
+                .keepAliveTime(KEEPALIVE_SECONDS, SECONDS)
+                .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, SECONDS)
+                .maxInboundMessageSize(options.limits().responseBytesMax())
+                .intercept(interceptors)
+                .build();
     }
 
     private ManagedChannelBuilder<?> channel(Endpoint endpoint) {

@@ -11,7 +11,6 @@ import io.grpc.MethodDescriptor;
 
 import org.jspecify.annotations.Nullable;
 
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -127,7 +126,8 @@ public final class ExactlyOnceWriter {
 
     private CompletableFuture<Session> open() {
         var options = callContext.options();
-        var opened = new Session(options.limits().pendingWritesMax(), new SecureRandom());
+        var opened =
+                new Session(options.limits().pendingWritesMax(), callContext.runtime().random());
         var once = opened.opening();
         var request =
                 ExecuteRequest.newBuilder()

@@ -1,7 +1,5 @@
 package io.balsa.client.call;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
@@ -53,7 +51,7 @@ final class LeaderSearch {
             List<Endpoint> endpoints, Connections connections, long nanos) {
         var search = new LeaderSearch(connections, endpoints);
         for (var endpoint : endpoints) {
-            var options = CallOptions.DEFAULT.withDeadlineAfter(nanos, NANOSECONDS);
+            var options = CallOptions.DEFAULT.withDeadline(connections.deadlineAfter(nanos));
             ClientCalls.asyncUnaryCall(
                     connections.to(endpoint).newCall(AdminServiceGrpc.getStatusMethod(), options),
                     StatusRequest.getDefaultInstance(),

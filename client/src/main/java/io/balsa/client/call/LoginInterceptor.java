@@ -33,19 +33,21 @@ final class LoginInterceptor implements ClientInterceptor {
     private static final long USED_NANOS_MAX = Duration.ofMinutes(4).toNanos();
 
     private final AuthenticateRequest request;
+    private final ClientRuntime runtime;
 
     private @Nullable Session session;
 
     /// @param token the token; empty if authentication is disabled
     private record Session(CompletableFuture<String> token, long since) {
-        boolean isUsable() {
+        boolean isUsable(long now) {
             return !token.isCompletedExceptionally()
                     && !token.getNow("?").isEmpty()
-                    && System.nanoTime() - since < USED_NANOS_MAX;
+                    && now - since < USED_NANOS_MAX;
         }
     }
 
-    LoginInterceptor(Login login) {
+    LoginInterceptor(Login login, ClientRuntime runtime) {
+        this.runtime = runtime;
         this.request =
                 AuthenticateRequest.newBuilder()
                         .setName(login.user())
@@ -127,8 +129,8 @@ final class LoginInterceptor implements ClientInterceptor {
     }
 
     private synchronized CompletableFuture<String> token(Channel member) {
-        if (session == null || !session.isUsable()) {
-            session = new Session(logIn(member), System.nanoTime());
+        if (session == null || !session.isUsable(runtime.nanoTime())) {
+            session = new Session(logIn(member), runtime.nanoTime());
         }
         return session.token;
     }

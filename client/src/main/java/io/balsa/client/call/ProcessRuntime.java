@@ -3,8 +3,8 @@ package io.balsa.client.call;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
 /// The clock, the threads and the log of this process.
@@ -26,7 +26,7 @@ public final class ProcessRuntime implements ClientRuntime {
 
     @Override
     public RandomGenerator random() {
-        return ThreadLocalRandom.current();
+        return new SecureRandom();
     }
 
     /// A blocked log must not delay lease renewals. The logger is looked up lazily, so a client

@@ -1,7 +1,5 @@
 package io.balsa.client.call;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
@@ -95,7 +93,7 @@ final class RetryingCall<Q, A> {
                     request.target() instanceof Target.One
                             ? connections.toOnly(endpoint)
                             : connections.to(endpoint);
-            var callOptions = CallOptions.DEFAULT.withDeadlineAfter(nanos, NANOSECONDS);
+            var callOptions = CallOptions.DEFAULT.withDeadline(runtime.deadlineAfter(nanos));
             var once = request.once();
             var call =
                     once == null

@@ -6,8 +6,8 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.FailureReason;
 import io.balsa.wire.v1.IdempotencyKey;
 
-import java.security.SecureRandom;
 import java.util.TreeSet;
+import java.util.random.RandomGenerator;
 
 /// Assigns serial numbers to a client's writes, so that each is applied exactly once however often
 /// it is retried.
@@ -27,7 +27,7 @@ final class Session {
     private long seenRevision;
 
     /// A new session, which the store does not know yet.
-    Session(int pendingMax, SecureRandom random) {
+    Session(int pendingMax, RandomGenerator random) {
         this(name(random), pendingMax);
     }
 
@@ -36,7 +36,7 @@ final class Session {
         this.pendingMax = pendingMax;
     }
 
-    private static ByteString name(SecureRandom random) {
+    private static ByteString name(RandomGenerator random) {
         var bytes = new byte[NAME_BYTES];
         random.nextBytes(bytes);
         return ByteString.copyFrom(bytes);

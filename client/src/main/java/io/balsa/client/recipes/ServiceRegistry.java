@@ -69,8 +69,9 @@ public final class ServiceRegistry {
                     "a service name must not contain a slash: " + service);
         }
         checkLength(metadata);
-        var instance =
-                new ServiceInstance(service, UUID.randomUUID().toString(), address, metadata);
+        var random = recipes.runtime().random();
+        var id = new UUID(random.nextLong(), random.nextLong());
+        var instance = new ServiceInstance(service, id.toString(), address, metadata);
         return Registration.begin(recipes, prefix(service) + instance.id(), instance, isHealthy);
     }
 
