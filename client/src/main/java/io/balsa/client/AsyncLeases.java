@@ -3,7 +3,6 @@ package io.balsa.client;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
-import io.balsa.client.call.ClientRuntime;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;

@@ -5,7 +5,6 @@ import io.balsa.client.admin.AsyncAdmin;
 import io.balsa.client.admin.AsyncMaintenance;
 import io.balsa.client.admin.Maintenance;
 import io.balsa.client.call.CallContext;
-import io.balsa.client.call.ClientRuntime;
 import io.balsa.client.call.ExactlyOnceWriter;
 import io.balsa.client.call.ProcessRuntime;
 import io.balsa.client.recipes.Recipes;

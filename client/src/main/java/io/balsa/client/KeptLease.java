@@ -1,7 +1,6 @@
 package io.balsa.client;
 
 import io.balsa.client.call.BlockingCalls;
-import io.balsa.client.call.ClientRuntime;
 import io.balsa.client.call.Results;
 
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest.Target;
-import io.balsa.client.call.ClientRuntime;
 import io.balsa.client.call.GrpcFailures;
 import io.balsa.client.call.Results;
 import io.balsa.wire.etcd.LeaseGrpc;

@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import io.balsa.client.call.ClientRuntime;
-
 /// Opens clients that live in simulated time.
 public final class SimulatedClient {
     private SimulatedClient() {}

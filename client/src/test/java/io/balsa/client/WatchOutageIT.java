@@ -2,7 +2,6 @@ package io.balsa.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.call.ClientRuntime;
 import io.balsa.client.call.ProcessRuntime;
 import io.balsa.raft.testkit.network.FaultProxy;
 

@@ -2,6 +2,7 @@ package io.balsa.client.call;
 
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
+import io.balsa.client.ClientRuntime;
 import io.balsa.client.FailureReason;
 
 import java.time.Duration;

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
+import io.balsa.client.ClientRuntime;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;

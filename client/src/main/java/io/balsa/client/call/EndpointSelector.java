@@ -1,6 +1,7 @@
 package io.balsa.client.call;
 
 import io.balsa.client.CallFailure;
+import io.balsa.client.ClientRuntime;
 import io.balsa.client.Endpoint;
 import io.balsa.client.RetryBackoff;
 import io.balsa.client.call.CallRequest.Target;

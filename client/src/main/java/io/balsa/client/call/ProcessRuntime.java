@@ -2,6 +2,8 @@ package io.balsa.client.call;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.client.ClientRuntime;
+
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;

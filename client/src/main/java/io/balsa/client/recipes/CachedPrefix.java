@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.CallFailure;
+import io.balsa.client.ClientRuntime;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyFollower;
@@ -13,7 +14,6 @@ import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
 import io.balsa.client.RangeQuery;
 import io.balsa.client.call.BlockingCalls;
-import io.balsa.client.call.ClientRuntime;
 import io.balsa.client.call.Results;
 
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.client.CallFailure;
+import io.balsa.client.ClientRuntime;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 

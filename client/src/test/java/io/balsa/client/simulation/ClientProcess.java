@@ -1,6 +1,6 @@
 package io.balsa.client.simulation;
 
-import io.balsa.client.call.ClientRuntime;
+import io.balsa.client.ClientRuntime;
 import io.balsa.raft.testkit.world.DriftingClock;
 import io.balsa.raft.testkit.world.ProcessingDelays;
 import io.balsa.raft.testkit.world.SimulatedMachine;

@@ -1,8 +1,7 @@
-package io.balsa.client.call;
+package io.balsa.client;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.client.Endpoint;
 import io.grpc.ClientInterceptor;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
