@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,12 +31,15 @@ import java.util.TreeSet;
 
 /// Under any faults, the history is linearizable and no acknowledged write is lost.
 ///
-/// Properties: `chaos.seconds`, `chaos.seed`, `chaos.members`, and `chaos.storage=mixed` for
-/// RocksDB on some members. Needs root on Linux, `ip`, `tc` and `nft`.
+/// Properties: `chaos.seconds`, `chaos.seed`, `chaos.members`, `chaos.history` for the path of the
+/// [HistoryFile], and `chaos.storage=mixed` for RocksDB on some members. Needs root on Linux, `ip`,
+/// `tc` and `nft`.
 @Tag("nightly")
 class ChaosIT {
     private static final int MEMBERS = Integer.getInteger("chaos.members", 3);
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("chaos.seconds", 30));
+    private static final Path HISTORY =
+            Path.of(System.getProperty("chaos.history", "target/chaos-history.jsonl"));
 
     /// The final reads use client numbers above this, one per member.
     private static final int VERIFIER_CLIENTS = 1_000;
@@ -55,7 +59,11 @@ class ChaosIT {
 
         System.out.printf("-Dchaos.seed=%d, logs in %s%n", plan.seed(), processes.directory());
 
-        run(plan, new ChaosCluster(processes, MEMBERS));
+        try {
+            run(plan, new ChaosCluster(processes, MEMBERS));
+        } finally {
+            HistoryFile.write(HISTORY, clientHistory.registerOperations());
+        }
 
         assertThat(violations).as("violations with -Dchaos.seed=%d", plan.seed()).isEmpty();
     }

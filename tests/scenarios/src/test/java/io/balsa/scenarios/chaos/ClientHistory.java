@@ -138,6 +138,11 @@ final class ClientHistory {
         indeterminate++;
     }
 
+    /// The operations on all registers, in the order in which they began.
+    synchronized List<RecordedOperation<Action, Result>> registerOperations() {
+        return registers.operations();
+    }
+
     /// All registers that were used.
     synchronized Set<String> keys() {
         var keys = new TreeSet<String>();
