@@ -15,7 +15,7 @@ suites='
 static-analysis |                  | maven compile -pl tests/static-analysis -Danalyzed.sources=*
 slow-tests      |                  | maven verify --fail-at-end -Dgroups=nightly -DexcludedGroups=soak
 documents       |                  | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
-chaos           | root ip nft      | tests tests/scenarios ChaosIT -Dchaos.seconds=300 -Dchaos.members=5 -Dchaos.seed=$RANDOM
+chaos           | root ip nft go   | chaos -Dchaos.seconds=300 -Dchaos.members=5 -Dchaos.seed=$RANDOM
 simulation      |                  | tests tests/simulation SoakTest -Psoak -Dsim.seeds=10000
 exhaustive      |                  | tests tests/simulation ExhaustiveSoakTest -Psoak -Dcheck.bounds=3,3,1,1,0,false,false,PROPOSALS_ONLY
 mutants         |                  | tests tests/simulation MutantsTest -Pmutants -Dmutants.every=20
@@ -45,6 +45,15 @@ maven() {
 tests() {
   maven test -DskipChecks -pl "$1" -am -Dtest="$2" -Dsurefire.failIfNoSpecifiedTests=false \
     -DexcludedGroups=none "${@:3}"
+}
+
+# chaos [OPTION ...]: runs ChaosIT, and checks its history with porcupine, even if the test failed.
+chaos() {
+  local history=$PWD/$logs/chaos-history.jsonl status=0
+  rm -f "$history"
+  tests tests/scenarios ChaosIT -Dchaos.history="$history" "$@" || status=1
+  tests/compatibility/porcupine/run.sh "$history" || status=1
+  return "$status"
 }
 
 # each [compare] SCRIPT ...
