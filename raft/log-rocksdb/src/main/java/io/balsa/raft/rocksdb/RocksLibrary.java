@@ -9,6 +9,8 @@ import java.nio.file.Path;
 
 /// Loads RocksDB's native library. Its jar is platform-specific, so it is an optional dependency.
 public final class RocksLibrary {
+    private static boolean isLoaded;
+
     private RocksLibrary() {}
 
     /// Loads the library. Call this before using any other class of this package. Idempotent and
@@ -17,17 +19,17 @@ public final class RocksLibrary {
     /// The native code is extracted below `ROCKSDB_SHAREDLIB_DIR`, or else the temporary directory,
     /// and deleted as soon as it is loaded. RocksDB alone would leave it behind after a crash.
     ///
-    /// @throws IOException if the library is not installed or does not run on this platform; the
-    ///   message says what to do
+    /// @throws IOException if the library is not installed, cannot be extracted, or does not run on
+    ///   this platform; the message says what to do
     public static synchronized void load() throws IOException {
-        var parent =
-                System.getenv()
-                        .getOrDefault(
-                                "ROCKSDB_SHAREDLIB_DIR", System.getProperty("java.io.tmpdir"));
-        var directory = Files.createTempDirectory(Path.of(parent), "balsa-rocksdb");
+        if (isLoaded) {
+            return;
+        }
+        var directory = createDirectory();
         try {
             NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
             RocksDB.loadLibrary();
+            isLoaded = true;
         } catch (LinkageError | RuntimeException missing) {
             throw new IOException(
                     "cannot load RocksDB (%s): put the jar of org.rocksdb:rocksdbjni for this"
@@ -36,6 +38,21 @@ public final class RocksLibrary {
                     missing);
         } finally {
             delete(directory);
+        }
+    }
+
+    private static Path createDirectory() throws IOException {
+        var parent =
+                System.getenv()
+                        .getOrDefault(
+                                "ROCKSDB_SHAREDLIB_DIR", System.getProperty("java.io.tmpdir"));
+        try {
+            return Files.createTempDirectory(Path.of(parent), "balsa-rocksdb");
+        } catch (IOException failure) {
+            throw new IOException(
+                    "cannot extract RocksDB (%s): set ROCKSDB_SHAREDLIB_DIR to a writable directory"
+                            .formatted(failure),
+                    failure);
         }
     }
 

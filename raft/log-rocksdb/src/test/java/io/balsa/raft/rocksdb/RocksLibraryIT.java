@@ -10,24 +10,58 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 class RocksLibraryIT {
     @Test
     void leavesNoCopyBehindIfTheProcessIsKilled(@TempDir Path temporary) throws Exception {
-        var process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Djava.io.tmpdir=" + temporary,
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                LoadAndHalt.class.getName())
-                        .redirectErrorStream(true)
-                        .start();
-        var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertSucceeds(start(LoadAndHalt.class, temporary));
 
-        assertThat(process.waitFor()).as(output).isZero();
         assertThat(temporary).isEmptyDirectory();
+    }
+
+    @Test
+    void needsNoTemporaryDirectoryOnceItIsLoaded(@TempDir Path temporary) throws Exception {
+        assertSucceeds(start(LoadTwice.class, temporary));
+    }
+
+    @Test
+    void saysWhatToDoIfItCannotBeExtracted(@TempDir Path temporary) throws Exception {
+        var process = start(LoadAndHalt.class, temporary.resolve("missing"));
+
+        assertThat(output(process)).contains("set ROCKSDB_SHAREDLIB_DIR to a writable directory");
+        assertThat(process.waitFor()).isNotZero();
+    }
+
+    private static Process start(Class<?> main, Path temporary) throws IOException {
+        return new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Djava.io.tmpdir=" + temporary,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        main.getName())
+                .redirectErrorStream(true)
+                .start();
+    }
+
+    private static void assertSucceeds(Process process) throws Exception {
+        var output = output(process);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    private static String output(Process process) throws IOException {
+        return new String(process.getInputStream().readAllBytes(), UTF_8);
+    }
+
+    static final class LoadTwice {
+        private LoadTwice() {}
+
+        static void main() throws IOException {
+            RocksLibrary.load();
+            Files.delete(Path.of(System.getProperty("java.io.tmpdir")));
+            RocksLibrary.load();
+        }
     }
 
     static final class LoadAndHalt {
