@@ -86,6 +86,9 @@
             <configuration>
               <skip>${skipTests}</skip>
               <executable>${project.basedir}/summary.sh</executable>
+              <arguments>
+                <argument>${maven.build.timestamp}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

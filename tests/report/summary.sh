@@ -1,11 +1,18 @@
 #!/usr/bin/env bash
 # Prints the number of tests per module, and the reason for each skipped test, from the JUnit reports.
+#
+#   tests/report/summary.sh [SINCE]    ignores reports older than SINCE, such as 2026-01-31T12:00:00Z
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
+# A build does not delete the reports of tests that it does not run, or that no longer exist.
+since=$(mktemp)
+trap 'rm -f "$since"' EXIT
+touch -d "${1:-1970-01-01T00:00:00Z}" "$since"
+
 printf '\n== Tests, by module ==\n'
 # shellcheck disable=SC2016
-find . -path '*-reports/TEST-*.xml' | sort | xargs awk '
+find . -path '*-reports/TEST-*.xml' -newer "$since" | sort | xargs awk '
   function attribute(name) {
     return match($0, " " name "=\"[^\"]*") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3) : ""
   }
@@ -24,6 +31,10 @@ find . -path '*-reports/TEST-*.xml' | sort | xargs awk '
     reason = attribute("message")
     if (reason == "") { reason = $0; sub(/.*(Assumption failed|Exception): /, "", reason) }
     gsub(/&apos;|&quot;/, "\"", reason)
+    gsub(/&lt;/, "<", reason)
+    gsub(/&gt;/, ">", reason)
+    gsub(/&#10;/, " ", reason)
+    gsub(/&amp;/, "\\&", reason)
     reasons[class ": " reason]++
   }
   END {
