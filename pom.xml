@@ -492,7 +492,8 @@
     <plugins>
       <!--
         Integration tests (*IT) use sockets, processes or a browser. They run after the unit tests,
-        one class after the other. See docs/decisions/0039-test-tiers.md.
+        one class after the other, except in tests/integration, which runs classes in parallel.
+        See docs/decisions/0039-test-tiers.md.
       -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
