@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-integration-tests</artifactId>
-  <description>Runs the integration tests of the transports, the server, the client and the CLI.</description>
+  <description>Runs the integration tests of the TCP and gRPC transports, the server, the client and the CLI.</description>
 
   <properties>
     <unpublished>true</unpublished>
