@@ -16,6 +16,7 @@ import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.http.RequestDecoder;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.testkit.world.SimulatedDisk;
@@ -88,7 +89,10 @@ class MutatedInputsTest {
                     var file = Files.write(directory.resolve("backup"), input);
                     try (var backup =
                             SnapshotFile.open(
-                                    file, SortSpace.HEAP, Progress.IGNORED, Checksum.OPTIONAL)) {
+                                    FileDisk.openReadOnly(file),
+                                    SortSpace.HEAP,
+                                    Progress.IGNORED,
+                                    Checksum.OPTIONAL)) {
                         var _ = backup.auth();
                         var _ = backup.leases();
                         backup.keyValues(_ -> {});

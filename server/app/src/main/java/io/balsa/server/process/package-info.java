@@ -1,4 +1,4 @@
-/// The real clocks, threads and randomness that a member's services run on.
+/// The real clocks, threads, randomness and files that a member's services run on.
 @NullMarked
 package io.balsa.server.process;
 

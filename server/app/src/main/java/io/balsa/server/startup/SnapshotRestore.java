@@ -13,6 +13,7 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
@@ -20,10 +21,10 @@ import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.process.SortFile;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -46,7 +47,20 @@ public final class SnapshotRestore {
     /// restored.
     private static final long SKIPPED_TO_MAX = SnapshotFile.REVISION_MAX / 2;
 
-    private SnapshotRestore() {}
+    private final StoreContent content;
+    private final Progress progress;
+
+    /// Prepares to restore a snapshot that is already open, so [Options#checksum] has no effect.
+    ///
+    /// @throws StartException if an option is out of range
+    public SnapshotRestore(StoreContent snapshot, Options options, Progress progress)
+            throws StartException {
+        check(options, snapshot.revision());
+        this.content =
+                new AdjustedContent(
+                        snapshot, options.skippedRevisions, options.leaseGrace.toMillis());
+        this.progress = progress;
+    }
 
     /// How to restore a snapshot.
     ///
@@ -67,15 +81,16 @@ public final class SnapshotRestore {
         var target = config.node().dataDirectory().toAbsolutePath().normalize();
         var unfinished = target.resolveSibling(target.getFileName() + ".restoring");
         try (var snapshot =
-                SnapshotFile.open(file, SortSpace.in(unfinished), progress, options.checksum)) {
+                SnapshotFile.open(
+                        FileDisk.openReadOnly(file),
+                        SortFile.spaceIn(unfinished),
+                        progress,
+                        options.checksum)) {
             check(snapshot, config, target);
-            check(options, snapshot.revision());
-            var content =
-                    new AdjustedContent(
-                            snapshot, options.skippedRevisions, options.leaseGrace.toMillis());
+            var restore = new SnapshotRestore(snapshot, options, progress);
             FileDisk.deleteDirectory(unfinished);
             try {
-                create(unfinished, content, config, progress);
+                restore.create(unfinished, config);
             } catch (StartException | IOException | RuntimeException failure) {
                 FileDisk.deleteDirectory(unfinished);
                 throw failure;
@@ -83,7 +98,7 @@ public final class SnapshotRestore {
             Files.deleteIfExists(target); // It is empty.
             Files.move(unfinished, target, ATOMIC_MOVE);
             FileDisk.sync(requireNonNull(target.getParent()));
-            return content.revision();
+            return restore.content.revision();
         }
     }
 
@@ -133,28 +148,29 @@ public final class SnapshotRestore {
 
     /// The data passes through the member's own engine, so a restore needs no more heap than the
     /// member will.
-    private static void create(
-            Path target, StoreContent content, ServerConfig config, Progress progress)
-            throws StartException, IOException {
+    private void create(Path target, ServerConfig config) throws StartException, IOException {
         try (var directory = DataDirectory.open(target, ClusterId.of(config), config.node().id());
-                var parts = new OpenResources()) {
+                var parts = new OpenResources();
+                var log = SegmentedLog.open(directory.disk("log"), config.raft().segmentBytes());
+                var snapshots = DiskSnapshots.open(directory.disk("snapshots"))) {
             var store =
                     StoreOpener.open(config, directory.subdirectory(StoreOpener.DIRECTORY), parts);
-            store.restore(content);
-            write(store, config, directory, progress);
+            writeTo(log, snapshots, Membership.ofVoters(ClusterId.initialMembers(config)), store);
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
         }
     }
 
-    private static void write(
-            KvStore store, ServerConfig config, DataDirectory directory, Progress progress)
+    /// Writes a member's first snapshot, and a log that starts after it. Both must be empty. Not
+    /// atomic: discard them if it fails.
+    ///
+    /// @param membership the initial members of the new cluster
+    /// @param store an empty store, which encodes the state
+    public void writeTo(LogStore log, DiskSnapshots snapshots, Membership membership, KvStore store)
             throws IOException {
-        var membership = Membership.ofVoters(ClusterId.initialMembers(config));
+        store.restore(content);
         var metadata = new SnapshotMetadata(FIRST, new MembershipEntry(FIRST, membership));
-        try (var log = SegmentedLog.open(directory.disk("log"), config.raft().segmentBytes());
-                var snapshots = DiskSnapshots.open(directory.disk("snapshots"));
-                var view = store.view();
+        try (var view = store.view();
                 var draft = snapshots.begin(metadata)) {
             var expectedBytes = store.sizeBytes() + store.historyBytes();
             view.writeTo(new ProgressOutputStream(draft.stream(), expectedBytes, progress));

@@ -7,6 +7,7 @@ import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.server.process.SortFile;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.backup.snapshot.SortSpace;
 
@@ -34,21 +35,21 @@ public final class StoppedMemberSnapshot {
     /// Writes the data of a member in the format of `balsa snapshot save`.
     ///
     /// @param data the data directory that holds `stores`
-    /// @param space for temporary files, if the member used the on-disk engine
+    /// @param scratch a directory for temporary files, if the member used the on-disk engine
     /// @throws IOException if the data is missing, corrupt or unreadable
-    public static void write(Path data, MemberStores stores, SortSpace space, OutputStream out)
+    public static void write(Path data, MemberStores stores, Path scratch, OutputStream out)
             throws IOException {
         var cluster = DataDirectory.clusterOf(data).orElseThrow();
         var isOnDisk = Files.exists(data.resolve(StoreOpener.DIRECTORY));
         try (var parts = new OpenResources()) {
             var member =
                     new StoppedMemberSnapshot(
-                            isOnDisk ? temporaryStore(space.directory(), parts) : new KvStore());
+                            isOnDisk ? temporaryStore(scratch, parts) : new KvStore());
             member.read(stores);
             if (member.last.equals(EntryId.NONE)) {
                 throw new IOException("the member has no data: neither a snapshot nor a log");
             }
-            var sorting = isOnDisk ? space : SortSpace.HEAP;
+            var sorting = isOnDisk ? SortFile.spaceIn(scratch) : SortSpace.HEAP;
             try (var snapshot =
                     new SnapshotWriter(member.store.content(), cluster, member.last, sorting)) {
                 snapshot.writeTo(out);

@@ -7,6 +7,7 @@ import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.rocksdb.RocksLibrary;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Engine;
+import io.balsa.server.process.SortFile;
 import io.balsa.server.service.backup.snapshot.SortSpace;
 
 import java.io.IOException;
@@ -44,6 +45,6 @@ final class StoreOpener {
     static SortSpace sortSpace(ServerConfig config) {
         return config.storage().engine() == Engine.MEMORY
                 ? SortSpace.HEAP
-                : SortSpace.in(config.node().dataDirectory());
+                : SortFile.spaceIn(config.node().dataDirectory());
     }
 }

@@ -4,7 +4,7 @@ import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.server.service.backup.snapshot.SortSpace;
+import io.balsa.server.process.SortFile;
 import io.balsa.server.startup.StoppedMemberSnapshot;
 
 import picocli.CommandLine.Command;
@@ -73,7 +73,7 @@ final class DataSnapshotCommand implements Callable<Integer> {
                                 + " repaired, and has not caught up. Use another member's data."
                                 + " If there is none, --allow-incomplete saves what is left");
             }
-            StoppedMemberSnapshot.write(directory, stores, SortSpace.siblingOf(file), out);
+            StoppedMemberSnapshot.write(directory, stores, SortFile.directoryNear(file), out);
         }
     }
 }

@@ -77,6 +77,12 @@ public final class FileDisk implements Disk {
         sync(above);
     }
 
+    /// Opens any file for reading only, such as a backup in a directory that is not writable.
+    public static DiskFile openReadOnly(Path file) throws IOException {
+        var channel = FileChannel.open(file, READ);
+        return new OpenFile(String.valueOf(file.getFileName()), channel, channel.size());
+    }
+
     /// Writes the content of a file.
     public interface Content {
         void writeTo(OutputStream out) throws IOException;

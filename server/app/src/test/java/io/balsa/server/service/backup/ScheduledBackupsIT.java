@@ -12,9 +12,13 @@ import ch.qos.logback.core.AppenderBase;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.TestMembers;
 import io.balsa.server.process.BackupFiles;
+import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 
@@ -103,7 +107,12 @@ class ScheduledBackupsIT {
     }
 
     private static long revision(Path file) {
-        try (var snapshot = SnapshotFile.open(file)) {
+        try (var snapshot =
+                SnapshotFile.open(
+                        FileDisk.openReadOnly(file),
+                        SortSpace.HEAP,
+                        Progress.IGNORED,
+                        Checksum.REQUIRED)) {
             return snapshot.revision();
         } catch (IOException gone) {
             return 0; // Too old already.

@@ -10,6 +10,7 @@ import static io.balsa.server.service.backup.snapshot.BoltFormat.META_BYTES;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.util.Arrays;
 
 /// Reads a file in [BoltFormat]. Whatever the file contains, a read terminates and uses no more
@@ -30,7 +29,7 @@ final class BoltReader implements Closeable {
     /// Deeper than any valid tree, even with only two entries per page.
     private static final int DEPTH_MAX = 64;
 
-    private final FileChannel file;
+    private final DiskFile file;
     private final long fileBytes;
     private final Meta meta;
     private long readBytes;
@@ -38,21 +37,11 @@ final class BoltReader implements Closeable {
     /// @param root the page that lists the buckets
     private record Meta(int pageBytes, long root, long pages, long transaction) {}
 
-    private BoltReader(FileChannel file) throws IOException {
+    /// @throws IOException if it is not a bbolt file
+    BoltReader(DiskFile file) throws IOException {
         this.file = file;
         this.fileBytes = file.size();
         this.meta = newestMeta();
-    }
-
-    /// @throws IOException if it is not a bbolt file
-    static BoltReader open(Path path) throws IOException {
-        var file = FileChannel.open(path);
-        try {
-            return new BoltReader(file);
-        } catch (IOException | RuntimeException failure) {
-            file.close();
-            throw failure;
-        }
     }
 
     /// The newer of the two meta pages that is intact.
@@ -194,10 +183,9 @@ final class BoltReader implements Closeable {
 
     private ByteBuffer read(long position, int count) throws IOException {
         var bytes = BoltFormat.buffer(count);
-        while (bytes.hasRemaining()) {
-            if (file.read(bytes, position + bytes.position()) < 0) {
-                throw corrupt("it is truncated");
-            }
+        file.read(position, bytes);
+        if (bytes.hasRemaining()) {
+            throw corrupt("it is truncated");
         }
         return bytes.clear();
     }

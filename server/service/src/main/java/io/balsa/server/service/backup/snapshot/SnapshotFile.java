@@ -12,16 +12,14 @@ import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.codec.Sha256;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -45,6 +43,8 @@ public final class SnapshotFile implements StoreContent, Closeable {
 
     /// A database consists of whole pages, so any remainder is the checksum.
     private static final int SMALLEST_UNIT = 512;
+
+    private static final int BUFFER_BYTES_MAX = 1 << 20;
 
     /// The revision of a store that was never written.
     private static final long FIRST_REVISION = 1;
@@ -101,21 +101,6 @@ public final class SnapshotFile implements StoreContent, Closeable {
         return last[0].revision();
     }
 
-    /// Opens a snapshot after verifying its checksum.
-    ///
-    /// @throws IOException if it is corrupt or not a snapshot; the message says which
-    public static SnapshotFile open(Path path) throws IOException {
-        return open(path, SortSpace.siblingOf(path), Progress.IGNORED);
-    }
-
-    /// Like [#open(Path)].
-    ///
-    /// @param progress receives the progress of this and every later pass over the file
-    public static SnapshotFile open(Path path, SortSpace space, Progress progress)
-            throws IOException {
-        return open(path, space, progress, Checksum.REQUIRED);
-    }
-
     /// Whether a file must end with a checksum. A checksum that is present is always verified.
     public enum Checksum {
         REQUIRED,
@@ -123,19 +108,23 @@ public final class SnapshotFile implements StoreContent, Closeable {
         OPTIONAL
     }
 
-    /// Like [#open(Path, SortSpace, Progress)], possibly for a file without a checksum.
-    public static SnapshotFile open(Path path, SortSpace space, Progress progress, Checksum policy)
-            throws IOException {
-        var size = Files.size(path);
-        var checksum = size % SMALLEST_UNIT == Sha256.BYTES ? verified(path, size, progress) : "";
-        var database = BoltReader.open(path);
+    /// Opens a snapshot after verifying its checksum.
+    ///
+    /// @param file is closed with the snapshot, or if this method fails
+    /// @param progress receives the progress of this and every later pass over the file
+    /// @throws IOException if it is corrupt or not a snapshot; the message says which
+    public static SnapshotFile open(
+            DiskFile file, SortSpace space, Progress progress, Checksum policy) throws IOException {
         try {
+            var size = file.size();
+            var checksum = size % SMALLEST_UNIT == Sha256.BYTES ? verified(file, progress) : "";
+            var database = new BoltReader(file);
             if (checksum.isEmpty()) {
                 checkWithoutChecksum(size, policy);
             }
             return new SnapshotFile(database, checksum, size, space, progress);
         } catch (IOException | RuntimeException failure) {
-            database.close();
+            file.close();
             throw failure;
         }
     }
@@ -151,25 +140,29 @@ public final class SnapshotFile implements StoreContent, Closeable {
         }
     }
 
-    private static String verified(Path path, long size, Progress progress) throws IOException {
+    private static String verified(DiskFile file, Progress progress) throws IOException {
         var digest = Sha256.digest();
-        try (var in = Files.newInputStream(path)) {
-            var buffer = new byte[1 << 20];
-            for (var left = size - Sha256.BYTES; left > 0; ) {
-                var count = in.read(buffer, 0, (int) Math.min(buffer.length, left));
-                if (count < 0) {
-                    throw new IOException("it was truncated while it was being read");
-                }
-                digest.update(buffer, 0, count);
-                left -= count;
-                progress.report("checking", 1 - (double) left / size);
-            }
-            var found = digest.digest();
-            if (!Arrays.equals(found, in.readNBytes(Sha256.BYTES))) {
-                throw new IOException("it is corrupt: SHA-256 mismatch");
-            }
-            return HexFormat.of().formatHex(found);
+        var end = file.size() - Sha256.BYTES;
+        var buffer = ByteBuffer.allocate(Math.clamp(end, Sha256.BYTES, BUFFER_BYTES_MAX));
+        for (var position = 0L; position < end; position += buffer.limit()) {
+            buffer.clear().limit((int) Math.min(buffer.capacity(), end - position));
+            digest.update(filled(buffer, file, position));
+            progress.report("checking", (double) (position + buffer.limit()) / end);
         }
+        var found = digest.digest();
+        if (!ByteBuffer.wrap(found).equals(filled(buffer.clear().limit(Sha256.BYTES), file, end))) {
+            throw new IOException("it is corrupt: SHA-256 mismatch");
+        }
+        return HexFormat.of().formatHex(found);
+    }
+
+    private static ByteBuffer filled(ByteBuffer buffer, DiskFile file, long position)
+            throws IOException {
+        file.read(position, buffer);
+        if (buffer.hasRemaining()) {
+            throw new IOException("it was truncated while it was being read");
+        }
+        return buffer.flip();
     }
 
     /// The SHA-256 in hexadecimal digits; empty for a copied database, which has none.

@@ -1,12 +1,7 @@
 package io.balsa.server.service.backup.snapshot;
 
-import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.raft.log.DiskFullException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,8 +24,7 @@ import java.util.zip.CheckedOutputStream;
 
 /// A stable external merge sort, for more key-values than fit in the heap.
 ///
-/// Whenever its share of the heap is full, it appends a sorted run to a temporary file. The
-/// operating system deletes that file on close, so not even a crash leaves it behind.
+/// Whenever its share of the heap is full, it appends a sorted run to a temporary file.
 final class SortedKeyValues implements Closeable {
     private static final int BUFFER_BYTES_MIN = 1 << 10;
     private static final int BUFFER_BYTES_MAX = 1 << 16;
@@ -42,7 +33,7 @@ final class SortedKeyValues implements Closeable {
     private final SortSpace space;
     private final List<KeyValue> inHeap = new ArrayList<>();
     private final List<Run> runs = new ArrayList<>();
-    private @Nullable FileChannel file;
+    private @Nullable ScratchFile file;
     private long heapBytes;
     private long size;
 
@@ -101,9 +92,11 @@ final class SortedKeyValues implements Closeable {
     }
 
     private void writeRun() throws IOException {
-        var channel = fileWithSpace();
-        var start = channel.position();
-        var checked = new CheckedOutputStream(Channels.newOutputStream(channel), new CRC32C());
+        if (file == null) {
+            file = space.files().create();
+        }
+        var start = file.size();
+        var checked = new CheckedOutputStream(file.append(heapBytes), new CRC32C());
         var out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES_MAX));
         inHeap.sort(order);
         for (var keyValue : inHeap) {
@@ -118,33 +111,9 @@ final class SortedKeyValues implements Closeable {
             out.write(keyValue.value().array());
         }
         out.flush();
-        runs.add(
-                new Run(
-                        start,
-                        channel.position(),
-                        inHeap.size(),
-                        checked.getChecksum().getValue()));
+        runs.add(new Run(start, file.size(), inHeap.size(), checked.getChecksum().getValue()));
         inHeap.clear();
         heapBytes = 0;
-    }
-
-    private FileChannel fileWithSpace() throws IOException {
-        var directory = space.directory();
-        if (Files.getFileStore(directory).getUsableSpace() - heapBytes < space.freeBytesMin()) {
-            throw new DiskFullException(
-                    ("not enough space in %s to sort the keys: that needs their total"
-                                    + " size, plus %,d MiB that must stay free")
-                            .formatted(directory, space.freeBytesMin() >> 20));
-        }
-        if (file == null) {
-            file =
-                    FileChannel.open(
-                            Files.createTempFile(directory, "sorting-", ".tmp"),
-                            READ,
-                            WRITE,
-                            DELETE_ON_CLOSE);
-        }
-        return file;
     }
 
     /// The number of key-values.
@@ -154,8 +123,7 @@ final class SortedKeyValues implements Closeable {
 
     /// Passes all key-values to `consumer`, in order. May be called repeatedly.
     void forEach(Consumer<KeyValue> consumer) throws IOException {
-        var channel = file;
-        if (channel == null) {
+        if (file == null) {
             inHeap.forEach(consumer);
             return;
         }
@@ -163,7 +131,7 @@ final class SortedKeyValues implements Closeable {
                 Math.clamp(space.heapBytesMax() / runs.size(), BUFFER_BYTES_MIN, BUFFER_BYTES_MAX);
         var readers = new PriorityQueue<RunReader>(this::compare);
         for (var run : runs) {
-            readers.add(new RunReader(channel, run, bufferBytes));
+            readers.add(new RunReader(file, run, bufferBytes));
         }
         while (!readers.isEmpty()) {
             var first = readers.remove();
@@ -199,7 +167,7 @@ final class SortedKeyValues implements Closeable {
         /// Without its value, because a large one from each run would fill the heap.
         private KeyValue next;
 
-        RunReader(FileChannel file, Run run, int bufferBytes) throws IOException {
+        RunReader(ScratchFile file, Run run, int bufferBytes) throws IOException {
             this.run = run;
             this.in =
                     new DataInputStream(
@@ -252,12 +220,12 @@ final class SortedKeyValues implements Closeable {
     /// The bytes of a run. They are verified, or a backup would put a valid checksum on corrupt
     /// data.
     private static final class RunInput extends InputStream {
-        private final FileChannel file;
+        private final ScratchFile file;
         private final Run run;
         private final CRC32C checksum = new CRC32C();
         private long position;
 
-        RunInput(FileChannel file, Run run) {
+        RunInput(ScratchFile file, Run run) {
             this.file = file;
             this.run = run;
             this.position = run.start;
@@ -275,7 +243,7 @@ final class SortedKeyValues implements Closeable {
                 return -1;
             }
             var wanted = (int) Math.min(length, run.end - position);
-            var count = file.read(ByteBuffer.wrap(target, offset, wanted), position);
+            var count = file.read(position, ByteBuffer.wrap(target, offset, wanted));
             if (count < 0) {
                 throw corrupt();
             }

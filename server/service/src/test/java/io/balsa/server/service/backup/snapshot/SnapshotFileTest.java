@@ -27,6 +27,7 @@ import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.codec.Sha256;
 
@@ -71,7 +72,7 @@ class SnapshotFileTest {
         }
         var restored = new KvStore();
 
-        try (var snapshot = SnapshotFile.open(save())) {
+        try (var snapshot = open(save())) {
             assertThat(snapshot.cluster()).isEqualTo(17);
             assertThat(snapshot.checksum()).hasSize(64);
             restored.restore(snapshot);
@@ -92,7 +93,7 @@ class SnapshotFileTest {
         }
         apply(new Command.Compact(store.revision()));
         write(20);
-        var small = new SortSpace(directory, 1_000, 0);
+        var small = new SortSpace(1_000, MemoryScratchFile::new);
         var expected = Files.readAllBytes(save());
 
         var file = save(small);
@@ -100,7 +101,7 @@ class SnapshotFileTest {
         assertThat(file).hasBinaryContent(expected);
         var content = store.content();
         var restored = new KvStore();
-        try (var snapshot = SnapshotFile.open(file, small, Progress.IGNORED)) {
+        try (var snapshot = open(file, small, Progress.IGNORED)) {
             assertThat(snapshot.keyCount()).isEqualTo(store.keyStats().keys());
             for (var at : List.of(store.compactedRevision(), store.revision())) {
                 assertThat(KvHash.of(content, at, small))
@@ -119,7 +120,7 @@ class SnapshotFileTest {
         var parts = new TreeMap<String, List<Double>>();
         Progress progress =
                 (step, part) -> parts.computeIfAbsent(step, _ -> new ArrayList<>()).add(part);
-        try (var snapshot = SnapshotFile.open(save(), SortSpace.HEAP, progress)) {
+        try (var snapshot = open(save(), SortSpace.HEAP, progress)) {
             assertThat(snapshot.keyCount()).isEqualTo(store.keyStats().keys());
         }
         assertThat(parts).containsKeys("checking", "reading", "sorting", "reading the keys of");
@@ -146,7 +147,7 @@ class SnapshotFileTest {
             new BoltWriter(buckets).writeTo(out);
         }
         var found = new ArrayList<Bytes>();
-        try (var reader = BoltReader.open(file)) {
+        try (var reader = new BoltReader(FileDisk.openReadOnly(file))) {
             reader.forEach("deep", (key, _) -> found.add(Bytes.owning(key)));
         }
         assertThat(found).isEqualTo(keys);
@@ -155,7 +156,7 @@ class SnapshotFileTest {
     @Test
     void holdsAnEmptyStore() throws Exception {
         var restored = new KvStore();
-        try (var snapshot = SnapshotFile.open(save())) {
+        try (var snapshot = open(save())) {
             restored.restore(snapshot);
         }
         assertThatTheSame(restored);
@@ -173,7 +174,7 @@ class SnapshotFileTest {
         apply(new ChangeAuth(new Enable(Bytes.of("secret"))));
         var file = save();
         var restored = new KvStore();
-        try (var snapshot = SnapshotFile.open(file)) {
+        try (var snapshot = open(file)) {
             restored.restore(snapshot);
         }
 
@@ -187,7 +188,7 @@ class SnapshotFileTest {
                 .as("a backup cannot sign tokens")
                 .isEqualTo(Bytes.EMPTY);
         var another = new KvStore();
-        try (var snapshot = SnapshotFile.open(file)) {
+        try (var snapshot = open(file)) {
             another.restore(snapshot);
         }
         assertThat(another.stateDigest()).isEqualTo(restored.stateDigest());
@@ -231,13 +232,12 @@ class SnapshotFileTest {
             corrupt[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             Files.write(file, corrupt);
 
-            assertThatThrownBy(() -> SnapshotFile.open(file))
+            assertThatThrownBy(() -> open(file))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("it is corrupt: SHA-256 mismatch");
         }
         Files.write(file, Arrays.copyOf(bytes, bytes.length / 2));
-        assertThatThrownBy(() -> SnapshotFile.open(file).keyValues(_ -> {}))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> open(file).keyValues(_ -> {})).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -250,7 +250,7 @@ class SnapshotFileTest {
             for (var length = channel.size(); length >= 0; length--) {
                 channel.truncate(length);
                 if (length != bytes.length) {
-                    assertThatIOException().isThrownBy(() -> SnapshotFile.open(file));
+                    assertThatIOException().isThrownBy(() -> open(file));
                 }
                 if (length < bytes.length && length != bytes.length - Sha256.BYTES) {
                     assertThatIOException().isThrownBy(() -> openDatabase(file));
@@ -259,8 +259,18 @@ class SnapshotFileTest {
         }
     }
 
+    private static SnapshotFile open(Path file) throws IOException {
+        return open(file, SortSpace.HEAP, Progress.IGNORED);
+    }
+
+    private static SnapshotFile open(Path file, SortSpace space, Progress progress)
+            throws IOException {
+        return SnapshotFile.open(FileDisk.openReadOnly(file), space, progress, Checksum.REQUIRED);
+    }
+
     private static SnapshotFile openDatabase(Path file) throws IOException {
-        return SnapshotFile.open(file, SortSpace.HEAP, Progress.IGNORED, Checksum.OPTIONAL);
+        return SnapshotFile.open(
+                FileDisk.openReadOnly(file), SortSpace.HEAP, Progress.IGNORED, Checksum.OPTIONAL);
     }
 
     /// A copied database has no checksum, so anything may be in it.
@@ -311,7 +321,7 @@ class SnapshotFileTest {
         var file = directory.resolve("text");
         Files.writeString(file, "not an etcd or Balsa snapshot".repeat(1_000));
 
-        assertThatThrownBy(() -> SnapshotFile.open(file))
+        assertThatThrownBy(() -> open(file))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("it is not an etcd or Balsa snapshot");
     }

@@ -9,6 +9,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.codec.Sha256;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.Role;
@@ -83,7 +85,7 @@ class SnapshotRangesTest {
     @Test
     void hasNoHistoryBeforeACompactionThatEtcdHasBegun() throws IOException {
         var scheduled = compaction(SnapshotWriter.COMPACTION_SCHEDULED, 4);
-        try (var snapshot = SnapshotFile.open(write(put(4, 2, 3), put(5, 2, 4), scheduled))) {
+        try (var snapshot = open(put(4, 2, 3), put(5, 2, 4), scheduled)) {
             assertThat(snapshot.compactedRevision()).isEqualTo(4);
         }
     }
@@ -95,7 +97,7 @@ class SnapshotRangesTest {
                 Row.of(SnapshotWriter.CHANGES, new RowKey(bumped, 0, false).encoded(), new byte[0]);
         var scheduled = compaction(SnapshotWriter.COMPACTION_SCHEDULED, bumped);
         var store = new KvStore();
-        try (var snapshot = SnapshotFile.open(write(put(2, 2, 1), empty, scheduled))) {
+        try (var snapshot = open(put(2, 2, 1), empty, scheduled)) {
             store.restore(snapshot);
         }
         assertThat(store.revision()).isEqualTo(bumped);
@@ -105,7 +107,7 @@ class SnapshotRangesTest {
     private void expect(String message, Row... rows) {
         assertThatIOException()
                 .isThrownBy(() -> {
-                    try (var snapshot = SnapshotFile.open(write(rows))) {
+                    try (var snapshot = open(rows)) {
                         var _ = snapshot.keyCount();
                     }
                 })
@@ -143,6 +145,11 @@ class SnapshotRangesTest {
 
     private static byte[] number(long value) {
         return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+    }
+
+    private SnapshotFile open(Row... rows) throws IOException {
+        var file = FileDisk.openReadOnly(write(rows));
+        return SnapshotFile.open(file, SortSpace.HEAP, Progress.IGNORED, Checksum.REQUIRED);
     }
 
     private Path write(Row... rows) throws IOException {

@@ -8,12 +8,10 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.log.DiskFullException;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +20,7 @@ import java.util.SplittableRandom;
 class SortedKeyValuesTest {
     private static final Comparator<KeyValue> BY_KEY = Comparator.comparing(KeyValue::key);
 
-    @TempDir private Path directory;
+    private final MemoryScratchFile file = new MemoryScratchFile();
 
     /// Many have the same key, and some values are larger than a buffer.
     private static List<KeyValue> keyValues() {
@@ -41,24 +39,30 @@ class SortedKeyValuesTest {
     @ValueSource(longs = {1, 2_000, 200_000, Long.MAX_VALUE})
     void isStableForAnyHeapLimit(long heapBytes) throws IOException {
         var keyValues = keyValues();
-        try (var sorted =
-                SortedKeyValues.of(
-                        keyValues::forEach, BY_KEY, new SortSpace(directory, heapBytes, 0))) {
+        try (var sorted = SortedKeyValues.of(keyValues::forEach, BY_KEY, file.space(heapBytes))) {
             for (var pass = 0; pass < 2; pass++) {
                 var found = new ArrayList<KeyValue>();
                 sorted.forEach(found::add);
                 assertThat(found).isEqualTo(keyValues.stream().sorted(BY_KEY).toList());
             }
         }
-        assertThat(directory).isEmptyDirectory();
+        assertThat(file.isOpen()).isFalse();
     }
 
     @Test
-    void failsRatherThanFillTheDisk() {
-        var full = new SortSpace(directory, 1, Long.MAX_VALUE);
-        assertThatThrownBy(() -> SortedKeyValues.of(keyValues()::forEach, BY_KEY, full))
-                .isInstanceOf(DiskFullException.class)
-                .hasMessageContaining(directory.toString());
-        assertThat(directory).isEmptyDirectory();
+    void closesItsFileWhenTheDiskIsFull() {
+        file.limitCapacity(100_000);
+        assertThatThrownBy(() -> SortedKeyValues.of(keyValues()::forEach, BY_KEY, file.space(1)))
+                .isInstanceOf(DiskFullException.class);
+        assertThat(file.isOpen()).isFalse();
+    }
+
+    @Test
+    void detectsACorruptFile() throws IOException {
+        try (var sorted = SortedKeyValues.of(keyValues()::forEach, BY_KEY, file.space(2_000))) {
+            file.flipLastBit();
+            assertThatThrownBy(() -> sorted.forEach(_ -> {}))
+                    .hasMessageContaining("a temporary file is corrupt");
+        }
     }
 }
