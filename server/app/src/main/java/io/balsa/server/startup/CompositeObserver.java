@@ -11,7 +11,8 @@ import io.balsa.raft.node.metrics.SnapshotMerge;
 import java.util.List;
 
 /// Combines two observers.
-record CompositeObserver(Observer one, Observer other) implements Observer {
+
+public record CompositeObserver(Observer one, Observer other) implements Observer {
     @Override
     public void onEvent(Event event) {
         one.onEvent(event);

@@ -26,6 +26,9 @@ import javax.tools.ToolProvider;
 final class PatchedClassLoader extends ClassLoader {
     private static final String OURS = "io.balsa.";
 
+    /// Generated code has no planted bugs, and is slow to load.
+    private static final String GENERATED = "io.balsa.wire.";
+
     private final Map<String, byte[]> patched;
 
     private PatchedClassLoader(Map<String, byte[]> patched) {
@@ -64,7 +67,7 @@ final class PatchedClassLoader extends ClassLoader {
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {
-            if (!name.startsWith(OURS)) {
+            if (!name.startsWith(OURS) || name.startsWith(GENERATED)) {
                 return super.loadClass(name, resolve);
             }
             var loaded = findLoadedClass(name);

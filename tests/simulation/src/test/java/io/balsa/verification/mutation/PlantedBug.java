@@ -25,6 +25,16 @@ record PlantedBug(String name, Path file, List<Change> changes, long seed) {
         return in("raft/node/src/main/java/io/balsa/raft/node/loop", name, type, changes);
     }
 
+    /// @param file relative to the root of the repository
+    static PlantedBug inFile(String name, String file, Change... changes) {
+        return new PlantedBug(name, Path.of(file), List.of(changes), 1);
+    }
+
+    /// @param type relative to the package `io.balsa.server.service`, such as `lock/Locks`
+    static PlantedBug inService(String name, String type, Change... changes) {
+        return in("server/service/src/main/java/io/balsa/server/service", name, type, changes);
+    }
+
     private static PlantedBug in(String directory, String name, String type, Change... changes) {
         return new PlantedBug(name, Path.of(directory, type + ".java"), List.of(changes), 1);
     }

@@ -1,0 +1,84 @@
+package io.balsa.simulator;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.raft.testkit.world.Delay;
+import io.balsa.simulator.fault.FaultKind;
+import io.balsa.simulator.fault.Incident;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/// What a simulation does. A seed draws one, and a failing one can be shrunk.
+///
+/// Each seed picks a few kinds of workloads and faults, and leaves the others out. Runs that differ
+/// in kind reach more states than runs that all have a little of everything (Groce et al., "Swarm
+/// Testing", ISSTA 2012).
+///
+/// @param seed decides the settings, the hardware and all timing
+/// @param members the number of initial members
+/// @param faultyNanos the duration of the first phase, after which the faults end
+/// @param workloads the number of clients of each workload
+
+public record Plan(
+        long seed,
+        int members,
+        long faultyNanos,
+        SortedMap<WorkloadKind, Integer> workloads,
+        List<Incident> incidents) {
+    private static final long FAULTY_NANOS_MIN = MILLISECONDS.toNanos(1_500);
+    private static final Delay MORE_FAULTY_TIME = new Delay(0, MILLISECONDS.toNanos(2_000));
+    private static final Delay SHORT_OUTAGE = new Delay(0, MILLISECONDS.toNanos(400));
+    private static final Delay LONG_OUTAGE = new Delay(0, MILLISECONDS.toNanos(2_000));
+
+    public Plan {
+        workloads = Collections.unmodifiableSortedMap(new TreeMap<>(workloads));
+        incidents = List.copyOf(incidents);
+    }
+
+    /// The plan of a seed.
+    public static Plan of(long seed) {
+        var random = new SplittableRandom(seed);
+        var members =
+                switch (random.nextInt(20)) {
+                    case 0 -> 1;
+                    case 1 -> 2;
+                    case 2 -> 4;
+                    case 3, 4 -> 5;
+                    default -> 3;
+                };
+        var faultyNanos = FAULTY_NANOS_MIN + MORE_FAULTY_TIME.draw(random);
+        var incidents = drawIncidents(random.split(), faultyNanos);
+        return new Plan(seed, members, faultyNanos, drawWorkloads(random), incidents);
+    }
+
+    private static SortedMap<WorkloadKind, Integer> drawWorkloads(SplittableRandom random) {
+        var kinds = WorkloadKind.values();
+        var workloads = new TreeMap<WorkloadKind, Integer>();
+        for (var count = random.nextInt(2, 6); count > 0; count--) {
+            workloads.put(kinds[random.nextInt(kinds.length)], random.nextInt(1, 5));
+        }
+        return workloads;
+    }
+
+    private static List<Incident> drawIncidents(SplittableRandom random, long faultyNanos) {
+        var all = FaultKind.values();
+        var kinds = random.ints(random.nextInt(1, 7), 0, all.length).toArray();
+        var pause = new Delay(0, MILLISECONDS.toNanos(random.nextLong(200, 1_000)));
+        var incidents = new ArrayList<Incident>();
+        for (var at = pause.draw(random); at < faultyNanos; at += pause.draw(random)) {
+            var outage = random.nextInt(4) == 0 ? LONG_OUTAGE : SHORT_OUTAGE;
+            var kind = all[kinds[random.nextInt(kinds.length)]];
+            incidents.add(new Incident(kind, at, outage.draw(random), random.nextLong()));
+        }
+        return incidents;
+    }
+
+    boolean has(FaultKind kind) {
+        return incidents.stream().anyMatch(incident -> incident.kind() == kind);
+    }
+}

@@ -1,0 +1,134 @@
+package io.balsa.simulator;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.balsa.raft.testkit.world.Delay;
+import io.balsa.raft.testkit.world.Fingerprint;
+import io.balsa.raft.testkit.world.ProcessingDelays;
+import io.balsa.simulator.cluster.ClusterSettings;
+import io.balsa.simulator.cluster.Conditions;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.fault.FaultInjector;
+import io.balsa.simulator.fault.FaultKind;
+import io.balsa.simulator.property.BudgetsReturnToZero;
+import io.balsa.simulator.property.EveryoneIsServed;
+import io.balsa.simulator.property.NoInternalErrors;
+import io.balsa.simulator.property.Property;
+import io.balsa.simulator.workload.Workload;
+import io.balsa.simulator.workload.WorkloadContext;
+import io.balsa.simulator.world.World;
+/// Runs one [Plan]: real members and clients under faults, then without faults until every client
+/// is served, then the final checks. The same plan always gives exactly the same run.
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+public final class Simulation {
+    /// Within what `raft.clock_drift_max` allows by default.
+    private static final double CLOCK_DRIFT = 0.004;
+
+    /// How many members may join in one run.
+    private static final int JOINERS_MAX = 3;
+
+    private static final int SEGMENT_BYTES = 4 << 10;
+
+    private final Plan plan;
+    private final World world;
+    private final SimulatedCluster cluster;
+    private final ClusterSettings settings;
+    private final List<Property> properties = new ArrayList<>();
+    private final List<Workload> workloads = new ArrayList<>();
+
+    private Simulation(Plan plan, World world) {
+        var random = new SplittableRandom(~plan.seed());
+        this.plan = plan;
+        this.world = world;
+        this.cluster = new SimulatedCluster(world, random.split(), drawConditions(random));
+        var hasLeaseReads = random.nextInt(4) == 0 && !plan.has(FaultKind.BAD_CLOCK);
+        var joiners =
+                plan.workloads().keySet().stream().anyMatch(WorkloadKind::addsMembers)
+                        ? JOINERS_MAX
+                        : 0;
+        this.settings =
+                new ClusterSettings(
+                        plan.seed(),
+                        plan.members(),
+                        plan.members() + joiners,
+                        hasLeaseReads,
+                        new TreeMap<>());
+        if (random.nextBoolean()) {
+            cluster.clientNetwork().setWindowBytes(random.nextInt(1, 500));
+        }
+    }
+
+    /// Runs a plan.
+    public static Report run(Plan plan) {
+        return run(plan, false);
+    }
+
+    /// Runs a plan, and tells its story.
+    public static Report narrate(Plan plan) {
+        return run(plan, true);
+    }
+
+    private static Report run(Plan plan, boolean isNarrated) {
+        try (var world = new World(isNarrated)) {
+            var simulation = new Simulation(plan, world);
+            try {
+                simulation.runAllPhases();
+            } catch (RuntimeException | AssertionError failure) {
+                world.fail(failure);
+            }
+            world.coverage().add("simulated milliseconds", NANOSECONDS.toMillis(world.now()));
+            var digest = Fingerprint.mix(world.story().digest(), simulation.cluster.peerDigest());
+            return new Report(
+                    plan, digest, world.coverage(), world.violation(), world.story().text());
+        }
+    }
+
+    private static Conditions drawConditions(SplittableRandom random) {
+        return new Conditions(
+                new Delay(random.nextLong(50_000, 1_000_000), random.nextLong(50_000, 5_000_000)),
+                new ProcessingDelays(
+                        new Delay(1_000, random.nextLong(1_000, 500_000)),
+                        new Delay(10_000, random.nextLong(10_000, 3_000_000))),
+                CLOCK_DRIFT,
+                SEGMENT_BYTES);
+    }
+
+    private void runAllPhases() {
+        properties.add(NoInternalErrors.of(cluster));
+        plan.workloads().forEach(this::addWorkload);
+        properties.add(new BudgetsReturnToZero(cluster));
+        for (var id = 1; id <= plan.members(); id++) {
+            cluster.add(settings.of(id, 0));
+        }
+        cluster.members().forEach(SimulatedMember::start);
+        workloads.forEach(Workload::start);
+        var faults = new FaultInjector(cluster);
+        plan.incidents().forEach(faults::schedule);
+        world.runFor(plan.faultyNanos());
+
+        world.narrate(() -> "the faults end");
+        faults.end();
+        workloads.forEach(Workload::finish);
+        new EveryoneIsServed(cluster)
+                .await(() -> workloads.stream().flatMap(each -> each.pending().stream()).toList());
+        world.count("property EveryoneIsServed");
+        for (var property : properties) {
+            property.check();
+            world.count("property " + property.getClass().getSimpleName());
+        }
+    }
+
+    private void addWorkload(WorkloadKind kind, int clients) {
+        var random = new SplittableRandom(Fingerprint.mix(plan.seed(), kind.name().hashCode()));
+        workloads.add(
+                kind.create(
+                        new WorkloadContext(cluster, random, clients, settings, properties::add)));
+        world.count("workload " + kind);
+    }
+}

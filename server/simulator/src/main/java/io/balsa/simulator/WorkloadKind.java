@@ -1,0 +1,64 @@
+package io.balsa.simulator;
+
+import io.balsa.simulator.workload.Workload;
+import io.balsa.simulator.workload.WorkloadContext;
+/// The workloads that a seed chooses from.
+import io.balsa.simulator.workload.keys.KeysWorkload;
+
+import java.util.function.Function;
+
+public enum WorkloadKind {
+    /// Puts, ranges, deletes and transactions.
+    KEYS(KeysWorkload::new),
+
+    /// Writes of the Java client, which it retries within a session.
+    IDEMPOTENT_WRITES(KeysWorkload::new),
+
+    /// An operator who compacts the history.
+    COMPACTION(KeysWorkload::new),
+
+    /// A store that reaches its quota, and an operator who raises and clears alarms.
+    ALARMS(KeysWorkload::new),
+
+    /// Watches that are slow, resumed or start in the past, and writes for them to see.
+    WATCHES(KeysWorkload::new),
+
+    /// Leases that are renewed, revoked or left to expire.
+    LEASES(KeysWorkload::new),
+
+    /// Contenders for the server's locks.
+    LOCKS(KeysWorkload::new),
+
+    /// Candidates and observers of the server's elections.
+    ELECTIONS(KeysWorkload::new),
+
+    /// Applications that use the recipes of the Java client.
+    RECIPES(KeysWorkload::new),
+
+    /// Users and permissions that change, and clients that attempt what they may not do.
+    USERS(KeysWorkload::new),
+
+    /// An operator who adds, promotes and removes members, and transfers leadership.
+    MEMBERSHIP(KeysWorkload::new),
+
+    /// An operator who upgrades the members one after the other.
+    UPGRADE(KeysWorkload::new),
+
+    /// Scheduled and downloaded backups, and a restore of one.
+    BACKUPS(KeysWorkload::new);
+
+    private final Function<WorkloadContext, Workload> factory;
+
+    WorkloadKind(Function<WorkloadContext, Workload> factory) {
+        this.factory = factory;
+    }
+
+    Workload create(WorkloadContext context) {
+        return factory.apply(context);
+    }
+
+    /// Whether members may join the cluster in a run with this workload.
+    boolean addsMembers() {
+        return this == MEMBERSHIP;
+    }
+}

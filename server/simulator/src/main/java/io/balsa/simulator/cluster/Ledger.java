@@ -1,0 +1,130 @@
+package io.balsa.simulator.cluster;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.codec.CommandReader;
+import io.balsa.kv.store.codec.MalformedCommandException;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyValue;
+/// What the cluster has really done: every command, from the instant at which the first member
+/// applied it. Properties compare what clients were told with this.
+///
+/// It applies the commands to a store of its own, and never forgets a revision.
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.mvcc.CompactedRevisionException;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.Entry;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.simulator.world.World;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+public final class Ledger {
+    private final World world;
+    private final KvStore store = new KvStore();
+    private final List<RevisionChanges> revisions = new ArrayList<>();
+    private final List<Consumer<Commit>> listeners = new ArrayList<>();
+    private long lastIndex;
+
+    /// An applied command.
+    ///
+    /// @param authBefore the users and roles that it was authorized against
+    /// @param changes of keys, all at the revision of the result
+    public record Commit(
+            EntryId id,
+            Principal principal,
+            Command command,
+            KvResult result,
+            AuthState authBefore,
+            List<KeyChange> changes) {}
+
+    Ledger(World world) {
+        this.world = world;
+    }
+
+    /// Calls `listener` for every future command, after the ledger has applied it.
+    public void listen(Consumer<Commit> listener) {
+        listeners.add(listener);
+    }
+
+    /// Records what one member applies.
+    Observer recorder() {
+        return new Observer() {
+            @Override
+            public void onApplied(Entry command) {
+                if (command.id().index() > lastIndex) {
+                    lastIndex = command.id().index();
+                    try {
+                        record(command);
+                    } catch (MalformedCommandException
+                            | CompactedRevisionException
+                            | RuntimeException failure) {
+                        world.fail(failure);
+                    }
+                }
+            }
+        };
+    }
+
+    private void record(Entry entry) throws MalformedCommandException, CompactedRevisionException {
+        var before = store.revision();
+        var auth = store.auth();
+        var result = store.apply(entry.id(), entry.payload()).result();
+        List<KeyChange> changes = List.of();
+        if (store.revision() > before) {
+            revisions.add(store.changes().since(store.revision(), 1).getFirst());
+            changes = revisions.getLast().list();
+        }
+        var command = CommandReader.read(entry.payload());
+        var commit =
+                command instanceof Command.OnBehalfOf(var principal, var inner)
+                        ? new Commit(entry.id(), principal, inner, result, auth, changes)
+                        : new Commit(
+                                entry.id(), Principal.ANONYMOUS, command, result, auth, changes);
+        listeners.forEach(listener -> listener.accept(commit));
+    }
+
+    /// The latest state. Do not change it.
+    public KvStore store() {
+        return store;
+    }
+
+    /// The index of the last command.
+    public long lastIndex() {
+        return lastIndex;
+    }
+
+    /// The latest revision.
+    public long revision() {
+        return store.revision();
+    }
+
+    /// The changes of a revision up to the latest, even if it was compacted.
+    public List<KeyChange> changesAt(long revision) {
+        var index = revision - KvStore.FIRST_REVISION - 1;
+        return index < 0 ? List.of() : revisions.get((int) index).list();
+    }
+
+    /// All key-values at a revision up to the latest, even if it was compacted.
+    public NavigableMap<Bytes, KeyValue> keyValuesAt(long revision) {
+        var keyValues = new TreeMap<Bytes, KeyValue>();
+        for (var at = KvStore.FIRST_REVISION; at <= revision; at++) {
+            for (var change : changesAt(at)) {
+                if (change.isDelete()) {
+                    keyValues.remove(change.key());
+                } else {
+                    keyValues.put(change.key(), change.keyValue());
+                }
+            }
+        }
+        return keyValues;
+    }
+}

@@ -1,0 +1,146 @@
+package io.balsa.simulator.cluster;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientOptions;
+import io.balsa.client.ClientRuntime;
+import io.balsa.simulator.network.Caller;
+import io.balsa.simulator.network.Connection;
+import io.balsa.simulator.network.SimulatedChannel;
+import io.balsa.simulator.world.Host;
+import io.balsa.simulator.world.SimulatedProcess;
+import io.grpc.ClientInterceptor;
+import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.System.Logger.Level;
+/// A client process on a machine of its own. It calls members with plain gRPC, or with the real
+/// Java client.
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+public final class SimulatedClient implements ClientRuntime {
+    private static final Metadata.Key<String> TOKEN =
+            Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
+    private final SimulatedCluster cluster;
+    private final Host host;
+    private final SimulatedProcess process;
+    private final Caller caller;
+    private final Map<String, ManagedChannel> channels = new HashMap<>();
+    private final Deadline.Ticker ticker =
+            new Deadline.Ticker() {
+                @Override
+                public long nanoTime() {
+                    return process.nanoTime();
+                }
+            };
+    private long jumpedNanos;
+
+    SimulatedClient(SimulatedCluster cluster, Host host, String name, int number) {
+        this.cluster = cluster;
+        this.host = host;
+        this.process = host.boot();
+        var ip = InetAddress.ofLiteral("10.1." + number / 250 + "." + (1 + number % 250));
+        this.caller = new Caller(name, ip, process);
+    }
+
+    /// The real Java client, running in this process.
+    public BalsaClient javaClient(ClientOptions options) {
+        return BalsaClient.of(options, this);
+    }
+
+    /// The channel to a client address.
+    public ManagedChannel channel(String address) {
+        return channels.computeIfAbsent(address, _ -> connect(address, List.of()));
+    }
+
+    private ManagedChannel connect(String address, List<ClientInterceptor> interceptors) {
+        return new SimulatedChannel(cluster.clientNetwork(), caller, address, interceptors);
+    }
+
+    /// Headers that authenticate a call.
+    ///
+    /// @param token null for an anonymous call
+    public static Metadata headers(@Nullable String token) {
+        var headers = new Metadata();
+        if (token != null) {
+            headers.put(TOKEN, token);
+        }
+        return headers;
+    }
+
+    @Override
+    public Network network() {
+        return (member, interceptors) -> connect(member.toString(), interceptors);
+    }
+
+    @Override
+    public long nanoTime() {
+        return process.nanoTime() + jumpedNanos;
+    }
+
+    @Override
+    public Deadline deadlineAfter(long nanos) {
+        return Deadline.after(nanos, NANOSECONDS, ticker);
+    }
+
+    @Override
+    public void start(Runnable task) {
+        process.schedule(task, 0);
+    }
+
+    @Override
+    public void startAfter(long nanos, Runnable task) {
+        process.schedule(task, nanos);
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return process.random();
+    }
+
+    @Override
+    public void log(Level level, String line) {}
+
+    /// Its clock jumps ahead, as when a virtual machine is moved. Timers do not notice it.
+    public void jumpClock(long nanos) {
+        jumpedNanos += nanos;
+    }
+
+    /// Ends the process. Members notice that its connections have closed.
+    public void crash() {
+        process.control().crash();
+        cluster.clientNetwork().connections().stream()
+                .filter(connection -> connection.caller().equals(caller))
+                .forEach(Connection::reset);
+    }
+
+    public boolean isAlive() {
+        return process.control().isAlive();
+    }
+
+    public Host host() {
+        return host;
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    public SimulatedProcess process() {
+        return process;
+    }
+
+    @Override
+    public String toString() {
+        return caller.name();
+    }
+}

@@ -1,0 +1,196 @@
+package io.balsa.simulator.cluster;
+
+import io.balsa.raft.core.Role;
+/// The members of one cluster, their clients, and the networks between them.
+import io.balsa.raft.testkit.world.NetworkConditions;
+import io.balsa.raft.testkit.world.SimulatedNetwork;
+import io.balsa.raft.testkit.world.Trace;
+import io.balsa.simulator.network.ClientNetwork;
+import io.balsa.simulator.world.Host;
+import io.balsa.simulator.world.World;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+public final class SimulatedCluster {
+    private final World world;
+    private final SplittableRandom random;
+    private final Conditions conditions;
+    private final Trace peerTrace;
+    private final SimulatedNetwork peers;
+    private final ClientNetwork clientNetwork;
+    private final Ledger ledger;
+    private final List<SimulatedMember> members = new ArrayList<>();
+    private final List<SimulatedClient> clients = new ArrayList<>();
+    private final List<Consumer<SimulatedMember>> startListeners = new ArrayList<>();
+    private @Nullable String adminToken;
+    private int clientCount;
+
+    public SimulatedCluster(World world, SplittableRandom random, Conditions conditions) {
+        this.world = world;
+        this.random = random;
+        this.conditions = conditions;
+        this.peerTrace = Trace.digestOf(world.time());
+        this.peers =
+                new SimulatedNetwork(
+                        world.time(),
+                        random.split(),
+                        peerTrace,
+                        NetworkConditions.perfect(conditions.network()),
+                        (_, _, _) -> {});
+        this.clientNetwork = new ClientNetwork(world, random.split(), conditions.network());
+        this.ledger = new Ledger(world);
+    }
+
+    /// The settings that make `id` one of the first `size` members, or a member that joins them if
+    /// its id is higher. Member 1 bootstraps the cluster.
+    public static Map<String, String> settings(long id, int size) {
+        var peers =
+                LongStream.rangeClosed(1, size)
+                        .filter(other -> other != id)
+                        .mapToObj(other -> other + "=" + peerAddress(other))
+                        .collect(Collectors.joining(","));
+        var settings = new TreeMap<String, String>();
+        settings.put("node.node_id", Long.toString(id));
+        settings.put("node.listen_addr", peerAddress(id));
+        settings.put("node.data_dir", "data");
+        settings.put("http.listen_addr", clientAddress(id));
+        settings.put("cluster.bootstrap", Boolean.toString(id == 1));
+        settings.put("cluster.join", Boolean.toString(id > size));
+        if (!peers.isEmpty()) {
+            settings.put("cluster.peers", peers);
+        }
+        return settings;
+    }
+
+    public static String peerAddress(long id) {
+        return "10.0.0." + id + ":2380";
+    }
+
+    public static String clientAddress(long id) {
+        return "10.0.0." + id + ":2379";
+    }
+
+    /// Adds a machine with an empty disk for a member. It is not running.
+    ///
+    /// @param settings like the overrides of a configuration file
+    /// @throws IllegalArgumentException if they are invalid
+    public SimulatedMember add(Map<String, String> settings) {
+        var member = new SimulatedMember(this, newHost(), random.split(), settings);
+        members.add(member);
+        return member;
+    }
+
+    /// Stops a member for good.
+    public void decommission(SimulatedMember member) {
+        member.retire();
+        members.remove(member);
+    }
+
+    /// Starts a client process on a machine of its own.
+    public SimulatedClient newClient(String name) {
+        var client = new SimulatedClient(this, newHost(), name, ++clientCount);
+        clients.add(client);
+        return client;
+    }
+
+    private Host newHost() {
+        return new Host(world, random.split(), conditions.clockDrift(), conditions.processing());
+    }
+
+    /// The members that have not been decommissioned, whether or not they are running.
+    public List<SimulatedMember> members() {
+        return List.copyOf(members);
+    }
+
+    /// The member with this client address; null if there is none.
+    public @Nullable SimulatedMember memberAt(String address) {
+        return members.stream()
+                .filter(each -> each.address().equals(address))
+                .findAny()
+                .orElse(null);
+    }
+
+    /// The client processes that have not crashed.
+    public List<SimulatedClient> clients() {
+        clients.removeIf(client -> !client.isAlive());
+        return List.copyOf(clients);
+    }
+
+    /// The running member that leads the latest term; null if there is none.
+    public @Nullable SimulatedMember leader() {
+        return members.stream()
+                .filter(member -> member.isUp() && member.state().role() instanceof Role.Leader)
+                .max(Comparator.comparingLong(member -> member.state().term()))
+                .orElse(null);
+    }
+
+    /// Whether there is a leader, no membership change is in progress, and all members are running
+    /// and have everything that they ever acknowledged.
+    public boolean isHealthy() {
+        var leader = leader();
+        if (leader == null || !leader.state().allVotersProven()) {
+            return false;
+        }
+        var membership = leader.state().membership();
+        return !membership.isJoint()
+                && membership.isVoter(leader.id())
+                && members.stream()
+                        .filter(member -> membership.members().contains(member.id()))
+                        .allMatch(member -> member.follows(leader));
+    }
+
+    /// Calls `listener` whenever a member has started.
+    public void onStart(Consumer<SimulatedMember> listener) {
+        startListeners.add(listener);
+    }
+
+    void onStarted(SimulatedMember member) {
+        startListeners.forEach(listener -> listener.accept(member));
+    }
+
+    /// Configures an admin token for the members that start from now on.
+    public void setAdminToken(String token) {
+        adminToken = token;
+    }
+
+    /// Null if none is configured.
+    public @Nullable String adminToken() {
+        return adminToken;
+    }
+
+    public World world() {
+        return world;
+    }
+
+    public Conditions conditions() {
+        return conditions;
+    }
+
+    /// The network between members.
+    public SimulatedNetwork peers() {
+        return peers;
+    }
+
+    /// A digest of all messages between members.
+    public long peerDigest() {
+        return peerTrace.digest();
+    }
+
+    public ClientNetwork clientNetwork() {
+        return clientNetwork;
+    }
+
+    public Ledger ledger() {
+        return ledger;
+    }
+}

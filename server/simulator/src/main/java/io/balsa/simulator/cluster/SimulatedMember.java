@@ -1,0 +1,348 @@
+package io.balsa.simulator.cluster;
+
+import static java.util.Objects.requireNonNull;
+/// One member through all its restarts: the real services and APIs on a simulated machine.
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.log.DiskFullException;
+import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.repair.SegmentFiles;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.raft.testkit.checker.Violation;
+import io.balsa.raft.testkit.world.ReadFaults;
+import io.balsa.raft.testkit.world.SimulatedDisk;
+import io.balsa.raft.transport.TransportStatistics;
+import io.balsa.server.config.ConfigException;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.server.net.CallErrorInterceptor;
+import io.balsa.server.service.auth.Passwords;
+import io.balsa.server.service.backup.snapshot.SortSpace;
+import io.balsa.server.service.member.MemberEnvironment;
+import io.balsa.server.service.store.RequestListener;
+import io.balsa.server.service.store.WriteTracer;
+import io.balsa.server.startup.ClientApis;
+import io.balsa.server.startup.ClientUrls;
+import io.balsa.server.startup.ClusterId;
+import io.balsa.server.startup.CompositeObserver;
+import io.balsa.server.startup.MemberStarter;
+import io.balsa.server.telemetry.metrics.ServerMetrics;
+import io.balsa.simulator.world.Host;
+import io.balsa.simulator.world.SimulatedProcess;
+import io.balsa.simulator.world.World;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+
+public final class SimulatedMember {
+    /// Hashing is not what the simulation tests.
+    private static final Passwords.Cost PASSWORD_COST = new Passwords.Cost(8, 1);
+
+    /// How long a shutdown waits for the calls in flight.
+    private static final long DRAIN_NANOS = MILLISECONDS.toNanos(100);
+
+    /// The simulated network has no frames or connections to count.
+    private static final TransportStatistics NO_TRAFFIC =
+            new TransportStatistics(
+                    new TransportStatistics.Sent(0, 0, 0, 0),
+                    new TransportStatistics.Received(0, 0, 0, 0),
+                    new TransportStatistics.Connections(0, 0, 0),
+                    new Histogram.Recorder().histogram());
+
+    private final SimulatedCluster cluster;
+    private final World world;
+    private final Host host;
+    private final SplittableRandom random;
+    private final SimulatedBackups backups;
+    private ServerConfig config;
+    private Supplier<@Nullable ServerMetrics> metrics = () -> null;
+    private @Nullable Incarnation incarnation;
+    private boolean isStopping;
+    private boolean hasBadReads;
+    private boolean isRetired;
+
+    SimulatedMember(
+            SimulatedCluster cluster,
+            Host host,
+            SplittableRandom random,
+            Map<String, String> settings) {
+        this.cluster = cluster;
+        this.world = cluster.world();
+        this.host = host;
+        this.random = random;
+        this.backups = new SimulatedBackups(new SimulatedDisk(random.split()));
+        this.config = read(settings);
+    }
+
+    private static ServerConfig read(Map<String, String> settings) {
+        try {
+            return ConfigReader.withoutFile(settings);
+        } catch (ConfigException invalid) {
+            throw new IllegalArgumentException(invalid.getMessage(), invalid);
+        }
+    }
+
+    /// Replaces the settings from the next start on.
+    public void configure(Map<String, String> settings) {
+        config = read(settings);
+    }
+
+    /// Lets each start create meters, which seeds do without because they are slow to create.
+    public void measureWith(Supplier<@Nullable ServerMetrics> meters) {
+        metrics = meters;
+    }
+
+    // ---- Life cycle ----
+
+    /// Starts the member unless it is running. It stays down if its disk is full or unreadable.
+    public void start() {
+        if (incarnation != null || isRetired) {
+            return;
+        }
+        var process = host.boot();
+        backups.disk().powerOn();
+        try {
+            var stores = openStores();
+            narrate(stores.repairs().isEmpty() ? "starts" : "starts and quarantines corrupt data");
+            run(process, stores);
+        } catch (IOException failure) {
+            onFailedStart(process, failure);
+        } catch (UncheckedIOException failure) {
+            onFailedStart(process, requireNonNull(failure.getCause()));
+        }
+    }
+
+    /// Opens the log and the snapshots like a start does. The disk must have power.
+    public MemberStores openStores() throws IOException {
+        var segments = new SegmentFiles(disk(), cluster.conditions().segmentBytes());
+        var isRepairing = config.raft().repairsData() && !config.cluster().peers().isEmpty();
+        return MemberStores.open(segments, disk(), isRepairing);
+    }
+
+    private void onFailedStart(SimulatedProcess process, IOException failure) {
+        if (!(failure instanceof DiskFullException) && !hasBadReads && disk().hasPower()) {
+            world.fail(new Violation("MembersStart", this + " cannot start: " + failure));
+        }
+        narrate("cannot start because of its disk");
+        process.control().crash();
+    }
+
+    private void run(SimulatedProcess process, MemberStores stores) {
+        var meters = metrics.get();
+        var replica = new KvStore();
+        var recorder = cluster.ledger().recorder();
+        var raft =
+                new RaftSetup.Environment(
+                        process.control(),
+                        stores.log(),
+                        stores.snapshots(),
+                        cluster.peers().transport(id(), process.control()),
+                        random.split(),
+                        meters == null
+                                ? recorder
+                                : new CompositeObserver(meters.observer(), recorder));
+        var listener = meters == null ? (RequestListener) (_, _) -> {} : meters.storeListener();
+        var member = new MemberStarter(config).start(replica, raft, environment(process, listener));
+        if (meters != null) {
+            meters.bind(member, () -> NO_TRAFFIC, config.limits().store().bytesMax());
+            meters.bindSnapshots(stores.snapshots()::chain);
+        }
+        var apis = new ClientApis(config, member, urls(), null);
+        var services = apis.grpc().stream().map(CallErrorInterceptor::around).toList();
+        var started = new Incarnation(process, member, replica, apis);
+        incarnation = started;
+        cluster.clientNetwork().listen(address(), process, services);
+        member.onListening();
+        world.whenDone(member.failure(), (cause, _) -> onFailure(started, cause));
+        cluster.onStarted(this);
+    }
+
+    private MemberEnvironment environment(SimulatedProcess process, RequestListener listener) {
+        var token = cluster.adminToken();
+        return new MemberEnvironment(
+                ClusterId.of(config),
+                process,
+                new MemberEnvironment.Disks(this::probeDisk, _ -> backups, SortSpace.HEAP),
+                token == null ? null : token::equals,
+                PASSWORD_COST,
+                listener,
+                WriteTracer.NOTHING);
+    }
+
+    private void probeDisk() throws IOException {
+        try (var file = disk().exists("PROBE") ? disk().open("PROBE") : disk().create("PROBE", 1)) {
+            file.write(0, ByteBuffer.allocate(1));
+        }
+    }
+
+    private ClientUrls urls() {
+        var own = config.http().listen();
+        return new ClientUrls(
+                config,
+                config.node().advertised(),
+                () -> own,
+                peer ->
+                        cluster.members().stream()
+                                .filter(other -> other.id().equals(peer))
+                                .map(other -> other.config.http().listen())
+                                .findAny());
+    }
+
+    private void onFailure(Incarnation failed, @Nullable Throwable cause) {
+        if (!failed.process().control().isAlive()) {
+            return;
+        }
+        if (hasBadReads
+                && (cause instanceof IOException || cause instanceof UncheckedIOException)) {
+            narrate("stops because of its disk");
+            kill();
+        } else {
+            var violation = new Violation("MembersKeepRunning", this + " has failed: " + cause);
+            violation.initCause(cause);
+            world.fail(violation);
+        }
+    }
+
+    /// Begins a graceful shutdown, as on SIGTERM. It is complete once [#isUp] is false.
+    ///
+    /// @param transfersLeadership false when the whole cluster shuts down
+    public void stop(boolean transfersLeadership) {
+        var running = incarnation;
+        if (running == null || isStopping) {
+            return;
+        }
+        isStopping = true;
+        narrate("shuts down");
+        running.process()
+                .execute(() ->
+                        world.whenDone(
+                                transfersLeadership
+                                        ? running.member().transferLeadership().thenApply(_ -> true)
+                                        : completedFuture(true),
+                                (_, _) -> running.process().execute(() -> drain(running))));
+    }
+
+    private void drain(Incarnation running) {
+        running.apis().close();
+        cluster.clientNetwork().drain(address());
+        running.process()
+                .schedule(
+                        () -> {
+                            cluster.clientNetwork().close(address());
+                            running.member().close();
+                            if (running.equals(incarnation)) {
+                                kill();
+                            }
+                        },
+                        DRAIN_NANOS);
+    }
+
+    /// Ends the process like a power failure, which may tear a write.
+    public void crash() {
+        if (incarnation != null) {
+            narrate("crashes");
+            kill();
+        }
+    }
+
+    private void kill() {
+        var process = requireNonNull(incarnation).process();
+        incarnation = null;
+        isStopping = false;
+        process.control().crash();
+        backups.disk().cutPower();
+        cluster.clientNetwork().close(address());
+    }
+
+    void retire() {
+        crash();
+        isRetired = true;
+    }
+
+    /// Lets this share of disk reads fail, which may stop the member. 0 ends that.
+    public void failReads(double share) {
+        hasBadReads = share > 0;
+        disk().setReadFaults(new ReadFaults(share, 0));
+    }
+
+    /// Adds a line about this member to the story, and counts it.
+    public void narrate(String what) {
+        world.count("a member " + what);
+        world.narrate(() -> this + " " + what);
+    }
+
+    // ---- State ----
+
+    public MemberId id() {
+        return config.node().id();
+    }
+
+    public ServerConfig config() {
+        return config;
+    }
+
+    /// Its client address.
+    public String address() {
+        return config.http().listen().toString();
+    }
+
+    public Host host() {
+        return host;
+    }
+
+    /// The disk with its log and its snapshots.
+    public SimulatedDisk disk() {
+        return host.machine().disk();
+    }
+
+    public SimulatedBackups backups() {
+        return backups;
+    }
+
+    /// Whether a graceful shutdown is in progress.
+    public boolean isStopping() {
+        return isStopping;
+    }
+
+    public boolean isUp() {
+        return incarnation != null;
+    }
+
+    /// @throws IllegalStateException if it is down
+    public Incarnation running() {
+        if (incarnation == null) {
+            throw new IllegalStateException(this + " is down");
+        }
+        return incarnation;
+    }
+
+    /// @throws IllegalStateException if it is down
+    public RaftState state() {
+        return running().member().node().state();
+    }
+
+    boolean follows(SimulatedMember leader) {
+        return isUp()
+                && !isStopping
+                && leader.id().equals(state().leader())
+                && state().effective().equals(leader.state().committed())
+                && state().logTrust() == LogTrust.PROVEN;
+    }
+
+    @Override
+    public String toString() {
+        return "member " + id();
+    }
+}

@@ -1,0 +1,267 @@
+package io.balsa.simulator.fault;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.raft.testkit.simulation.FileCorruption;
+import io.balsa.raft.testkit.world.ProcessingDelays;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.network.Connection;
+import io.balsa.simulator.world.SimulatedProcess;
+import io.balsa.simulator.world.World;
+/// Injects faults into a cluster, and into its leader more often than into other members.
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+public final class FaultInjector {
+    private static final int SLOWER_DISK = 100;
+    private static final long JUMP_NANOS_MAX = SECONDS.toNanos(600);
+
+    private final SimulatedCluster cluster;
+    private final World world;
+    private final List<Runnable> repairs = new ArrayList<>();
+    private final Partitions partitions;
+    private boolean hasEnded;
+
+    public FaultInjector(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.world = cluster.world();
+        this.partitions = new Partitions(cluster);
+    }
+
+    /// Injects the fault at its time, and repairs it when it has lasted long enough.
+    public void schedule(Incident incident) {
+        world.time()
+                .at(
+                        incident.atNanos(),
+                        () -> {
+                            var repair = hasEnded ? null : inject(incident);
+                            if (repair != null) {
+                                world.count("fault " + incident.kind());
+                                repairs.add(repair);
+                                world.time().after(incident.nanos(), () -> end(repair));
+                            }
+                        });
+    }
+
+    private void end(Runnable repair) {
+        if (repairs.remove(repair)) {
+            repair.run();
+        }
+    }
+
+    /// Injects no more faults, repairs the present ones, and starts all members.
+    public void end() {
+        hasEnded = true;
+        List.copyOf(repairs).forEach(this::end);
+        cluster.members().forEach(member -> member.disk().cancelPowerFailure());
+        cluster.members().forEach(SimulatedMember::start);
+    }
+
+    /// Returns the repair, or null if the fault is not possible now.
+    private @Nullable Runnable inject(Incident incident) {
+        var random = new SplittableRandom(incident.seed());
+        var leader = random.nextInt(3) > 0 ? cluster.leader() : null;
+        var victim = leader != null ? leader : any(cluster.members(), random);
+        return switch (incident.kind()) {
+            case CRASH -> crash(victim, random);
+            case CRASH_OF_ALL ->
+                    all(cluster.members().stream().map(each -> crash(each, random)).toList());
+            case RESTART -> restart(victim);
+            case PAUSE ->
+                    victim.isUp() ? pause(victim.toString(), victim.running().process()) : null;
+            case PARTITION -> partitions.split(victim, random);
+            case ONE_WAY_PARTITION -> partitions.cutOneWay(victim, random);
+            case LOSSY_NETWORK -> partitions.degrade(random);
+            case SLOW_DISK -> slowDisk(victim);
+            case HANGING_DISK -> hangDisk(victim);
+            case FULL_DISK -> fillDisk(victim);
+            case UNREADABLE_DISK -> failReads(victim, random);
+            case LOST_DISK -> canSpareADisk() ? loseDisk(any(cluster.members(), random)) : null;
+            case CORRUPT_FILE -> canSpareADisk() ? corrupt(victim, random) : null;
+            case BAD_CLOCK -> skewClock(victim, random);
+            case WALL_CLOCK_JUMP -> jumpWallClock(victim, random);
+            case CONNECTION_RESET -> resetConnections(random);
+            case CONNECTION_STALL -> stallConnections(incident.nanos(), random);
+            case CLIENT_PAUSE -> pauseAClient(random);
+        };
+    }
+
+    private static <T> T any(List<T> candidates, SplittableRandom random) {
+        return candidates.get(random.nextInt(candidates.size()));
+    }
+
+    private static Runnable all(List<Runnable> repairs) {
+        return () -> repairs.forEach(Runnable::run);
+    }
+
+    // ---- Processes ----
+
+    /// A member may crash during a disk operation, and again while it recovers.
+    private Runnable crash(SimulatedMember member, SplittableRandom random) {
+        if (random.nextBoolean() || !member.isUp()) {
+            member.crash();
+        } else {
+            member.disk().losePowerAfter(random.nextInt(6), member::crash);
+        }
+        return () -> {
+            member.disk().cancelPowerFailure();
+            member.crash();
+            member.start();
+        };
+    }
+
+    private Runnable restart(SimulatedMember member) {
+        member.stop(true);
+        return () -> startWhenDown(member);
+    }
+
+    private void startWhenDown(SimulatedMember member) {
+        if (member.isStopping()) {
+            world.time().after(MILLISECONDS.toNanos(50), () -> startWhenDown(member));
+        } else {
+            member.start();
+        }
+    }
+
+    private Runnable pause(String who, SimulatedProcess process) {
+        world.narrate(() -> who + " is paused");
+        process.control().pause();
+        return () -> {
+            world.narrate(() -> who + " resumes");
+            process.control().resume();
+        };
+    }
+
+    private @Nullable Runnable pauseAClient(SplittableRandom random) {
+        if (cluster.clients().isEmpty()) {
+            return null;
+        }
+        var client = any(cluster.clients(), random);
+        return pause(client.toString(), client.process());
+    }
+
+    // ---- Disks ----
+
+    private Runnable slowDisk(SimulatedMember member) {
+        var normal = cluster.conditions().processing();
+        var machine = member.host().machine();
+        member.narrate("has a slow disk");
+        machine.setProcessingDelays(
+                new ProcessingDelays(normal.run(), normal.diskRun().times(SLOWER_DISK)));
+        return repair(member, () -> machine.setProcessingDelays(normal));
+    }
+
+    private Runnable hangDisk(SimulatedMember member) {
+        member.narrate("has a hanging disk");
+        member.host().machine().hangDisk();
+        return repair(member, member.host().machine()::unhangDisk);
+    }
+
+    private Runnable fillDisk(SimulatedMember member) {
+        member.narrate("has a full disk");
+        member.disk().limitCapacity(0);
+        return repair(member, () -> member.disk().limitCapacity(Long.MAX_VALUE));
+    }
+
+    private Runnable failReads(SimulatedMember member, SplittableRandom random) {
+        member.narrate("has an unreadable disk");
+        member.failReads(random.nextDouble(0.01, 1));
+        return repair(member, () -> member.failReads(0));
+    }
+
+    /// The fault may have stopped the member, or kept it from starting.
+    private Runnable repair(SimulatedMember member, Runnable repair) {
+        return () -> {
+            member.narrate("has a working disk again");
+            repair.run();
+            member.start();
+        };
+    }
+
+    /// If a majority lost their disks, data would be lost.
+    private boolean canSpareADisk() {
+        var leader = cluster.leader();
+        return leader != null
+                && cluster.isHealthy()
+                && leader.state().membership().voters().size() > 2
+                && cluster.members().stream().allMatch(SimulatedMember::isUp);
+    }
+
+    private Runnable loseDisk(SimulatedMember member) {
+        member.crash();
+        member.narrate("loses its disk");
+        member.disk().wipe();
+        return member::start;
+    }
+
+    private Runnable corrupt(SimulatedMember member, SplittableRandom random) {
+        var corruption = any(List.of(FileCorruption.values()), random);
+        member.crash();
+        member.narrate("has a corrupt file");
+        member.disk().powerOn();
+        member.failReads(0);
+        try {
+            var _ = corruption.inflict(member.disk(), random);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        return member::start;
+    }
+
+    // ---- Clocks ----
+
+    private Runnable skewClock(SimulatedMember member, SplittableRandom random) {
+        var isSlow = random.nextInt(4) > 0;
+        member.narrate(isSlow ? "has a slow clock" : "has a fast clock");
+        member.host().skewClock(isSlow ? random.nextDouble(0.1, 0.5) : random.nextDouble(2, 5));
+        Runnable restore = member.host()::restoreClock;
+        return random.nextInt(4) > 0 ? all(List.of(restore, partitions.isolate(member))) : restore;
+    }
+
+    private Runnable jumpWallClock(SimulatedMember member, SplittableRandom random) {
+        member.narrate("has the wrong time of day");
+        member.host().offsetWallClock(random.nextLong(-JUMP_NANOS_MAX, JUMP_NANOS_MAX));
+        return () -> member.host().offsetWallClock(0);
+    }
+
+    // ---- Connections of clients ----
+
+    private List<Connection> someConnections(SplittableRandom random) {
+        return cluster.clientNetwork().connections().stream()
+                .filter(_ -> random.nextBoolean())
+                .toList();
+    }
+
+    private Runnable resetConnections(SplittableRandom random) {
+        someConnections(random).forEach(this::reset);
+        return all(List.of());
+    }
+
+    private void reset(Connection connection) {
+        world.narrate(() -> connection + " breaks");
+        connection.reset();
+    }
+
+    private Runnable stallConnections(long nanos, SplittableRandom random) {
+        for (var connection : someConnections(random)) {
+            world.narrate(() -> connection + " stalls");
+            if (random.nextBoolean()) {
+                connection.stallRequests(nanos);
+            } else {
+                connection.stallResponses(nanos);
+            }
+            if (random.nextBoolean()) {
+                world.time().after(random.nextLong(nanos + 1), () -> reset(connection));
+            }
+        }
+        return all(List.of());
+    }
+}

@@ -1,0 +1,157 @@
+package io.balsa.simulator.network;
+
+import io.balsa.server.net.GrpcCalls;
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+/// A call as the member sees it. Its listener runs on the event loop of the connection.
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+final class ServerSide<Q, A> extends ServerCall<Q, A> {
+    private final ClientNetwork network;
+    private final Connection connection;
+    private final ServerMethodDefinition<Q, A> definition;
+    private final ClientSide<?, ?> client;
+    private final Attributes attributes;
+    private final Queue<byte[]> unread = new ArrayDeque<>();
+
+    private Listener<Q> listener = new Listener<>() {};
+    private long requested;
+    private long bytesInFlight;
+    private boolean halfClosesWhenRead;
+    private boolean isClosed;
+    private boolean isCancelled;
+
+    ServerSide(
+            ClientNetwork network,
+            Connection connection,
+            ServerMethodDefinition<Q, A> definition,
+            ClientSide<?, ?> client) {
+        this.network = network;
+        this.connection = connection;
+        this.definition = definition;
+        this.client = client;
+        this.attributes =
+                Attributes.newBuilder()
+                        .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, connection.from())
+                        .set(GrpcCalls.EVENT_LOOP, connection.eventLoop())
+                        .build();
+    }
+
+    void onStart(Metadata headers) {
+        connection.serverSides().add(this);
+        listener = definition.getServerCallHandler().startCall(this, headers);
+        if (!isClosed && !getMethodDescriptor().getType().serverSendsOneMessage()) {
+            listener.onReady();
+        }
+    }
+
+    void onMessage(byte[] bytes) {
+        unread.add(bytes);
+        deliver();
+    }
+
+    void onHalfClose() {
+        halfClosesWhenRead = true;
+        deliver();
+    }
+
+    private void deliver() {
+        while (!isClosed && requested > 0 && !unread.isEmpty()) {
+            requested--;
+            listener.onMessage(
+                    getMethodDescriptor().parseRequest(Messages.stream(unread.remove())));
+        }
+        if (!isClosed && halfClosesWhenRead && unread.isEmpty()) {
+            halfClosesWhenRead = false;
+            listener.onHalfClose();
+        }
+    }
+
+    /// The client has read a response.
+    void onRead(int bytes) {
+        var wasReady = isReady();
+        bytesInFlight -= bytes;
+        if (!wasReady && isReady()) {
+            listener.onReady();
+        }
+    }
+
+    void onCancel() {
+        if (connection.serverSides().remove(this)) {
+            isClosed = true;
+            isCancelled = true;
+            listener.onCancel();
+        }
+    }
+
+    @Override
+    public void request(int count) {
+        requested += count;
+        if (!unread.isEmpty()) {
+            connection.eventLoop().execute(this::deliver);
+        }
+    }
+
+    @Override
+    public void sendHeaders(Metadata headers) {
+        connection.toClient(() -> client.onHeaders(headers));
+    }
+
+    @Override
+    public void sendMessage(A message) {
+        if (!isClosed && connection.port().process().control().isAlive()) {
+            var bytes = Messages.encode(getMethodDescriptor().streamResponse(message));
+            bytesInFlight += bytes.length;
+            connection.toClient(client.arrivalOf(bytes));
+        }
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        if (isClosed) {
+            return;
+        }
+        isClosed = true;
+        var onTheWire = status.getCode().toStatus().withDescription(status.getDescription());
+        connection.toClient(() -> client.onTrailers(onTheWire, trailers));
+        connection
+                .eventLoop()
+                .execute(() -> {
+                    if (connection.serverSides().remove(this)) {
+                        listener.onComplete();
+                    }
+                });
+    }
+
+    @Override
+    public boolean isReady() {
+        return !isClosed && bytesInFlight < network.windowBytes();
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return isCancelled;
+    }
+
+    @Override
+    public Attributes getAttributes() {
+        return attributes;
+    }
+
+    @Override
+    public String getAuthority() {
+        return connection.address();
+    }
+
+    @Override
+    public MethodDescriptor<Q, A> getMethodDescriptor() {
+        return definition.getMethodDescriptor();
+    }
+}

@@ -1,0 +1,39 @@
+package io.balsa.simulator.property;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedMember;
+/// Once all clients have left, no member holds anything on their behalf.
+
+import java.util.Map;
+
+public record BudgetsReturnToZero(SimulatedCluster cluster) implements Property {
+    /// Requests of clients that have left may first have to time out.
+    private static final long TIMEOUT_NANOS = SECONDS.toNanos(30);
+
+    private static final long STEP_NANOS = MILLISECONDS.toNanos(7);
+
+    @Override
+    public void check() {
+        var world = cluster.world();
+        cluster.clients().forEach(SimulatedClient::crash);
+        var deadline = world.now() + TIMEOUT_NANOS;
+        for (var member : cluster.members()) {
+            while (member.isUp() && !inUse(member).isEmpty()) {
+                if (world.now() > deadline) {
+                    world.fail(getClass(), "%s still holds %s".formatted(member, inUse(member)));
+                }
+                world.runFor(STEP_NANOS);
+            }
+        }
+    }
+
+    private static Map<String, Long> inUse(SimulatedMember member) {
+        var budgets = member.running().member().budgetsInUse();
+        budgets.values().removeIf(used -> used == 0);
+        return budgets;
+    }
+}

@@ -1,0 +1,106 @@
+package io.balsa.simulator.workload;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.client.AdminToken;
+/// What a [Workload] is given.
+///
+/// @param random the workload's own, so that it behaves alike when other workloads are left out
+/// @param clients how many clients it should have, at least 1
+/// @param settings the settings of a member, by id; the same again for the same id
+/// @param properties receives the properties that it wants checked
+import io.balsa.client.ClientOptions;
+import io.balsa.raft.testkit.world.Delay;
+import io.balsa.simulator.cluster.ClusterSettings;
+import io.balsa.simulator.cluster.Ledger;
+import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.property.Property;
+import io.balsa.simulator.world.World;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+
+public record WorkloadContext(
+        SimulatedCluster cluster,
+        RandomGenerator random,
+        int clients,
+        ClusterSettings settings,
+        Consumer<Property> properties) {
+    /// The admin token, in runs that have users. It authenticates as `root`.
+    public static final String ADMIN_TOKEN = "the-admin-token-of-the-simulation";
+
+    /// The password of `root`, which never changes.
+    public static final String ROOT_PASSWORD = "secret";
+
+    public World world() {
+        return cluster.world();
+    }
+
+    public Ledger ledger() {
+        return cluster.ledger();
+    }
+
+    /// Has a property checked at the end of the run, and returns it.
+    public <P extends Property> P checking(P property) {
+        properties.accept(property);
+        return property;
+    }
+
+    /// A random element.
+    public <T> T any(List<T> candidates) {
+        return candidates.get(random.nextInt(candidates.size()));
+    }
+
+    /// True once in `times`.
+    public boolean oneIn(int times) {
+        return random.nextInt(times) == 0;
+    }
+
+    /// A random time with an exponential distribution.
+    public long drawNanos(long meanMillis) {
+        return new Delay(0, MILLISECONDS.toNanos(meanMillis)).draw(random);
+    }
+
+    /// The client address of any member, which may be down, joining or removed.
+    public String anyAddress() {
+        return any(cluster.members()).address();
+    }
+
+    /// Headers that give a call all permissions.
+    public Metadata asRoot() {
+        return SimulatedClient.headers(cluster.adminToken());
+    }
+
+    /// The options of a Java client that has all permissions, and knows all present and future
+    /// members.
+    public ClientOptions javaOptions() {
+        var endpoints =
+                LongStream.rangeClosed(1, settings.lastId())
+                        .mapToObj(SimulatedCluster::clientAddress)
+                        .toArray(String[]::new);
+        var options =
+                ClientOptions.of(endpoints)
+                        .withTimeout(Duration.ofSeconds(3))
+                        .withAttemptTimeout(Duration.ofMillis(600));
+        return cluster.adminToken() == null
+                ? options
+                : options.withAdminToken(new AdminToken(ADMIN_TOKEN))
+                        .withLogin(new ClientOptions.Login("root", ROOT_PASSWORD));
+    }
+
+    /// Sends one unary request as `root` to any member, without retries.
+    public <Q, A> void call(
+            SimulatedClient client,
+            MethodDescriptor<Q, A> method,
+            Q request,
+            UnaryCall.Outcome<A> outcome) {
+        new UnaryCall(client, anyAddress(), asRoot(), UnaryCall.TIMEOUT_NANOS)
+                .send(method, request, outcome);
+    }
+}

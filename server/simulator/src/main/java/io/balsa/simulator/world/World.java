@@ -1,0 +1,133 @@
+package io.balsa.simulator.world;
+
+import io.balsa.raft.testkit.checker.Violation;
+/// The virtual time of one simulation, and the record of what happened in it.
+///
+/// Everything in a world runs on one logical thread, in an order that depends only on the seed.
+import io.balsa.raft.testkit.simulation.Coverage;
+import io.balsa.raft.testkit.world.SimulatedTime;
+import io.balsa.raft.testkit.world.Trace;
+import io.balsa.server.service.request.FailureCauses;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+public final class World implements AutoCloseable {
+    private final SimulatedTime time = new SimulatedTime();
+    private final Coverage coverage = new Coverage();
+    private final Coroutines coroutines = new Coroutines(this::fail);
+    private final Trace story;
+    private @Nullable Violation violation;
+
+    /// @param isNarrated whether to keep the [#story] as text
+    public World(boolean isNarrated) {
+        this.story = isNarrated ? Trace.textOf(time) : Trace.digestOf(time);
+    }
+
+    public SimulatedTime time() {
+        return time;
+    }
+
+    /// Nanoseconds since the simulation began. No member or client sees this clock.
+    public long now() {
+        return time.now();
+    }
+
+    /// How often each situation has occurred.
+    public Coverage coverage() {
+        return coverage;
+    }
+
+    /// Counts a situation.
+    public void count(String situation) {
+        coverage.count(situation);
+    }
+
+    /// Adds a line to the story. It is only formatted if the world is narrated.
+    public void narrate(Supplier<String> line) {
+        if (violation == null) {
+            story.note(0, line);
+        }
+    }
+
+    /// What happened up to the first violation.
+    public Trace story() {
+        return story;
+    }
+
+    /// Reports a violation of a property. Unlike an exception, no future can swallow it.
+    public void fail(Class<?> property, String message) {
+        fail(new Violation(property, message));
+    }
+
+    /// Reports a violation, or an exception that no code should have thrown. The first one counts.
+    public void fail(Throwable failure) {
+        if (violation != null) {
+            return;
+        }
+        if (failure instanceof Violation found) {
+            violation = found;
+        } else {
+            violation = new Violation("NoExceptions", failure.toString());
+            violation.initCause(failure);
+        }
+    }
+
+    /// Calls `listener` when the future completes, and reports whatever the listener throws.
+    public <T> void whenDone(
+            CompletableFuture<T> future,
+            BiConsumer<? super @Nullable T, @Nullable Throwable> listener) {
+        var _ =
+                future.whenComplete((result, failure) -> {
+                    try {
+                        listener.accept(result, failure == null ? null : FailureCauses.of(failure));
+                    } catch (RuntimeException | Error thrown) {
+                        fail(thrown);
+                    }
+                });
+    }
+
+    /// Advances time.
+    ///
+    /// @throws Violation as soon as one was reported
+    public void runFor(long nanos) {
+        var _ = runUntil(() -> false, nanos);
+    }
+
+    /// Advances time until `condition` holds, which is evaluated after every event.
+    ///
+    /// @return false if it did not hold within the timeout
+    /// @throws Violation as soon as one was reported
+    public boolean runUntil(BooleanSupplier condition, long timeoutNanos) {
+        var deadline = time.now() + timeoutNanos;
+        while (violation == null) {
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+            if (!time.runNext(deadline)) {
+                time.runUntil(deadline);
+                return condition.getAsBoolean();
+            }
+        }
+        throw violation;
+    }
+
+    /// The first violation; null if there was none.
+    public @Nullable Violation violation() {
+        return violation;
+    }
+
+    Coroutines coroutines() {
+        return coroutines;
+    }
+
+    /// Ends the tasks that are still blocked.
+    @Override
+    public void close() {
+        coroutines.close();
+    }
+}
