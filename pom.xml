@@ -16,13 +16,13 @@
     </license>
   </licenses>
 
+  <!-- In the order in which they should start: first those that long test runs wait for. -->
   <modules>
     <module>raft/core</module>
     <module>raft/log</module>
     <module>raft/log-rocksdb</module>
     <module>raft/node</module>
     <module>raft/testkit</module>
-    <module>tests/simulation</module>
     <module>raft/tls</module>
     <module>raft/transport</module>
     <module>raft/transport-grpc</module>
@@ -31,9 +31,15 @@
     <module>raft/member</module>
     <module>server/store</module>
     <module>server/api</module>
+    <module>server/service</module>
     <module>server/app</module>
     <module>server/testkit</module>
     <module>client</module>
+    <module>server/simulator</module>
+    <module>server/cli</module>
+    <module>tests/simulation</module>
+    <module>deploy/packages</module>
+    <module>tests/scenarios</module>
     <module>server/embedded</module>
     <module>integrations/bom</module>
     <module>integrations/junit</module>
@@ -42,9 +48,6 @@
     <module>integrations/spring</module>
     <module>integrations/spring-boot</module>
     <module>integrations/vertx</module>
-    <module>server/cli</module>
-    <module>deploy/packages</module>
-    <module>tests/scenarios</module>
     <module>examples/replicated-counter</module>
     <module>examples/matching-engine</module>
     <module>benchmarks</module>
@@ -201,7 +204,17 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
+        <artifactId>balsa-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
         <artifactId>balsa-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-simulator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -642,6 +655,7 @@
       </activation>
       <modules>
         <module>tests/integration</module>
+        <module>tests/api</module>
         <module>tests/report</module>
       </modules>
     </profile>

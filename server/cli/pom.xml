@@ -33,6 +33,10 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
+      <artifactId>balsa-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
       <artifactId>balsa-wire</artifactId>
     </dependency>
     <dependency>
@@ -76,11 +80,6 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
 
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-raft-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-server-testkit</artifactId>

@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-verification</artifactId>
-  <description>Simulation, exhaustive state exploration and mutation testing of the protocol.</description>
+  <description>Simulation of Raft groups and of whole clusters, exhaustive exploration, and mutation testing.</description>
 
   <properties>
     <unpublished>true</unpublished>
@@ -28,6 +28,11 @@
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-kv-store</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-simulator</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Runs the tests of the core against its mutants. -->

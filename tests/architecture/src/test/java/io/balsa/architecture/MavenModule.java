@@ -1,12 +1,20 @@
 package io.balsa.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+
+import static java.util.Comparator.comparingInt;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.stream.Stream;
 
 /// A Maven module and its allowed dependencies.
 ///
 /// @param directory the directory of the module
-/// @param packages the package that it owns, including subpackages
+/// @param packages the package that it owns, including subpackages that no other module owns
 /// @param uses directories of the modules that it may depend on
 /// @param libraries third-party packages that it may depend on, or [#ANY]
 record MavenModule(String directory, String packages, List<String> uses, List<String> libraries) {
@@ -93,6 +101,24 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             with("org.slf4j..", "org.rocksdb")),
                     module("server/api", "io.balsa.wire..", List.of(), ANY),
                     module(
+                            "server/service",
+                            "io.balsa.server.service..",
+                            List.of(
+                                    "raft/core",
+                                    "raft/log",
+                                    "raft/node",
+                                    "raft/transport",
+                                    "server/store",
+                                    "server/api"),
+                            with(
+                                    "org.slf4j..",
+                                    "javax.crypto..",
+                                    "javax.naming..",
+                                    "javax.net.ssl",
+                                    "com.auth0.jwt..",
+                                    "com.google.protobuf",
+                                    "org.bouncycastle.crypto..")),
+                    module(
                             "server/app",
                             "io.balsa.server..",
                             List.of(
@@ -106,6 +132,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "raft/micrometer",
                                     "raft/tls",
                                     "server/store",
+                                    "server/service",
                                     "server/api"),
                             ANY),
                     module(
@@ -118,6 +145,21 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             "io.balsa.client..",
                             List.of("raft/tls", "server/api"),
                             with("io.grpc..", "io.netty..", "com.google.protobuf..")),
+                    module(
+                            "server/simulator",
+                            "io.balsa.simulator..",
+                            List.of(
+                                    "raft/core",
+                                    "raft/log",
+                                    "raft/node",
+                                    "raft/transport",
+                                    "raft/testkit",
+                                    "server/store",
+                                    "server/api",
+                                    "server/service",
+                                    "server/app",
+                                    "client"),
+                            with("org.slf4j..", "io.grpc..", "com.google.protobuf..")),
                     module(
                             "server/embedded",
                             "io.balsa.embedded..",
@@ -163,6 +205,8 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             "io.balsa.cli..",
                             List.of(
                                     "server/app",
+                                    "server/service",
+                                    "server/simulator",
                                     "client",
                                     "raft/tls",
                                     "server/api",
@@ -180,21 +224,27 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
         return Stream.concat(LANGUAGE.stream(), Stream.of(libraries)).toList();
     }
 
-    /// The packages that classes of this module may reference.
-    String[] allowed() {
-        var modules =
-                MAP.stream()
-                        .filter(other -> other.equals(this) || uses.contains(other.directory))
-                        .map(MavenModule::packages);
-        return Stream.concat(modules, libraries.stream()).toArray(String[]::new);
+    /// Whether a class is in this module.
+    boolean owns(JavaClass type) {
+        return equals(ownerOf(type));
     }
 
-    /// The packages of this repository that classes of this module may not reference.
-    String[] forbidden() {
+    /// Whether classes of this module may reference a class.
+    boolean mayUse(JavaClass type) {
+        var owner = ownerOf(type);
+        return owner == null
+                ? libraries.equals(ANY)
+                        || resideInAnyPackage(libraries.toArray(String[]::new)).test(type)
+                : equals(owner) || uses.contains(owner.directory);
+    }
+
+    /// Null for the classes of libraries.
+    private static @Nullable MavenModule ownerOf(JavaClass type) {
+        var name = type.getPackageName() + ".";
         return MAP.stream()
-                .filter(other -> !other.equals(this) && !uses.contains(other.directory))
-                .map(MavenModule::packages)
-                .toArray(String[]::new);
+                .filter(module -> name.startsWith(module.packages.replace("..", ".")))
+                .max(comparingInt(module -> module.packages.length()))
+                .orElse(null);
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.balsa.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +23,7 @@ class ModuleDependenciesTest {
     private static final List<String> UNRESTRICTED =
             List.of(
                     "tests/simulation",
+                    "tests/api",
                     "tests/scenarios",
                     "tests/integration",
                     "tests/report",
@@ -37,25 +38,12 @@ class ModuleDependenciesTest {
     @ParameterizedTest
     @FieldSource("MAP")
     void hasOnlyAllowedDependencies(MavenModule module) {
-        if (module.libraries().equals(MavenModule.ANY)) {
-            noClasses()
-                    .that()
-                    .resideInAPackage(module.packages())
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAnyPackage(module.forbidden())
-                    .allowEmptyShould(true)
-                    .check(Classes.BALSA);
-        } else {
-            classes()
-                    .that()
-                    .resideInAPackage(module.packages())
-                    .should()
-                    .onlyDependOnClassesThat()
-                    .resideInAnyPackage(module.allowed())
-                    .allowEmptyShould(true)
-                    .check(Classes.BALSA);
-        }
+        classes()
+                .that(describe("are in " + module, module::owns))
+                .should()
+                .onlyDependOnClassesThat(describe("it may use", module::mayUse))
+                .allowEmptyShould(true)
+                .check(Classes.BALSA);
     }
 
     /// A package and its subpackages may depend on each other. No other cycles are allowed.

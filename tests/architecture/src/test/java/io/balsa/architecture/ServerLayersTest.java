@@ -21,6 +21,7 @@ class ServerLayersTest {
                     packages("config"),
                     packages("api", "console", "telemetry"),
                     packages("net"),
+                    packages("process"),
                     packages("service"));
 
     @Test

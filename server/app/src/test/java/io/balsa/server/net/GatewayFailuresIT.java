@@ -8,9 +8,9 @@ import io.balsa.kv.store.auth.Principal;
 import io.balsa.server.api.gateway.Gateway;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRoutes;
+import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.runtime.ServiceRuntime;
-import io.balsa.server.service.runtime.TestRuntime;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
 import io.grpc.BindableService;
@@ -52,7 +52,7 @@ class GatewayFailuresIT {
         routes.on(
                 HttpMethod.POST,
                 "/v3/{+path}",
-                request -> gateway.read(request).start(new Anonymous()));
+                request -> gateway.read(request).start(new Anonymous(new ProcessRuntime())));
         var limits =
                 ClientPortLimits.defaults()
                         .withMemory(new ClientPortLimits.Memory(1 << 20, 1 << 20));
@@ -76,12 +76,7 @@ class GatewayFailuresIT {
                         .build();
     }
 
-    private record Anonymous() implements CallerContext {
-        @Override
-        public ServiceRuntime runtime() {
-            return new TestRuntime(System::nanoTime);
-        }
-
+    private record Anonymous(ServiceRuntime runtime) implements CallerContext {
         @Override
         public Principal principal() {
             return Principal.ANONYMOUS;

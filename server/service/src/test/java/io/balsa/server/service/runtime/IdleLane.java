@@ -3,7 +3,6 @@ package io.balsa.server.service.runtime;
 import io.balsa.raft.node.runtime.Lane;
 
 /// A lane that never runs, for tests that call its task themselves.
-
 public record IdleLane() implements Lane {
     @Override
     public void wake() {}

@@ -1,10 +1,10 @@
 package io.balsa.server.service.runtime;
 
 import io.balsa.raft.testkit.world.SimulatedTime;
-/// A scheduler whose time passes only when a test says so.
 
 import java.time.Duration;
 
+/// A scheduler whose time passes only when a test says so.
 public final class ManualScheduler implements Scheduler {
     private final SimulatedTime time = new SimulatedTime();
 

@@ -13,10 +13,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-/// Real threads and timers with a clock that a test chooses, for unit tests of one service.
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
+/// Real threads and timers with a clock that a test chooses, for unit tests of one service.
 public final class TestRuntime
         implements ServiceRuntime, Scheduler, ServiceRuntime.Cpus, AutoCloseable {
     private final LongSupplier clock;

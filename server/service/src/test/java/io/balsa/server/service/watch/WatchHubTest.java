@@ -8,7 +8,6 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
-import io.balsa.server.TestMembers;
 import io.balsa.server.service.runtime.IdleLane;
 import io.balsa.server.service.watch.WatchOptions.Filter;
 
@@ -65,10 +64,10 @@ class WatchHubTest {
 
         var otherClient = openForOtherOwner();
 
-        TestMembers.await(() -> {
+        for (var i = 0; i < 10 && !otherClient.refersTo(null); i++) {
             System.gc();
-            return otherClient.get() == null;
-        });
+        }
+        assertThat(otherClient.get()).isNull();
     }
 
     @Test
