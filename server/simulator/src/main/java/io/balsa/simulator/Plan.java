@@ -78,6 +78,33 @@ public record Plan(
         return incidents;
     }
 
+    Plan withSeed(long other) {
+        return new Plan(other, members, faultyNanos, workloads, incidents);
+    }
+
+    Plan withMembers(int count) {
+        return new Plan(seed, count, faultyNanos, workloads, incidents);
+    }
+
+    Plan withIncidents(List<Incident> others) {
+        return new Plan(seed, members, faultyNanos, workloads, others);
+    }
+
+    /// @param clients 0 leaves the workload out
+    Plan withClients(WorkloadKind kind, int clients) {
+        var changed = new TreeMap<>(workloads);
+        changed.put(kind, clients);
+        changed.remove(kind, 0);
+        return new Plan(seed, members, faultyNanos, changed, incidents);
+    }
+
+    @Override
+    public String toString() {
+        var kinds = incidents.stream().map(Incident::kind).toList();
+        return "Members: %d. Clients by workload: %s. Faults: %s."
+                .formatted(members, workloads, kinds.isEmpty() ? "none" : kinds);
+    }
+
     boolean has(FaultKind kind) {
         return incidents.stream().anyMatch(incident -> incident.kind() == kind);
     }

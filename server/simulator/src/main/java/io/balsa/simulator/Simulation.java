@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 public final class Simulation {
     /// Within what `raft.clock_drift_max` allows by default.
@@ -78,14 +79,22 @@ public final class Simulation {
         try (var world = new World(isNarrated)) {
             var simulation = new Simulation(plan, world);
             try {
+                if (isNarrated) {
+                    simulation.narrateCallsAndLeaders();
+                }
                 simulation.runAllPhases();
             } catch (RuntimeException | AssertionError failure) {
                 world.fail(failure);
             }
             world.coverage().add("simulated milliseconds", NANOSECONDS.toMillis(world.now()));
-            var digest = Fingerprint.mix(world.story().digest(), simulation.cluster.peerDigest());
+            var digest = Fingerprint.mix(world.now(), simulation.cluster.peerDigest());
             return new Report(
-                    plan, digest, world.coverage(), world.violation(), world.story().text());
+                    plan,
+                    digest,
+                    world.now(),
+                    world.coverage(),
+                    world.violation(),
+                    world.story().text());
         }
     }
 
@@ -97,6 +106,19 @@ public final class Simulation {
                         new Delay(10_000, random.nextLong(10_000, 3_000_000))),
                 CLOCK_DRIFT,
                 SEGMENT_BYTES);
+    }
+
+    private void narrateCallsAndLeaders() {
+        cluster.clientNetwork().observe(call -> new CallNarrator(cluster, call));
+        var last = new AtomicReference<>("");
+        world.afterEachEvent(() -> {
+            var leader = cluster.leader();
+            var line =
+                    leader == null ? last.get() : leader + " leads term " + leader.state().term();
+            if (!line.equals(last.getAndSet(line))) {
+                world.narrate(() -> line);
+            }
+        });
     }
 
     private void runAllPhases() {

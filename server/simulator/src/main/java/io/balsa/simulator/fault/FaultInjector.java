@@ -3,6 +3,7 @@ package io.balsa.simulator.fault;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.raft.core.FollowerProgress;
 import io.balsa.raft.testkit.simulation.FileCorruption;
 import io.balsa.raft.testkit.world.ProcessingDelays;
 import io.balsa.simulator.cluster.SimulatedCluster;
@@ -199,7 +200,34 @@ public final class FaultInjector {
         member.crash();
         member.narrate("loses its disk");
         member.disk().wipe();
-        return member::start;
+        return () -> {
+            member.start();
+            readmitWhenIsolated(member);
+        };
+    }
+
+    /// A leader isolates a member that has lost what it acknowledged, until an operator replaces
+    /// it. This operator lets it catch up under its old id instead, which is harder on the member.
+    private void readmitWhenIsolated(SimulatedMember member) {
+        var leader = cluster.leader();
+        var follower = leader == null ? null : leader.state().followers().get(member.id());
+        if (leader != null
+                && follower != null
+                && follower.progress().phase() == FollowerProgress.Phase.ISOLATED) {
+            member.narrate("is readmitted by the operator");
+            var running = leader.running();
+            running.process()
+                    .execute(() -> {
+                        var _ =
+                                running.member()
+                                        .node()
+                                        .membership()
+                                        .allowNextRevert(member.id(), true);
+                    });
+        }
+        if (!cluster.isHealthy()) {
+            world.time().after(MILLISECONDS.toNanos(300), () -> readmitWhenIsolated(member));
+        }
     }
 
     private Runnable corrupt(SimulatedMember member, SplittableRandom random) {

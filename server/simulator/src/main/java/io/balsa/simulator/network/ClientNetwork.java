@@ -96,6 +96,7 @@ public final class ClientNetwork {
     }
 
     List<CallObserver> observersOf(CallObserver.Start call) {
+        world.count("calls");
         var found = new ArrayList<CallObserver>(observers.size());
         for (var factory : observers) {
             var observer = factory.observe(call);

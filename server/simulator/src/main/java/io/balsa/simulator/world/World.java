@@ -21,6 +21,7 @@ public final class World implements AutoCloseable {
     private final Coverage coverage = new Coverage();
     private final Coroutines coroutines = new Coroutines(this::fail);
     private final Trace story;
+    private Runnable afterEachEvent = () -> {};
     private @Nullable Violation violation;
 
     /// @param isNarrated whether to keep the [#story] as text
@@ -91,6 +92,11 @@ public final class World implements AutoCloseable {
                 });
     }
 
+    /// Runs `observer` after every event from now on. It must change nothing.
+    public void afterEachEvent(Runnable observer) {
+        afterEachEvent = observer;
+    }
+
     /// Advances time.
     ///
     /// @throws Violation as soon as one was reported
@@ -112,6 +118,7 @@ public final class World implements AutoCloseable {
                 time.runUntil(deadline);
                 return condition.getAsBoolean();
             }
+            afterEachEvent.run();
         }
         throw violation;
     }

@@ -1,6 +1,7 @@
 package io.balsa.raft.testkit.simulation;
 
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Counts how often something happened. This shows whether the faults of a simulation have an
@@ -22,6 +23,11 @@ public final class Coverage {
 
     public long of(String what) {
         return counts.getOrDefault(what, 0L);
+    }
+
+    /// All counts, by name.
+    public SortedMap<String, Long> counts() {
+        return new TreeMap<>(counts);
     }
 
     /// One line for each.
