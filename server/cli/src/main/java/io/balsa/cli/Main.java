@@ -28,6 +28,7 @@ import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.migrate.MigrateCommand;
 import io.balsa.cli.serve.EtcdCommand;
 import io.balsa.cli.serve.ServeCommand;
+import io.balsa.cli.simulate.SimulateCommand;
 import io.balsa.cli.snapshot.SnapshotCommand;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
@@ -115,6 +116,7 @@ public final class Main {
                     Map.entry("role", RoleCommand.class),
                     Map.entry("status", StatusCommand.class),
                     Map.entry("bench", BenchCommand.class),
+                    Map.entry("simulate", SimulateCommand.class),
                     Map.entry("completion", CompletionCommand.class));
 
     private static final List<String> SERVING = List.of("serve", "etcd", "demo");

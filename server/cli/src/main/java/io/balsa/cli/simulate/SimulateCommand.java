@@ -1,0 +1,144 @@
+package io.balsa.cli.simulate;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.DurationConverter;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Logging;
+/// `balsa simulate`.
+import io.balsa.simulator.Campaign;
+import io.balsa.simulator.Plan;
+import io.balsa.simulator.Report;
+import io.balsa.simulator.Shrinker;
+import io.balsa.simulator.Simulation;
+import io.balsa.simulator.Story;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+
+@Command(
+        name = "simulate",
+        description = {
+            "Runs whole clusters with their clients in virtual time, under random faults, and checks the server's guarantees. It opens no port and writes no file.",
+            "One seed determines a run completely. A failing seed is shrunk and told as a story."
+        })
+public final class SimulateCommand implements Callable<Integer> {
+    private static final Duration DEFAULT_DURATION = Duration.ofSeconds(30);
+    private static final long RANDOM_SEED_MAX = 1_000_000_000_000L;
+    private static final int THREADS_MAX = 1_024;
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description =
+                    "The first seed; the only one, unless --seeds or --duration is given. Default: random.")
+    private @Nullable Long seed;
+
+    @Option(names = "--seeds", paramLabel = "COUNT", description = "Stop after this many seeds.")
+    private @Nullable Long seeds;
+
+    @Option(
+            names = "--duration",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description =
+                    "Stop after this much real time, such as 10m. Default: 30s, unless --seed or --seeds is given.")
+    private @Nullable Duration duration;
+
+    @Option(
+            names = "--threads",
+            paramLabel = "COUNT",
+            description = "Seeds to run at once. Default: one per CPU.")
+    private int threads = Runtime.getRuntime().availableProcessors();
+
+    @Option(names = "--story", description = "Print every event of --seed, without shrinking it.")
+    private boolean tellsStory;
+
+    @Override
+    public Integer call() throws CommandLineFailure, InterruptedException {
+        validate();
+        Logging.silence();
+        var first = seed != null ? seed : ThreadLocalRandom.current().nextLong(RANDOM_SEED_MAX);
+        var out = spec.commandLine().getOut();
+        if (tellsStory) {
+            var report = Simulation.narrate(Plan.of(first));
+            out.print(new Story(report).whole());
+            out.flush();
+            return report.violation() == null ? ExitCode.OK : ExitCode.FAILED;
+        }
+        var isOneSeed = seed != null && duration == null;
+        var campaign =
+                new Campaign(first, requireNonNullElse(seeds, isOneSeed ? 1 : Long.MAX_VALUE));
+        var progress = new ProgressLine(spec.commandLine().getErr(), campaign);
+        run(campaign, progress);
+        out.print(
+                new Summary(first, campaign.passed(), campaign.coverage(), progress.elapsed())
+                        .text());
+        out.flush();
+        var failure = campaign.failure();
+        if (failure != null) {
+            explain(failure, out);
+        }
+        return failure == null ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private void validate() throws CommandLineFailure {
+        if (threads < 1 || threads > THREADS_MAX) {
+            throw CommandLineFailure.usage("--threads must be from 1 to " + THREADS_MAX);
+        }
+        if (seeds != null && seeds < 1) {
+            throw CommandLineFailure.usage("--seeds must be at least 1");
+        }
+        if (duration != null && !duration.isPositive()) {
+            throw CommandLineFailure.usage("--duration must be longer than 0");
+        }
+        if (tellsStory && (seed == null || seeds != null || duration != null)) {
+            throw CommandLineFailure.usage(
+                    "--story tells one seed: give --seed, and neither --seeds nor --duration");
+        }
+    }
+
+    private void run(Campaign campaign, ProgressLine progress) throws InterruptedException {
+        var limit = duration == null && seed == null && seeds == null ? DEFAULT_DURATION : duration;
+        BooleanSupplier mayContinue =
+                () -> limit == null || progress.elapsed().compareTo(limit) < 0;
+        var workers = new ArrayList<CompletableFuture<Void>>();
+        for (var count = 0; count < threads; count++) {
+            workers.add(
+                    CompletableFuture.runAsync(
+                            () -> campaign.work(mayContinue), Thread.ofPlatform().daemon()::start));
+        }
+        progress.showUntil(CompletableFuture.allOf(workers.toArray(CompletableFuture<?>[]::new)));
+    }
+
+    private static void explain(Report failure, PrintWriter out) {
+        var failed = failure.plan().seed();
+        var violation = requireNonNull(failure.violation());
+        out.printf("%nSeed %d violates %s. Shrinking it…%n%n", failed, violation.property());
+        out.flush();
+        var shrunk = Shrinker.shrink(failure);
+        out.print(new Story(shrunk).brief());
+        var cause = requireNonNull(shrunk.violation()).getCause();
+        if (cause != null) {
+            cause.printStackTrace(out);
+        }
+        out.printf("%nTo reproduce it: balsa simulate --seed %d [--story]%n", failed);
+        out.flush();
+    }
+}

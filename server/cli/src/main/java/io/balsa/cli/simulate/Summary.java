@@ -1,0 +1,58 @@
+package io.balsa.cli.simulate;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.cli.terminal.Table;
+import io.balsa.raft.testkit.simulation.Coverage;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// What a campaign has injected and checked.
+
+record Summary(long firstSeed, long passed, Coverage coverage, Duration elapsed) {
+    private static final String FAULT = "fault ";
+
+    /// One line for a campaign that may still be running.
+    static String progress(long passed, Coverage coverage, Duration elapsed) {
+        var faults = section(coverage, FAULT).values().stream().mapToLong(Long::longValue).sum();
+        return String.format(
+                Locale.ROOT,
+                "%,d seeds passed, %,d faults, %,d calls, %,d s of virtual time in %,d s",
+                passed,
+                faults,
+                coverage.of("calls"),
+                MILLISECONDS.toSeconds(coverage.of("simulated milliseconds")),
+                elapsed.toSeconds());
+    }
+
+    String text() {
+        return String.join(
+                "\n",
+                table("fault", "injected", FAULT),
+                table("workload", "seeds", "workload "),
+                table("property", "seeds checked", "property "),
+                "From seed %d: %s.\n".formatted(firstSeed, progress(passed, coverage, elapsed)));
+    }
+
+    private String table(String name, String unit, String prefix) {
+        var table = new Table(name, unit);
+        section(coverage, prefix)
+                .forEach(
+                        (what, count) -> table.row(what, String.format(Locale.ROOT, "%,d", count)));
+        return table.text();
+    }
+
+    private static SortedMap<String, Long> section(Coverage coverage, String prefix) {
+        var section = new TreeMap<String, Long>();
+        coverage.counts()
+                .forEach((what, count) -> {
+                    if (what.startsWith(prefix)) {
+                        section.put(what.substring(prefix.length()), count);
+                    }
+                });
+        return section;
+    }
+}
