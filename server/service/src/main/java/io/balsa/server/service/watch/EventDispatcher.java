@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.random.RandomGenerator;
 
 /// Reads changes from the change log, and sends them to the watches of one owner.
 ///
@@ -41,6 +42,7 @@ final class EventDispatcher {
     private final EventEncoder encoder;
     private final long responseBytesMax;
     private final JobStack jobs;
+    private final RandomGenerator random;
     private final WatcherGroup upToDate;
     private final Queue<WatcherGroup> behind = new ArrayDeque<>();
     private final Queue<Watcher> waiting = new ArrayDeque<>();
@@ -51,12 +53,18 @@ final class EventDispatcher {
     private int groupsLeft;
 
     /// @param responseBytesMax a watch is cancelled if its events for one revision exceed this
-    EventDispatcher(KeyChangeLog log, EventEncoder encoder, long responseBytesMax, JobStack jobs) {
+    EventDispatcher(
+            KeyChangeLog log,
+            EventEncoder encoder,
+            long responseBytesMax,
+            JobStack jobs,
+            RandomGenerator random) {
         this.log = log;
         this.encoder = encoder;
         this.responseBytesMax = responseBytesMax;
         this.jobs = jobs;
-        this.upToDate = new WatcherGroup(log.lastRevision() + 1);
+        this.random = random;
+        this.upToDate = new WatcherGroup(log.lastRevision() + 1, random);
     }
 
     /// Adds a watch that is up to date.
@@ -155,8 +163,8 @@ final class EventDispatcher {
     /// Splits the waiting watches into a group that is near the end of the log and a group that is
     /// far behind, so that the former need not wait for the latter.
     private void regroup() {
-        var near = new WatcherGroup(upToDate.next);
-        var far = new WatcherGroup(upToDate.next);
+        var near = new WatcherGroup(upToDate.next, random);
+        var far = new WatcherGroup(upToDate.next, random);
         watchersLeft = Math.min(waiting.size(), GROUP_WATCHERS_MAX);
         jobs.start(
                 () -> assignNext(near, far),

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /// The owners that are waiting for changes. It reads the log once for all of them, so a change
 /// costs nothing for an owner that watches other keys.
@@ -23,15 +24,16 @@ final class IdleOwners {
 
     private final KeyChangeLog log;
     private final Consumer<WatchOwner> onChange;
-    private final RangeTree<Set<WatchOwner>> byKeys = new RangeTree<>();
+    private final RangeTree<Set<WatchOwner>> byKeys;
     private final Map<WatchOwner, KeyRange> keysOf = new HashMap<>();
 
     /// No idle owner has a change to send before this revision.
     private long next;
 
     /// @param onChange receives an owner that is no longer idle
-    IdleOwners(KeyChangeLog log, Consumer<WatchOwner> onChange) {
+    IdleOwners(KeyChangeLog log, RandomGenerator random, Consumer<WatchOwner> onChange) {
         this.log = log;
+        this.byKeys = new RangeTree<>(random);
         this.onChange = onChange;
     }
 

@@ -2,23 +2,24 @@ package io.balsa.server.service.watch;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /// The schedule of periodic progress notifications. Jitter spreads out streams that were opened
 /// together.
 final class ProgressSchedule {
     private final long intervalNanos;
-    private final SplittableRandom random = new SplittableRandom();
+    private final RandomGenerator random;
     private final TreeMap<Long, WatchStream> streams = new TreeMap<>();
     private final Map<WatchStream, Long> times = new HashMap<>();
 
-    ProgressSchedule(long intervalNanos) {
+    ProgressSchedule(long intervalNanos, RandomGenerator random) {
         this.intervalNanos = intervalNanos;
+        this.random = random;
     }
 
-    /// @param now from `System.nanoTime`
+    /// @param now from the hub's clock
     void add(WatchStream stream, long now) {
         var time = now + intervalNanos + random.nextLong(intervalNanos / 10 + 1);
         while (streams.putIfAbsent(time, stream) != null) {

@@ -5,9 +5,9 @@ import io.balsa.kv.store.model.KeyRange;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /// An interval tree: a map from ranges to values that finds a range containing a key in logarithmic
 /// time.
@@ -15,8 +15,13 @@ import java.util.function.Supplier;
 /// It is a treap, sorted by range start, then by range end. Each node stores the largest end in its
 /// subtree.
 final class RangeTree<V> {
-    private final SplittableRandom random = new SplittableRandom();
+    private final RandomGenerator random;
     private @Nullable Node<V> root;
+
+    /// @param random draws the priorities, which clients must not be able to predict
+    RangeTree(RandomGenerator random) {
+        this.random = random;
+    }
 
     record Entry<V>(KeyRange keys, V value) {}
 

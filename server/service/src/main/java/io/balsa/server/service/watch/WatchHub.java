@@ -18,12 +18,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 
 /// Delivers the changes of this member's store to all watches.
 ///
@@ -93,6 +95,7 @@ public final class WatchHub implements AutoCloseable {
     private volatile WatchStatistics statistics = WatchStatistics.NONE;
 
     // Only the hub's thread uses the fields below.
+    private final RandomGenerator random;
     private final WatchBudget budget;
     private final OwnerQueue queue;
     private final IdleOwners idle;
@@ -103,27 +106,33 @@ public final class WatchHub implements AutoCloseable {
     private long behind;
     private long events;
 
+    /// What the hub runs on.
+    ///
     /// @param clock like [Scheduler#nanoTime]
-    /// @param price see [OwnerQueue]
+    /// @param random need not be thread-safe
     /// @param lanes creates the hub's lane for its task
+    record Environment(
+            LongSupplier clock, RandomGenerator random, Function<Runnable, Lane> lanes) {}
+
+    /// @param price see [OwnerQueue]
     WatchHub(
             KeyChangeLog log,
             EventEncoder encoder,
             WatchLimits limits,
-            LongSupplier clock,
             int price,
-            Function<Runnable, Lane> lanes) {
+            Environment environment) {
         this.log = log;
         this.encoder = encoder;
         this.responseBytesMax = limits.responseBytesMax();
-        this.clock = clock;
+        this.clock = environment.clock;
+        this.random = environment.random;
         this.budget = new WatchBudget(limits);
         this.queue = new OwnerQueue(price, owner -> budget.hasOthersThan(owner.principal));
-        this.idle = new IdleOwners(log, owner -> queue.add(owner, clock.getAsLong()));
+        this.idle = new IdleOwners(log, random, owner -> queue.add(owner, clock.getAsLong()));
         this.encodings = new EncodingCache(encoder);
-        this.schedule = new ProgressSchedule(limits.progressIntervalNanos());
+        this.schedule = new ProgressSchedule(limits.progressIntervalNanos(), random);
         this.revisionBefore = log.lastRevision();
-        this.lane = lanes.apply(this::run);
+        this.lane = environment.lanes.apply(this::run);
     }
 
     /// Starts a hub, which becomes the only listener of the log.
@@ -131,14 +140,12 @@ public final class WatchHub implements AutoCloseable {
             KeyChangeLog log, EventEncoder encoder, WatchLimits limits, ServiceRuntime runtime) {
         var isSmall = runtime.cpus().count() <= SMALL_MACHINE_CPUS;
         var price = isSmall ? SMALL_MACHINE_PRICE : 1;
-        var hub =
-                new WatchHub(
-                        log,
-                        encoder,
-                        limits,
+        var environment =
+                new Environment(
                         runtime.scheduler()::nanoTime,
-                        price,
+                        new SplittableRandom(runtime.random().nextLong()),
                         task -> runtime.lane("watches", task));
+        var hub = new WatchHub(log, encoder, limits, price, environment);
         log.listen(hub::onChanges);
 
         return hub;
@@ -170,7 +177,7 @@ public final class WatchHub implements AutoCloseable {
     private WatchOwner retain(Object principal, @Nullable WatchOwner known) {
         var owner = known;
         if (owner == null) {
-            owner = new WatchOwner(principal, log, this::encode, responseBytesMax);
+            owner = new WatchOwner(principal, log, this::encode, responseBytesMax, random);
             queue.grantInitialCredit(owner, clock.getAsLong());
         }
         owner.streams++;

@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.random.RandomGenerator;
 
 /// The requests and watches of one principal, across all its streams.
 ///
@@ -49,9 +50,14 @@ final class WatchOwner {
     private int requestsLeft;
     private int streamsLeft;
 
-    WatchOwner(Object principal, KeyChangeLog log, EventEncoder encoder, long responseBytesMax) {
+    WatchOwner(
+            Object principal,
+            KeyChangeLog log,
+            EventEncoder encoder,
+            long responseBytesMax,
+            RandomGenerator random) {
         this.principal = principal;
-        this.dispatcher = new EventDispatcher(log, encoder, responseBytesMax, jobs);
+        this.dispatcher = new EventDispatcher(log, encoder, responseBytesMax, jobs, random);
     }
 
     /// Queues a request. May be called from any thread.

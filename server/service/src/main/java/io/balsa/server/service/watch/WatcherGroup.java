@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+import java.util.random.RandomGenerator;
 
 /// Watches of one owner that have reached the same revision, indexed by their keys.
 final class WatcherGroup {
@@ -14,11 +15,12 @@ final class WatcherGroup {
     long next;
 
     private final SequencedMap<Bytes, WatcherList> ofKeys = new LinkedHashMap<>();
-    private final RangeTree<WatcherList> ofRanges = new RangeTree<>();
+    private final RangeTree<WatcherList> ofRanges;
     private int size;
 
-    WatcherGroup(long next) {
+    WatcherGroup(long next, RandomGenerator random) {
         this.next = next;
+        this.ofRanges = new RangeTree<>(random);
     }
 
     boolean isEmpty() {

@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 
 class RangeTreeTest {
     private final SplittableRandom random = new SplittableRandom(5);
-    private final RangeTree<KeyRange> tree = new RangeTree<>();
+    private final RangeTree<KeyRange> tree = new RangeTree<>(new SplittableRandom(1));
     private final Set<KeyRange> all = new HashSet<>();
 
     /// Many ranges begin at the same key, many are inside each other, and some have no end.

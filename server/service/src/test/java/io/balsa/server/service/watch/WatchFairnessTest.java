@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 
 /// One owner must not delay another. Time is virtual: each step of the hub, and each check of a
@@ -28,9 +29,11 @@ class WatchFairnessTest {
                     changes.log(),
                     (_, _) -> encode(),
                     new WatchLimits(1 << 30, 200_000, 1 << 30, Long.MAX_VALUE / 2),
-                    () -> now += MICROSECOND,
                     4,
-                    _ -> new IdleLane());
+                    new WatchHub.Environment(
+                            () -> now += MICROSECOND,
+                            new SplittableRandom(1),
+                            _ -> new IdleLane()));
     private final RecordingClient honest = new RecordingClient();
     private final RecordingClient hostile = new RecordingClient();
     private final WatchStream attack = open(hostile, "hostile");

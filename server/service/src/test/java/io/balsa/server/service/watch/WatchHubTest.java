@@ -43,9 +43,11 @@ class WatchHubTest {
                 log,
                 (_, _) -> new byte[0],
                 limits,
-                () -> now.addAndGet(stepNanos),
                 1,
-                _ -> new IdleLane());
+                new WatchHub.Environment(
+                        () -> now.addAndGet(stepNanos),
+                        new SplittableRandom(1),
+                        _ -> new IdleLane()));
     }
 
     private WeakReference<WatchClient> openForOtherOwner() {
