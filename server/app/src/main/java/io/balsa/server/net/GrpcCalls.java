@@ -1,7 +1,6 @@
 package io.balsa.server.net;
 
 import io.balsa.server.service.request.Credentials;
-/// What a gRPC call says about its client and its connection.
 import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -12,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.Executor;
 
+/// What a gRPC call says about its client and its connection.
 public final class GrpcCalls {
     /// The memory of the current call.
     public static final Context.Key<RequestMemory> MEMORY =

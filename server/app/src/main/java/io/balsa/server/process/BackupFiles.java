@@ -6,9 +6,9 @@ import io.balsa.server.service.backup.BackupStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-/// Stores backups in a directory, which is created if necessary.
 import java.util.List;
 
+/// Stores backups in a directory, which is created if necessary.
 public record BackupFiles(Path directory) implements BackupStorage {
     @Override
     public List<String> list() throws IOException {

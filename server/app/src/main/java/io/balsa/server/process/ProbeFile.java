@@ -3,7 +3,6 @@ package io.balsa.server.process;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
-/// The file in a data directory that health checks write to.
 
 import io.balsa.server.service.health.DiskProbe;
 
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+/// The file in a data directory that health checks write to.
 public record ProbeFile(Path directory) implements DiskProbe.Target {
     @Override
     public void write() throws IOException {

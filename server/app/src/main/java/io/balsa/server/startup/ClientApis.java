@@ -42,7 +42,6 @@ import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
-/// The gRPC services and HTTP routes of a member, without the port that serves them.
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +51,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+/// The gRPC services and HTTP routes of a member, without the port that serves them.
 public final class ClientApis implements AutoCloseable {
     /// What etcd adds to the maximum request size to get the size of a watch fragment.
     private static final int FRAGMENT_MARGIN_BYTES = 512 << 10;

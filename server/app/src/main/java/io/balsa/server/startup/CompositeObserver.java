@@ -11,7 +11,6 @@ import io.balsa.raft.node.metrics.SnapshotMerge;
 import java.util.List;
 
 /// Combines two observers.
-
 public record CompositeObserver(Observer one, Observer other) implements Observer {
     @Override
     public void onEvent(Event event) {

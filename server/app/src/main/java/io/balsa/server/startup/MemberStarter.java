@@ -9,10 +9,10 @@ import io.balsa.raft.transport.TransportTiming;
 import io.balsa.server.api.etcd.WatchResponses;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.member.Member;
-/// Starts a [Member] as its configuration says, on real or simulated hardware.
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.MemberSettings;
 
+/// Starts a [Member] as its configuration says, on real or simulated hardware.
 public record MemberStarter(ServerConfig config) {
     /// @param replica an empty store
     /// @throws java.io.UncheckedIOException if the log or the snapshot cannot be used

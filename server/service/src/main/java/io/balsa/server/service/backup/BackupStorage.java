@@ -1,11 +1,11 @@
 package io.balsa.server.service.backup;
 
 import io.balsa.raft.log.disk.FileDisk;
-/// The directory that scheduled backups are saved in. Its methods may block.
 
 import java.io.IOException;
 import java.util.List;
 
+/// The directory that scheduled backups are saved in. Its methods may block.
 public interface BackupStorage {
     /// The names of its files; none if it does not exist yet.
     List<String> list() throws IOException;

@@ -25,13 +25,6 @@ import io.balsa.server.service.health.ApplyProbe;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.health.Readiness;
 import io.balsa.server.service.lease.Leases;
-/// One member without its ports: the Raft node, the store and all services. Thread-safe.
-///
-/// **Life cycle.** [#start] it, open its ports, then call [#onListening]. To shut it down:
-///
-/// 1. [#transferLeadership], while requests are still forwarded to the next leader.
-/// 2. [#endStreams], so that clients move to other members and the ports can drain.
-/// 3. Close the ports, then [#close] the member, and then its runtime.
 import io.balsa.server.service.lock.Locks;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.pipeline.AccessControl;
@@ -58,6 +51,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
+/// One member without its ports: the Raft node, the store and all services. Thread-safe.
+///
+/// **Life cycle.** [#start] it, open its ports, then call [#onListening]. To shut it down:
+///
+/// 1. [#transferLeadership], while requests are still forwarded to the next leader.
+/// 2. [#endStreams], so that clients move to other members and the ports can drain.
+/// 3. Close the ports, then [#close] the member, and then its runtime.
 public final class Member implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
 

@@ -7,10 +7,6 @@ import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.WriteTracer;
-/// What the services of a member run on, apart from its Raft node. The simulator replaces it.
-///
-/// @param cluster the cluster id
-/// @param adminToken whether a token is the admin token; null if there is none
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +14,10 @@ import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
+/// What the services of a member run on, apart from its Raft node. The simulator replaces it.
+///
+/// @param cluster the cluster id
+/// @param adminToken whether a token is the admin token; null if there is none
 public record MemberEnvironment(
         long cluster,
         ServiceRuntime runtime,

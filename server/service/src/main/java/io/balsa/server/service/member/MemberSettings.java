@@ -3,6 +3,10 @@ package io.balsa.server.service.member;
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
+import io.balsa.server.service.watch.WatchLimits;
+
+import org.jspecify.annotations.Nullable;
+
 /// What an operator decides about the services of one member. Members of a cluster may differ.
 ///
 /// @param requests the size limits of requests
@@ -10,10 +14,6 @@ import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 /// @param deletionBytesMax how much one command may delete; `Long.MAX_VALUE` for no limit
 /// @param backups null for no scheduled backups
 /// @param transferNanos how long a shutdown waits for a leadership transfer; 0 for no transfer
-import io.balsa.server.service.watch.WatchLimits;
-
-import org.jspecify.annotations.Nullable;
-
 public record MemberSettings(
         KvLimits requests,
         WatchLimits watches,

@@ -6,7 +6,6 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 
 /// `grpc.health.v1`, which reports the periodic check of [Readiness].
-
 public final class GrpcHealth {
     private GrpcHealth() {}
 
