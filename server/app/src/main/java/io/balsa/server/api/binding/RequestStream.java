@@ -136,7 +136,7 @@ final class RequestStream<Q, A> implements StreamObserver<EncodedRequest<Q>> {
 
     private void send(Waiting<A> next) {
         try {
-            client.onNext(next.result().join());
+            client.onNext(next.result().getNow(null));
         } catch (RuntimeException failure) {
             end();
             client.onError(errors.apply(failure));
