@@ -1,7 +1,6 @@
 package io.balsa.simulator;
 
 import com.google.protobuf.Message;
-/// Adds one gRPC call to the story: what the client sends, and what it is told.
 import com.google.protobuf.TextFormat;
 
 import io.balsa.simulator.cluster.SimulatedCluster;
@@ -12,6 +11,7 @@ import io.grpc.Status;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
+/// Adds one gRPC call to the story: what the client sends, and what it is told.
 final class CallNarrator implements CallObserver {
     /// What the lines about calls begin with, which sets them apart from the faults.
     static final String INDENT = "    ";

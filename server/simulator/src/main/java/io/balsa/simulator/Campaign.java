@@ -5,9 +5,9 @@ import io.balsa.raft.testkit.simulation.Coverage;
 import org.jspecify.annotations.Nullable;
 
 import java.util.OptionalLong;
-/// Runs consecutive seeds on several threads, until one fails or there were enough.
 import java.util.function.BooleanSupplier;
 
+/// Runs consecutive seeds on several threads, until one fails or there were enough.
 public final class Campaign {
     private final long firstSeed;
     private final long seedsMax;

@@ -23,7 +23,6 @@ import java.util.TreeMap;
 /// @param members the number of initial members
 /// @param faultyNanos the duration of the first phase, after which the faults end
 /// @param workloads the number of clients of each workload
-
 public record Plan(
         long seed,
         int members,

@@ -1,16 +1,16 @@
 package io.balsa.simulator;
 
 import io.balsa.raft.testkit.checker.Violation;
+import io.balsa.raft.testkit.simulation.Coverage;
+
+import org.jspecify.annotations.Nullable;
+
 /// The result of one simulation.
 ///
 /// @param digest equal for two runs only if the same things happened at the same times
 /// @param endNanos the virtual time at which the run ended
 /// @param violation null if all properties held
 /// @param story what happened, one line per event; empty unless it was requested
-import io.balsa.raft.testkit.simulation.Coverage;
-
-import org.jspecify.annotations.Nullable;
-
 public record Report(
         Plan plan,
         long digest,

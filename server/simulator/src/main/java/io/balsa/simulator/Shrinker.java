@@ -1,16 +1,16 @@
 package io.balsa.simulator;
 
 import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayList;
+import java.util.stream.Stream;
+
 /// Reduces a failing plan to a smaller one that violates the same property.
 ///
 /// It removes faults, workloads and clients for as long as the violation remains, faults in halves
 /// first (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002). Any
 /// removal shifts the timing of the whole run, so each candidate gets several timings. The result
 /// depends only on the failing plan.
-
-import java.util.ArrayList;
-import java.util.stream.Stream;
-
 public final class Shrinker {
     private static final int TIMINGS = 6;
     private static final int RUNS_MAX = 600;

@@ -18,8 +18,6 @@ import io.balsa.simulator.property.Property;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.simulator.world.World;
-/// Runs one [Plan]: real members and clients under faults, then without faults until every client
-/// is served, then the final checks. The same plan always gives exactly the same run.
 
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +25,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
+/// Runs one [Plan]: real members and clients under faults, then without faults until every client
+/// is served, then the final checks. The same plan always gives exactly the same run.
 public final class Simulation {
     /// Within what `raft.clock_drift_max` allows by default.
     private static final double CLOCK_DRIFT = 0.004;

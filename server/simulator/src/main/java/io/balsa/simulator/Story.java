@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Tells a narrated run in words.
-
 public record Story(Report report) {
     /// How many of the last lines about calls the short version keeps.
     private static final int CALL_LINES = 24;

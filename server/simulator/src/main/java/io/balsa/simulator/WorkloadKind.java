@@ -2,11 +2,11 @@ package io.balsa.simulator;
 
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
-/// The workloads that a seed chooses from.
 import io.balsa.simulator.workload.keys.KeysWorkload;
 
 import java.util.function.Function;
 
+/// The workloads that a seed chooses from.
 public enum WorkloadKind {
     /// Puts, ranges, deletes and transactions.
     KEYS(KeysWorkload::new),

@@ -4,13 +4,13 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.cli.terminal.Terminal;
 import io.balsa.simulator.Campaign;
-/// Shows how far a campaign has come: in place on a terminal, otherwise on a new line now and then.
 
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
+/// Shows how far a campaign has come: in place on a terminal, otherwise on a new line now and then.
 final class ProgressLine {
     private static final String START_OF_LINE = "\r\033[K";
     private static final long IN_PLACE_MILLIS = 500;

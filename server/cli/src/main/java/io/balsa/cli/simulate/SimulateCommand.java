@@ -7,7 +7,6 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;
-/// `balsa simulate`.
 import io.balsa.simulator.Campaign;
 import io.balsa.simulator.Plan;
 import io.balsa.simulator.Report;
@@ -30,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
+/// `balsa simulate`.
 @Command(
         name = "simulate",
         description = {

@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// What a campaign has injected and checked.
-
 record Summary(long firstSeed, long passed, Coverage coverage, Duration elapsed) {
     private static final String FAULT = "fault ";
 

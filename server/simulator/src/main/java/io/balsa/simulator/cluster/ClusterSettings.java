@@ -13,7 +13,6 @@ import java.util.TreeMap;
 /// @param hasLeaseReads whether leaders serve reads from a lease, which needs equal timeouts and
 ///   good clocks
 /// @param overrides settings that workloads need on all members. They add them before the start
-
 public record ClusterSettings(
         long seed, int size, int lastId, boolean hasLeaseReads, Map<String, String> overrides) {
     /// The shortest and the longest election timeout that any member may have.

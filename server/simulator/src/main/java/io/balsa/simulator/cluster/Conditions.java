@@ -7,7 +7,6 @@ import io.balsa.raft.testkit.world.ProcessingDelays;
 ///
 /// @param clockDrift the largest deviation of a clock's rate, as a fraction
 /// @param segmentBytes the size of log segments, which is below what a configuration allows
-
 public record Conditions(
         Delay network, ProcessingDelays processing, double clockDrift, int segmentBytes) {
     /// A local network, fast disks and exact clocks.

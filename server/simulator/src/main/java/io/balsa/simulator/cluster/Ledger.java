@@ -9,10 +9,6 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
-/// What the cluster has really done: every command, from the instant at which the first member
-/// applied it. Properties compare what clients were told with this.
-///
-/// It applies the commands to a store of its own, and never forgets a revision.
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
@@ -27,6 +23,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
+/// What the cluster has really done: every command, from the instant at which the first member
+/// applied it. Properties compare what clients were told with this.
+///
+/// It applies the commands to a store of its own, and never forgets a revision.
 public final class Ledger {
     private final World world;
     private final KvStore store = new KvStore();

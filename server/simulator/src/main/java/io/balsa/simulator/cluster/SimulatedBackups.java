@@ -2,7 +2,6 @@ package io.balsa.simulator.cluster;
 
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.testkit.world.SimulatedDisk;
-/// A member's backup directory, on a disk that loses power with the member.
 import io.balsa.server.service.backup.BackupStorage;
 
 import java.io.ByteArrayOutputStream;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
+/// A member's backup directory, on a disk that loses power with the member.
 public record SimulatedBackups(SimulatedDisk disk) implements BackupStorage {
     @Override
     public List<String> list() throws IOException {

@@ -18,14 +18,14 @@ import io.grpc.Metadata;
 import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger.Level;
-/// A client process on a machine of its own. It calls members with plain gRPC, or with the real
-/// Java client.
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
+/// A client process on a machine of its own. It calls members with plain gRPC, or with the real
+/// Java client.
 public final class SimulatedClient implements ClientRuntime {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);

@@ -1,7 +1,6 @@
 package io.balsa.simulator.cluster;
 
 import io.balsa.raft.core.Role;
-/// The members of one cluster, their clients, and the networks between them.
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.SimulatedNetwork;
 import io.balsa.raft.testkit.world.Trace;
@@ -21,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
+/// The members of one cluster, their clients, and the networks between them.
 public final class SimulatedCluster {
     private final World world;
     private final SplittableRandom random;

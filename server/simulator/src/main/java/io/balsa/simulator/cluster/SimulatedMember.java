@@ -1,7 +1,6 @@
 package io.balsa.simulator.cluster;
 
 import static java.util.Objects.requireNonNull;
-/// One member through all its restarts: the real services and APIs on a simulated machine.
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
@@ -46,6 +45,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
+/// One member through all its restarts: the real services and APIs on a simulated machine.
 public final class SimulatedMember {
     /// Hashing is not what the simulation tests.
     private static final Passwords.Cost PASSWORD_COST = new Passwords.Cost(8, 1);

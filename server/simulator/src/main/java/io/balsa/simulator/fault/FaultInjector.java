@@ -11,7 +11,6 @@ import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.simulator.network.Connection;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
-/// Injects faults into a cluster, and into its leader more often than into other members.
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
+/// Injects faults into a cluster, and into its leader more often than into other members.
 public final class FaultInjector {
     private static final int SLOWER_DISK = 100;
     private static final long JUMP_NANOS_MAX = SECONDS.toNanos(600);

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 /// The faults of the network between members. Each method returns the repair, which leaves the
 /// other faults in place.
-
 final class Partitions {
     private final SimulatedCluster cluster;
     private final List<Cut> cuts = new ArrayList<>();

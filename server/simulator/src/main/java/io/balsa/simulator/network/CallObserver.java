@@ -2,10 +2,10 @@ package io.balsa.simulator.network;
 
 import io.grpc.Metadata;
 import io.grpc.Status;
-/// Sees one gRPC call from outside. Messages are the protobuf objects of the client.
 
 import org.jspecify.annotations.Nullable;
 
+/// Sees one gRPC call from outside. Messages are the protobuf objects of the client.
 public interface CallObserver {
     /// The client has sent a request.
     default void onRequest(Object request) {}

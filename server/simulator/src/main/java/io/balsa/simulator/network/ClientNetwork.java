@@ -3,7 +3,6 @@ package io.balsa.simulator.network;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
-/// The client ports of the members, and the connections to them.
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
+/// The client ports of the members, and the connections to them.
 public final class ClientNetwork {
     /// HTTP/2's initial flow control window.
     private static final int WINDOW_BYTES = 65_535;

@@ -11,7 +11,6 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.SecurityLevel;
 import io.grpc.Status;
-/// A call as its client sees it. Responses wait until the client requests them.
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 
+/// A call as its client sees it. Responses wait until the client requests them.
 final class ClientSide<Q, A> extends ClientCall<Q, A> {
     private static final Status REFUSED =
             Status.UNAVAILABLE

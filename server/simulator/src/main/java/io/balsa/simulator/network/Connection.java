@@ -5,9 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
-/// A TCP connection from a client to one process of a member.
 import java.util.concurrent.Executor;
 
+/// A TCP connection from a client to one process of a member.
 public final class Connection {
     private final Caller caller;
     private final InetSocketAddress from;

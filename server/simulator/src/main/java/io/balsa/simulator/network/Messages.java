@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /// Converts between gRPC's streams and the bytes that cross the network.
-
 final class Messages {
     private Messages() {}
 

@@ -3,7 +3,6 @@ package io.balsa.simulator.network;
 import io.balsa.simulator.world.SimulatedProcess;
 
 /// One direction of a [Connection]. Messages take time, and arrive in order.
-
 final class Pipe {
     private final ClientNetwork network;
     private final SimulatedProcess sender;

@@ -8,11 +8,11 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
-/// A call as the member sees it. Its listener runs on the event loop of the connection.
 
 import java.util.ArrayDeque;
 import java.util.Queue;
 
+/// A call as the member sees it. Its listener runs on the event loop of the connection.
 final class ServerSide<Q, A> extends ServerCall<Q, A> {
     private final ClientNetwork network;
     private final Connection connection;

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// A gRPC channel to one client port. It connects for a call if it has no connection.
-
 public final class SimulatedChannel extends ManagedChannel {
     private final ClientNetwork network;
     private final Caller caller;

@@ -6,10 +6,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.simulator.cluster.SimulatedClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedMember;
-/// Once all clients have left, no member holds anything on their behalf.
 
 import java.util.Map;
 
+/// Once all clients have left, no member holds anything on their behalf.
 public record BudgetsReturnToZero(SimulatedCluster cluster) implements Property {
     /// Requests of clients that have left may first have to time out.
     private static final long TIMEOUT_NANOS = SECONDS.toNanos(30);

@@ -7,9 +7,9 @@ import io.balsa.simulator.cluster.SimulatedCluster;
 
 import java.util.List;
 import java.util.function.Supplier;
-/// After the faults end, the cluster recovers, and every request and every waiter is served.
 import java.util.stream.Collectors;
 
+/// After the faults end, the cluster recovers, and every request and every waiter is served.
 public record EveryoneIsServed(SimulatedCluster cluster) {
     private static final long TIMEOUT_NANOS = SECONDS.toNanos(120);
     private static final long STEP_NANOS = MILLISECONDS.toNanos(25);

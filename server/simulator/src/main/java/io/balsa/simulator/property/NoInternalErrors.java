@@ -5,7 +5,6 @@ import io.balsa.simulator.network.CallObserver;
 import io.grpc.Status;
 
 /// No call ends with the status of a bug, and no member's store diverges from another's.
-
 public record NoInternalErrors(SimulatedCluster cluster) implements Property {
     /// Starts observing the calls of a cluster.
     public static NoInternalErrors of(SimulatedCluster cluster) {

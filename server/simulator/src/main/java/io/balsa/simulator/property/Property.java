@@ -4,7 +4,6 @@ import io.balsa.simulator.world.World;
 
 /// A guarantee of the server. It observes a run, and reports a violation to the [World] under the
 /// name of its class.
-
 public interface Property {
     /// The run is over: the faults have ended, and the workloads have finished.
     default void check() {}

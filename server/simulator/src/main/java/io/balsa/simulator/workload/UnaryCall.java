@@ -8,10 +8,10 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-/// One attempt of a unary gRPC call.
 
 import org.jspecify.annotations.Nullable;
 
+/// One attempt of a unary gRPC call.
 public record UnaryCall(
         SimulatedClient client, String address, Metadata headers, long timeoutNanos) {
     /// Longer than an election, and shorter than a member's own timeout.

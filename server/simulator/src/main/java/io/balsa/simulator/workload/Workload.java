@@ -6,7 +6,6 @@ import java.util.List;
 ///
 /// A workload keeps to a key prefix of its own. It must tolerate whatever the others do to the
 /// whole cluster: compaction, alarms, changes of the membership, and authentication.
-
 public interface Workload {
     /// The members are starting, and faults may begin at any time.
     void start();

@@ -3,12 +3,6 @@ package io.balsa.simulator.workload;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.client.AdminToken;
-/// What a [Workload] is given.
-///
-/// @param random the workload's own, so that it behaves alike when other workloads are left out
-/// @param clients how many clients it should have, at least 1
-/// @param settings the settings of a member, by id; the same again for the same id
-/// @param properties receives the properties that it wants checked
 import io.balsa.client.ClientOptions;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.simulator.cluster.ClusterSettings;
@@ -26,6 +20,12 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
+/// What a [Workload] is given.
+///
+/// @param random the workload's own, so that it behaves alike when other workloads are left out
+/// @param clients how many clients it should have, at least 1
+/// @param settings the settings of a member, by id; the same again for the same id
+/// @param properties receives the properties that it wants checked
 public record WorkloadContext(
         SimulatedCluster cluster,
         RandomGenerator random,

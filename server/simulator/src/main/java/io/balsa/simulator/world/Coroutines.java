@@ -4,16 +4,16 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
-/// Runs tasks that may block, without giving up determinism.
-///
-/// Each task has a virtual thread, but only one thread of a world runs at a time: whichever thread
-/// starts or resumes a task waits until that task has finished or blocked again.
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
+/// Runs tasks that may block, without giving up determinism.
+///
+/// Each task has a virtual thread, but only one thread of a world runs at a time: whichever thread
+/// starts or resumes a task waits until that task has finished or blocked again.
 final class Coroutines implements AutoCloseable {
     private final Consumer<Throwable> onFailure;
     private final SequencedSet<Coroutine> blocked = new LinkedHashSet<>();

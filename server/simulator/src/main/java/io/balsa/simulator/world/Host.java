@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.SplittableRandom;
 
 /// A simulated machine with its clocks and its disk, which outlive its processes.
-
 public final class Host {
     /// The time of day at which every simulation begins.
     private static final Instant EPOCH = Instant.parse("2030-01-01T00:00:00Z");

@@ -9,12 +9,12 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.SplittableRandom;
-/// A process on a [Host]. Its tasks run after random delays, not while it is paused, and never
-/// after it has crashed.
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
+/// A process on a [Host]. Its tasks run after random delays, not while it is paused, and never
+/// after it has crashed.
 public final class SimulatedProcess implements ServiceRuntime, Scheduler {
     private static final Cpus CPUS = new TwoIdleCpus();
 

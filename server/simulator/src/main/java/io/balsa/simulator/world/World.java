@@ -1,9 +1,6 @@
 package io.balsa.simulator.world;
 
 import io.balsa.raft.testkit.checker.Violation;
-/// The virtual time of one simulation, and the record of what happened in it.
-///
-/// Everything in a world runs on one logical thread, in an order that depends only on the seed.
 import io.balsa.raft.testkit.simulation.Coverage;
 import io.balsa.raft.testkit.world.SimulatedTime;
 import io.balsa.raft.testkit.world.Trace;
@@ -16,6 +13,9 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+/// The virtual time of one simulation, and the record of what happened in it.
+///
+/// Everything in a world runs on one logical thread, in an order that depends only on the seed.
 public final class World implements AutoCloseable {
     private final SimulatedTime time = new SimulatedTime();
     private final Coverage coverage = new Coverage();

@@ -1,9 +1,9 @@
 package io.balsa.verification.mutation;
 
 import java.util.TreeMap;
-/// Plants a bug in the source of the server or the client, and lets the simulation search for it.
 import java.util.function.LongFunction;
 
+/// Plants a bug in the source of the server or the client, and lets the simulation search for it.
 final class ServerBugs {
     private ServerBugs() {}
 

@@ -1,11 +1,11 @@
 package io.balsa.verification.server;
 
 import io.balsa.simulator.WorkloadKind;
-/// What must occur in the seeds of a build, because a check that nothing challenges always passes.
 import io.balsa.simulator.fault.FaultKind;
 
 import java.util.stream.Stream;
 
+/// What must occur in the seeds of a build, because a check that nothing challenges always passes.
 final class RequiredSituations {
     /// One per line, by workload.
     private static final String OF_WORKLOADS =

@@ -8,10 +8,10 @@ import io.balsa.simulator.Shrinker;
 import io.balsa.simulator.Simulation;
 import io.balsa.simulator.Story;
 import io.balsa.verification.mutation.ServerSeeds;
-/// The seeds of the whole server that every build runs. `balsa simulate` runs more.
 
 import org.junit.jupiter.api.Test;
 
+/// The seeds of the whole server that every build runs. `balsa simulate` runs more.
 class ServerSimulationTest {
     @Test
     void allPropertiesHoldInTheSituationsThatMatter() {

@@ -5,12 +5,12 @@ import com.google.protobuf.ByteString;
 import io.balsa.simulator.cluster.SimulatedClient;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
-/// Puts keys.
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 
 import java.util.List;
 
+/// Puts keys.
 public final class KeysWorkload implements Workload {
     private final WorkloadContext context;
     private boolean isFinishing;
