@@ -32,14 +32,25 @@ import java.util.stream.LongStream;
 /// fixture: in a blocking stub, in [#await], in [#advance] or in a [StreamReader]. Any other way of
 /// waiting would hang. The seed is fixed, so a test does the same in every run.
 public final class VirtualMembers implements AfterEachCallback {
-    private static final long SEED = 1;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
     private final World world = new World(false);
-    private final SimulatedCluster cluster =
-            new SimulatedCluster(world, new SplittableRandom(SEED), Conditions.IDEAL);
-    private final SimulatedClient client = cluster.newClient("the test");
+    private final SimulatedCluster cluster;
+    private final SimulatedClient client;
+
+    /// Null unless the test uses HTTP, because its meters are slow to create.
+    private VirtualHttpClient http;
+
+    public VirtualMembers() {
+        this(1);
+    }
+
+    /// For a further cluster of the same test, which must not draw the same random numbers.
+    public VirtualMembers(long seed) {
+        cluster = new SimulatedCluster(world, new SplittableRandom(seed), Conditions.IDEAL);
+        client = cluster.newClient("the test");
+    }
 
     // ---- Clusters ----
 
@@ -69,7 +80,7 @@ public final class VirtualMembers implements AfterEachCallback {
     /// last, because it bootstraps the cluster and is elected immediately if the others are
     /// running.
     public List<SimulatedMember> startAll(List<Map<String, String>> settings) {
-        var members = settings.stream().map(cluster::add).toList();
+        var members = settings.stream().map(this::add).toList();
         members.reversed().forEach(SimulatedMember::start);
         members.forEach(this::awaitLeader);
         await(() -> members.stream().anyMatch(member -> member.state().allVotersProven()));
@@ -120,8 +131,17 @@ public final class VirtualMembers implements AfterEachCallback {
 
     /// Starts a member with an empty disk and only these settings.
     public SimulatedMember start(Map<String, String> settings) {
-        var member = cluster.add(settings);
+        var member = add(settings);
         member.start();
+        return member;
+    }
+
+    /// Adds a member with an empty disk and only these settings, but does not start it.
+    public SimulatedMember add(Map<String, String> settings) {
+        var member = cluster.add(settings);
+        if (http != null) {
+            http.measure(member);
+        }
         return member;
     }
 
@@ -167,6 +187,15 @@ public final class VirtualMembers implements AfterEachCallback {
                 client.caller(),
                 member.address(),
                 List.of(new BlockingCalls(this)));
+    }
+
+    /// The HTTP client. It can call only the members that are added after its first use, so keep it
+    /// in a field.
+    public VirtualHttpClient http() {
+        if (http == null) {
+            http = new VirtualHttpClient(this);
+        }
+        return http;
     }
 
     /// A deadline in virtual time, for a stub's `withDeadline`.
@@ -249,6 +278,9 @@ public final class VirtualMembers implements AfterEachCallback {
 
     @Override
     public void afterEach(ExtensionContext context) {
+        if (http != null) {
+            http.close();
+        }
         world.close();
         var violation = world.violation();
         if (violation != null && context.getExecutionException().isEmpty()) {
