@@ -51,6 +51,7 @@ nav:
       - docs/internals/README.md
       - ARCHITECTURE.md
       - docs/internals/testing.md
+      - docs/internals/simulation.md
       - docs/internals/log-format.md
       - docs/internals/snapshot-format.md
       - docs/internals/peer-tcp.md

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the tests that are too long for `mvn verify`, one suite after the other, and prints a summary.
 #
-#   scripts/nightly.sh [SUITE ...]    all suites by default; takes about two hours on two cores
+#   scripts/nightly.sh [SUITE ...]    all suites by default, which takes hours
 #   scripts/nightly.sh --list
 #
 # A suite that lacks a program or a privilege is skipped, with the reason. Logs are in target/nightly.
@@ -17,6 +17,7 @@ slow-tests      |                  | maven verify --fail-at-end -Dgroups=nightly
 documents       |                  | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
 chaos           | root ip nft go   | chaos -Dchaos.seconds=300 -Dchaos.members=5 -Dchaos.seed=$RANDOM
 simulation      |                  | tests tests/simulation SoakTest -Psoak -Dsim.seeds=10000
+server-seeds    |                  | ./balsa simulate --seeds 20000
 exhaustive      |                  | tests tests/simulation ExhaustiveSoakTest -Psoak -Dcheck.bounds=3,3,1,1,0,false,false,PROPOSALS_ONLY
 mutants         |                  | tests tests/simulation MutantsTest -Pmutants -Dmutants.every=20
 fuzz            |                  | tests server/app Mutated*Test -Dmutations.seconds=30
