@@ -33,7 +33,8 @@ import java.util.function.BooleanSupplier;
 @Command(
         name = "simulate",
         description = {
-            "Runs whole clusters with their clients in virtual time, under random faults, and checks the server's guarantees. It opens no port and writes no file.",
+            "Runs whole clusters with their clients in virtual time, under random faults, and"
+                    + " checks the server's guarantees. It opens no port and writes no file.",
             "One seed determines a run completely. A failing seed is shrunk and told as a story."
         })
 public final class SimulateCommand implements Callable<Integer> {
@@ -47,7 +48,8 @@ public final class SimulateCommand implements Callable<Integer> {
             names = "--seed",
             paramLabel = "N",
             description =
-                    "The first seed; the only one, unless --seeds or --duration is given. Default: random.")
+                    "The first seed; the only one, unless --seeds or --duration is given."
+                            + " Default: random.")
     private @Nullable Long seed;
 
     @Option(names = "--seeds", paramLabel = "COUNT", description = "Stop after this many seeds.")
@@ -58,7 +60,8 @@ public final class SimulateCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             description =
-                    "Stop after this much real time, such as 10m. Default: 30s, unless --seed or --seeds is given.")
+                    "Stop after this much real time, such as 10m. Default: 30s,"
+                            + " unless --seed or --seeds is given.")
     private @Nullable Duration duration;
 
     @Option(

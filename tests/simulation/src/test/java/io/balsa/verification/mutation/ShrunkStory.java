@@ -1,0 +1,30 @@
+package io.balsa.verification.mutation;
+
+import io.balsa.simulator.Plan;
+import io.balsa.simulator.Shrinker;
+import io.balsa.simulator.Simulation;
+/// Shrinks the first failing seed from a given one on, with the copy of Balsa that this class was
+/// loaded with. Returns the original plan, and then the story of the shrunk one.
+import io.balsa.simulator.Story;
+
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+
+public final class ShrunkStory implements LongFunction<String> {
+    private static final int FAULTS_MIN = 3;
+
+    @Override
+    public String apply(long firstSeed) {
+        var failure =
+                LongStream.range(firstSeed, firstSeed + ServerSeeds.IN_A_BUILD)
+                        .mapToObj(Plan::of)
+                        .filter(plan ->
+                                plan.incidents().size() >= FAULTS_MIN
+                                        && plan.workloads().size() > 1)
+                        .map(Simulation::run)
+                        .filter(report -> report.violation() != null)
+                        .findFirst()
+                        .orElseThrow();
+        return failure.plan() + "\n" + new Story(Shrinker.shrink(failure)).brief();
+    }
+}
