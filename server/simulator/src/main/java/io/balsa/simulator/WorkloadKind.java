@@ -3,6 +3,7 @@ package io.balsa.simulator;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.simulator.workload.keys.KeysWorkload;
+import io.balsa.simulator.workload.watch.WatchesWorkload;
 
 import java.util.function.Function;
 
@@ -21,7 +22,7 @@ public enum WorkloadKind {
     ALARMS(KeysWorkload::new),
 
     /// Watches that are slow, resumed or start in the past, and writes for them to see.
-    WATCHES(KeysWorkload::new),
+    WATCHES(WatchesWorkload::new),
 
     /// Leases that are renewed, revoked or left to expire.
     LEASES(KeysWorkload::new),

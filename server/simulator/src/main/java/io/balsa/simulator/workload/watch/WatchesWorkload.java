@@ -1,0 +1,45 @@
+package io.balsa.simulator.workload.watch;
+
+import io.balsa.simulator.property.watch.WatchObserver;
+import io.balsa.simulator.workload.Workload;
+import io.balsa.simulator.workload.WorkloadContext;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Clients with a stream of watches each, and one writer. In the end, every watch must show the
+/// writer's last transaction.
+public final class WatchesWorkload implements Workload {
+    private final WorkloadContext context;
+    private final List<WatchingClient> watchers = new ArrayList<>();
+    private final Writer writer;
+
+    public WatchesWorkload(WorkloadContext context) {
+        this.context = context;
+        this.writer = new Writer(context);
+        WatchObserver.observe(context.cluster()).forEach(context::checking);
+    }
+
+    @Override
+    public void start() {
+        writer.start();
+        for (var number = 1; number <= context.clients(); number++) {
+            watchers.add(
+                    new WatchingClient(context, context.cluster().newClient("watcher " + number)));
+        }
+        watchers.forEach(WatchingClient::start);
+    }
+
+    @Override
+    public void finish() {
+        watchers.forEach(WatchingClient::stopActing);
+        writer.finish(revision -> watchers.forEach(watcher -> watcher.finishAt(revision)));
+    }
+
+    @Override
+    public List<String> pending() {
+        return writer.isDone()
+                ? watchers.stream().flatMap(WatchingClient::pending).toList()
+                : List.of("the last write to the watched keys");
+    }
+}
