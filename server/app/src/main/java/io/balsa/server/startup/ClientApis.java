@@ -1,7 +1,6 @@
 package io.balsa.server.startup;
 
 import io.balsa.raft.core.Membership;
-import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.api.admin.AdminService;
 import io.balsa.server.api.admin.ErrorDetailInterceptor;
@@ -55,9 +54,6 @@ import java.util.stream.Stream;
 public final class ClientApis implements AutoCloseable {
     /// What etcd adds to the maximum request size to get the size of a watch fragment.
     private static final int FRAGMENT_MARGIN_BYTES = 512 << 10;
-
-    /// For how many election timeouts streams survive without a leader, as in etcd.
-    private static final int ELECTIONS_WITHOUT_A_LEADER = 3;
 
     private final ServerConfig config;
     private final Member member;
@@ -117,11 +113,7 @@ public final class ClientApis implements AutoCloseable {
         var headers = new ResponseHeaders(member.environment().cluster(), config.node().id());
         var fragment = config.limits().requests().requestBytesMax() + FRAGMENT_MARGIN_BYTES;
         var details = new ErrorDetailInterceptor(errors);
-        var leader =
-                new LeaderRequirement(
-                        () -> hasLeader(store.state()),
-                        ELECTIONS_WITHOUT_A_LEADER * config.timing().electionMinNanos(),
-                        member.environment().runtime().scheduler());
+        var leader = new LeaderRequirement(member.leaderPresence());
         return Stream.of(
                         new EtcdKv(requests, headers).bind(pipeline),
                         new EtcdWatch(member.watches(), store, headers, fragment).bind(pipeline),
@@ -138,18 +130,10 @@ public final class ClientApis implements AutoCloseable {
                 .toList();
     }
 
-    /// Whether this member has heard from a leader recently. A member that cannot campaign keeps
-    /// reporting the last leader indefinitely.
-    private boolean hasLeader(RaftState state) {
-        return state.leader() != null
-                && state.leaderContactAgeNanos() <= config.timing().electionMinNanos();
-    }
-
     private EtcdMaintenance maintenance(ResponseHeaders headers) {
-        var space =
-                new EtcdMaintenance.Space(
-                        config.limits().store().bytesMax(), member.environment().disks().sorting());
-        return new EtcdMaintenance(member.requests(), member.membership(), headers, space);
+        var quota = config.limits().store().bytesMax();
+        return new EtcdMaintenance(
+                member.requests(), member.membership(), member.backupRequests(), headers, quota);
     }
 
     private EtcdCluster.Urls memberUrls() {

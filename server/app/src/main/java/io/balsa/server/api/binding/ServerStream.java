@@ -1,6 +1,7 @@
 package io.balsa.server.api.binding;
 
 import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.runtime.ServiceRuntime;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -33,6 +34,10 @@ public final class ServerStream<A> {
     /// Runs `listener` whenever [#isReady] becomes true.
     public void onReady(Runnable listener) {
         onReady = listener;
+    }
+
+    public ServiceRuntime runtime() {
+        return call.runtime();
     }
 
     public boolean isCancelled() {

@@ -1,32 +1,23 @@
 package io.balsa.server.api.etcd;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.command.Command.RejectPuts;
-import io.balsa.kv.store.model.Problem;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.admission.WorkClass;
-import io.balsa.server.service.backup.snapshot.KvHash;
-import io.balsa.server.service.backup.snapshot.SnapshotWriter;
-import io.balsa.server.service.backup.snapshot.SortSpace;
+import io.balsa.server.service.backup.BackupRequests;
 import io.balsa.server.service.membership.ClusterChange;
-import io.balsa.server.service.pipeline.AuditEvent;
-import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.PermissionCheck;
-import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.etcd.AlarmMember;
 import io.balsa.wire.etcd.AlarmRequest;
@@ -49,13 +40,8 @@ import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.StatusException;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -69,47 +55,33 @@ public final class EtcdMaintenance {
     private static final long UNKNOWN = 0;
     private static final Pattern VERSION_FORMAT = Pattern.compile("\\d+\\.\\d+(\\.\\d+)?");
 
-    private static final Status ANOTHER_SNAPSHOT =
-            Status.RESOURCE_EXHAUSTED.withDescription(
-                    "balsa: this member is already sending a snapshot: retry later,"
-                            + " or use another member");
-
     private final ReplicatedStore store;
     private final StoreRequests requests;
     private final MembershipRequests changes;
     private final ResponseHeaders headers;
     private final long quota;
-    private final SortSpace sorting;
+    private final BackupRequests backups;
 
-    /// A checksum reads the whole store, so one is computed at a time.
-    private final AtomicReference<CompletableFuture<?>> lastHash =
-            new AtomicReference<>(completedFuture(null));
-
-    /// A snapshot pins a point-in-time view in memory, so only one is sent at a time.
-    private final AtomicBoolean isSendingSnapshot = new AtomicBoolean();
-
-    /// This member's storage capacity.
-    ///
     /// @param quota this member's quota, reported until the store has one
-    /// @param sorting scratch space for snapshots and checksums
-    public record Space(long quota, SortSpace sorting) {}
-
     public EtcdMaintenance(
             StoreRequests requests,
             MembershipRequests changes,
+            BackupRequests backups,
             ResponseHeaders headers,
-            Space space) {
+            long quota) {
         this.store = requests.store();
         this.requests = requests;
         this.changes = changes;
         this.headers = headers;
-        this.quota = space.quota();
-        this.sorting = space.sorting();
+        this.quota = quota;
+        this.backups = backups;
     }
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(
-                        pipeline, MaintenanceGrpc.getServiceDescriptor(), EtcdErrors::exception)
+                        pipeline,
+                        MaintenanceGrpc.getServiceDescriptor(),
+                        EtcdMaintenance::exception)
                 .unary(MaintenanceGrpc.getAlarmMethod(), this::alarm)
                 .unary(MaintenanceGrpc.getStatusMethod(), _ -> status())
                 .unary(MaintenanceGrpc.getHashMethod(), _ -> hash())
@@ -236,52 +208,16 @@ public final class EtcdMaintenance {
                 call -> store.query(call, PermissionCheck.ROOT, digest, Consistency.LOCAL));
     }
 
-    /// Reads the whole store. That can take minutes, so it has a thread of its own instead of a
-    /// worker.
     private Request<HashKVResponse> hashKv(HashKVRequest request) {
-        return Request.of(call -> {
-            var done = new CompletableFuture<Boolean>();
-            return lastHash.getAndSet(done)
-                    .thenApplyAsync(
-                            _ -> hashInTurn(call, request.getRevision()),
-                            call.runtime().background())
-                    .whenComplete((_, _) -> done.complete(true));
-        });
-    }
-
-    private HashKVResponse hashInTurn(Call call, long revision) {
-
-        try {
-            return hash(
-                    call.await(
-                            store.query(
-                                    call,
-                                    PermissionCheck.ROOT,
-                                    KvStore::content,
-                                    Consistency.LOCAL)),
-                    revision);
-        } catch (IOException failure) {
-            throw new CompletionException(rejection(failure));
-        } catch (StatusException rejected) {
-            throw new CompletionException(rejected);
-        }
-    }
-
-    private HashKVResponse hash(StoreContent content, long requested)
-            throws StatusException, IOException {
-        var revision = requested <= 0 ? content.revision() : requested;
-        if (revision > content.revision()) {
-            throw EtcdErrors.of(Problem.FUTURE_REVISION).asException();
-        }
-        if (revision < content.compactedRevision()) {
-            throw EtcdErrors.of(Problem.COMPACTED).asException();
-        }
-        return HashKVResponse.newBuilder()
-                .setHeader(headers.of(store.state().term(), content.revision()))
-                .setHash(KvHash.of(content, revision, sorting))
-                .setCompactRevision(content.compactedRevision())
-                .setHashRevision(revision)
-                .build();
+        return backups.checksum(request.getRevision())
+                .map(checksum ->
+                        HashKVResponse.newBuilder()
+                                .setHeader(
+                                        headers.of(store.state().term(), checksum.storeRevision()))
+                                .setHash(checksum.value())
+                                .setCompactRevision(checksum.compactedRevision())
+                                .setHashRevision(checksum.revision())
+                                .build());
     }
 
     /// There is no older version, so a downgrade is never in progress.
@@ -327,70 +263,15 @@ public final class EtcdMaintenance {
                                 .build());
     }
 
-    /// The request completes, and is audited, when the download begins.
     private Request<Boolean> snapshot(ServerStream<SnapshotResponse> client) {
-        return Request.of(
-                        call -> {
-                            if (!isSendingSnapshot.compareAndSet(false, true)) {
-                                throw ANOTHER_SNAPSHOT.asException();
-                            }
-                            return content(call)
-                                    .whenComplete((content, failure) -> {
-                                        if (failure == null) {
-                                            download(call.runtime(), content, client);
-                                        } else {
-                                            isSendingSnapshot.set(false);
-                                        }
-                                    })
-                                    .thenApply(_ -> true);
-                        })
-                .loggedAs(AuditEvent.change("download", "a backup"));
+        return backups.download(new SnapshotStream(client, () -> headers.of(store.state().term())));
     }
 
-    /// Without a quorum, falls back to this member's local state. The pipeline has ensured that the
-    /// member is not still catching up.
-    private CompletableFuture<StoreContent> content(Call call) {
-        return store.query(call, PermissionCheck.ROOT, KvStore::content, Consistency.LINEARIZABLE)
-                .exceptionallyCompose(failure ->
-                        RequestFailure.problem(failure) == null
-                                ? store.query(
-                                        call,
-                                        PermissionCheck.ROOT,
-                                        KvStore::content,
-                                        Consistency.LOCAL)
-                                : failedFuture(failure));
-    }
-
-    private void download(
-            ServiceRuntime runtime, StoreContent content, ServerStream<SnapshotResponse> client) {
-        var header = headers.of(store.state().term());
-        var sender = new SnapshotStream(client, header, runtime);
-        var _ =
-                CompletableFuture.runAsync(
-                                () -> send(content, header.getClusterId(), sender),
-                                runtime.background())
-                        .whenComplete((_, failure) -> {
-                            isSendingSnapshot.set(false);
-                            if (failure != null) {
-                                client.fail(failure);
-                            }
-                        });
-    }
-
-    private void send(StoreContent content, long cluster, SnapshotStream sender) {
-        var state = store.state();
-        var last = new EntryId(state.term(), state.appliedIndex());
-        try (var snapshot = new SnapshotWriter(content, cluster, last, sorting)) {
-            sender.send(snapshot);
-        } catch (IOException failure) {
-            throw new CompletionException(rejection(failure));
-        }
-    }
-
-    private static StatusException rejection(IOException failure) {
-        return failure instanceof DiskFullException
+    private static StatusException exception(Throwable failure) {
+        var cause = FailureCauses.of(failure);
+        return cause instanceof DiskFullException || cause instanceof BackupRequests.BusyException
                 ? Status.RESOURCE_EXHAUSTED
-                        .withDescription("balsa: " + failure.getMessage())
+                        .withDescription("balsa: " + cause.getMessage())
                         .asException()
                 : EtcdErrors.exception(failure);
     }

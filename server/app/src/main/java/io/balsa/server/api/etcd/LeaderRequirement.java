@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.server.service.health.LeaderPresence;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /// Fails calls with the header `hasleader: true` when this member has no leader. Their clients then
 /// try another member.
@@ -20,22 +19,15 @@ public final class LeaderRequirement implements ServerInterceptor {
     private static final Metadata.Key<String> HEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final BooleanSupplier hasLeader;
+    private final LeaderPresence leader;
     private final Set<ServerCall<?, ?>> streams =
             Collections.synchronizedSet(new LinkedHashSet<>());
 
-    /// When the leader was lost. Confined to the scheduler's thread.
-    private long lostSince;
-
-    private boolean isLost;
-
-    /// @param hasLeader whether this member knows a leader
-    /// @param graceNanos how long streams survive without a leader, so that an election does not
-    ///   end them
-    public LeaderRequirement(BooleanSupplier hasLeader, long graceNanos, Scheduler clock) {
-        this.hasLeader = hasLeader;
-        var delay = Math.max(1, graceNanos / 4);
-        clock.repeat(() -> checkLeader(clock.nanoTime(), graceNanos), delay);
+    public LeaderRequirement(LeaderPresence leader) {
+        this.leader = leader;
+        leader.whileLost(() ->
+                List.copyOf(streams)
+                        .forEach(call -> call.close(EtcdErrors.NO_LEADER, new Metadata())));
     }
 
     @Override
@@ -44,7 +36,7 @@ public final class LeaderRequirement implements ServerInterceptor {
         if (!"true".equals(headers.get(HEADER))) {
             return next.startCall(call, headers);
         }
-        if (!hasLeader.getAsBoolean()) {
+        if (!leader.hasLeader()) {
             call.close(EtcdErrors.NO_LEADER, new Metadata());
             return new ServerCall.Listener<>() {};
         }
@@ -53,17 +45,6 @@ public final class LeaderRequirement implements ServerInterceptor {
         }
         streams.add(call);
         return new Ending<>(next.startCall(call, headers), () -> streams.remove(call));
-    }
-
-    private void checkLeader(long now, long graceNanos) {
-        if (hasLeader.getAsBoolean()) {
-            isLost = false;
-        } else if (!isLost) {
-            isLost = true;
-            lostSince = now;
-        } else if (now - lostSince >= graceNanos) {
-            List.copyOf(streams).forEach(call -> call.close(EtcdErrors.NO_LEADER, new Metadata()));
-        }
     }
 
     /// Runs a callback when the call ends.

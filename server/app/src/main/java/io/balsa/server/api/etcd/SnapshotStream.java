@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import com.google.protobuf.ByteString;
 
 import io.balsa.server.api.binding.ServerStream;
+import io.balsa.server.service.backup.BackupRequests;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.wire.etcd.ResponseHeader;
@@ -15,10 +16,11 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Streams a snapshot as fast as its client reads. The client must sustain a minimum rate, because
 /// the snapshot pins a point-in-time view in memory.
-final class SnapshotStream extends OutputStream {
+final class SnapshotStream extends OutputStream implements BackupRequests.Download {
     private static final int PART_BYTES = 1 << 16;
 
     /// How far a client may fall behind [#SLOWEST_BYTES_PER_SECOND].
@@ -30,16 +32,15 @@ final class SnapshotStream extends OutputStream {
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 18;
 
     private final ServerStream<SnapshotResponse> client;
-    private final ResponseHeader header;
+    private final Supplier<ResponseHeader> header;
     private final ServiceRuntime runtime;
     private volatile CompletableFuture<Boolean> wakeUp = new CompletableFuture<>();
     private long startNanos;
     private long sentBytes;
     private long leftBytes;
 
-    SnapshotStream(
-            ServerStream<SnapshotResponse> client, ResponseHeader header, ServiceRuntime runtime) {
-        this.runtime = runtime;
+    SnapshotStream(ServerStream<SnapshotResponse> client, Supplier<ResponseHeader> header) {
+        this.runtime = client.runtime();
         this.client = client;
         this.header = header;
         client.onReady(this::wake);
@@ -50,8 +51,13 @@ final class SnapshotStream extends OutputStream {
         wakeUp.complete(true);
     }
 
-    /// Sends the whole snapshot. Blocks on the client, so call it on a background thread.
-    void send(SnapshotWriter snapshot) {
+    @Override
+    public void fail(Throwable failure) {
+        client.fail(failure);
+    }
+
+    @Override
+    public void send(SnapshotWriter snapshot) {
         try {
             startNanos =
                     runtime.scheduler().nanoTime(); // Sorting does not count against the client.
@@ -80,7 +86,7 @@ final class SnapshotStream extends OutputStream {
         leftBytes -= count;
         client.send(
                 SnapshotResponse.newBuilder()
-                        .setHeader(header)
+                        .setHeader(header.get())
                         .setRemainingBytes(leftBytes)
                         .setBlob(ByteString.copyFrom(bytes, offset, count))
                         .setVersion(EtcdMaintenance.VERSION)

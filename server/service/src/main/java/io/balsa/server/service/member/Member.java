@@ -19,10 +19,12 @@ import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.auth.UserTokens;
+import io.balsa.server.service.backup.BackupRequests;
 import io.balsa.server.service.backup.ScheduledBackups;
 import io.balsa.server.service.compaction.AutomaticCompaction;
 import io.balsa.server.service.health.ApplyProbe;
 import io.balsa.server.service.health.DiskProbe;
+import io.balsa.server.service.health.LeaderPresence;
 import io.balsa.server.service.health.Readiness;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.lock.Locks;
@@ -80,6 +82,8 @@ public final class Member implements AutoCloseable {
     private final Leases leases;
     private final Locks locks;
     private final Readiness readiness;
+    private final LeaderPresence leaderPresence;
+    private final BackupRequests backupRequests;
     private final DiskProbe diskProbe;
     private final ApplyProbe applyProbe;
     private final @Nullable ScheduledBackups backups;
@@ -114,6 +118,9 @@ public final class Member implements AutoCloseable {
         this.leases = Leases.start(requests, leaseClock, leaseLimits, runtime);
         this.locks = Locks.start(requests, watches, leases, scheduler);
         this.readiness = new Readiness(store, runtime);
+        this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
+        this.backupRequests =
+                new BackupRequests(store, environment.cluster(), environment.disks().sorting());
         this.diskProbe = new DiskProbe(environment.disks().probe(), runtime);
         this.applyProbe = new ApplyProbe(store, scheduler);
         this.backups = startBackups();
@@ -256,6 +263,7 @@ public final class Member implements AutoCloseable {
         budgets.put("lock cleanup bytes", (long) locks.retryBytes());
         budgets.put("watch streams", (long) watches.statistics().streams());
         budgets.put("watches", (long) watches.statistics().watches());
+        budgets.put("backup downloads", backupRequests.isDownloading() ? 1L : 0L);
         return budgets;
     }
 
@@ -303,6 +311,14 @@ public final class Member implements AutoCloseable {
 
     public Readiness readiness() {
         return readiness;
+    }
+
+    public LeaderPresence leaderPresence() {
+        return leaderPresence;
+    }
+
+    public BackupRequests backupRequests() {
+        return backupRequests;
     }
 
     public DiskProbe diskProbe() {

@@ -1,0 +1,51 @@
+package io.balsa.server.service.health;
+
+import io.balsa.raft.node.RaftState;
+import io.balsa.server.service.runtime.Scheduler;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/// Decides whether this member has a leader, for clients that would rather use another member than
+/// wait at one that is cut off. Thread-safe.
+
+public final class LeaderPresence {
+    /// For how many election timeouts streams survive without a leader, as in etcd.
+    private static final int ELECTIONS_WITHOUT_A_LEADER = 3;
+
+    private static final int CHECKS = 4;
+
+    private final Supplier<RaftState> state;
+    private final long electionNanos;
+    private final Scheduler scheduler;
+
+    /// @param electionNanos the shortest election timeout
+    public LeaderPresence(Supplier<RaftState> state, long electionNanos, Scheduler scheduler) {
+        this.state = state;
+        this.electionNanos = electionNanos;
+        this.scheduler = scheduler;
+    }
+
+    /// Whether this member has heard from a leader recently. A member that cannot campaign keeps
+    /// reporting the last leader indefinitely.
+    public boolean hasLeader() {
+        var now = state.get();
+        return now.leader() != null && now.leaderContactAgeNanos() <= electionNanos;
+    }
+
+    /// Runs a short task periodically while there has been no leader for longer than an election
+    /// takes.
+    public void whileLost(Runnable task) {
+        var graceNanos = ELECTIONS_WITHOUT_A_LEADER * electionNanos;
+        var failedChecks = new AtomicInteger();
+        scheduler.repeat(
+                () -> {
+                    if (hasLeader()) {
+                        failedChecks.set(0);
+                    } else if (failedChecks.incrementAndGet() > CHECKS) {
+                        task.run();
+                    }
+                },
+                Math.max(1, graceNanos / CHECKS));
+    }
+}
