@@ -10,6 +10,8 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.ClusterId;
 import io.balsa.server.startup.StartException;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
+import io.grpc.reflection.v1.ServerReflectionRequest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -227,6 +229,48 @@ class ServerIT {
         assertThat(ClusterId.of(ConfigReader.withoutFile(joining))).isEqualTo(id);
         var other = Map.of("node.node_id", "4", "cluster.peers", list);
         assertThat(ClusterId.of(ConfigReader.withoutFile(other))).isNotEqualTo(id);
+    }
+
+    @Test
+    void writesSegmentsOfTheConfiguredSize() throws Exception {
+        var segmentBytes = 2 << 20;
+        var directory = members.directory();
+        var _ =
+                members.alone(
+                        Map.of(
+                                "node.data_dir", directory.toString(),
+                                "raft.log_segment_bytes", Integer.toString(segmentBytes)));
+
+        try (var files = Files.list(directory.resolve("log"))) {
+            assertThat(files.filter(file -> file.toFile().length() == segmentBytes)).hasSize(1);
+        }
+    }
+
+    /// Reflection lists the services of the gRPC server, which only a real port has.
+    @Test
+    void supportsGrpcReflection() throws Exception {
+        var call =
+                ServerReflectionGrpc.newBlockingV2Stub(members.channel(members.alone()))
+                        .withDeadlineAfter(60, TimeUnit.SECONDS)
+                        .serverReflectionInfo();
+
+        call.write(ServerReflectionRequest.newBuilder().setListServices("").build());
+        var services = call.read();
+        call.write(
+                ServerReflectionRequest.newBuilder()
+                        .setFileContainingSymbol("balsa.v1.KVService")
+                        .build());
+        var file = call.read();
+        call.halfClose();
+
+        assertThat(services.getListServicesResponse().getServiceList())
+                .extracting(each -> each.getName())
+                .contains(
+                        "balsa.v1.KVService",
+                        "balsa.v1.AdminService",
+                        "etcdserverpb.KV",
+                        "grpc.health.v1.Health");
+        assertThat(file.getFileDescriptorResponse().getFileDescriptorProtoCount()).isPositive();
     }
 
     private void rejects(String directory, Map<String, String> more, String why) throws Exception {

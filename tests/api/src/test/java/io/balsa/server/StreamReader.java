@@ -48,6 +48,15 @@ public class StreamReader<Q, A> implements ClientResponseObserver<Q, A>, AutoClo
         return end;
     }
 
+    /// Reads and discards responses until the stream ends.
+    public Status skipToEnd() {
+        while (end == null) {
+            arrived.clear();
+            awaitResponseOrEnd();
+        }
+        return end;
+    }
+
     /// Advances time, and returns whether the stream is still open and has no response to read.
     public boolean isSilentFor(Duration duration) {
         request();

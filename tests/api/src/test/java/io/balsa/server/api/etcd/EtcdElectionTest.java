@@ -8,8 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
 
-import io.balsa.server.Server;
-import io.balsa.server.TestMembers;
+import io.balsa.server.StreamReader;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.wire.etcd.CampaignRequest;
 import io.balsa.wire.etcd.CampaignResponse;
 import io.balsa.wire.etcd.ElectionGrpc;
@@ -23,38 +24,33 @@ import io.balsa.wire.etcd.LeaseRevokeRequest;
 import io.balsa.wire.etcd.ProclaimRequest;
 import io.balsa.wire.etcd.ResignRequest;
 import io.grpc.ManagedChannel;
-import io.grpc.stub.StreamObserver;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
-class EtcdElectionIT {
+class EtcdElectionTest {
     private static final ByteString NAME = copyFromUtf8("e");
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
-    private final Map<Server, ManagedChannel> channels = new HashMap<>();
+    private final Map<SimulatedMember, ManagedChannel> channels = new HashMap<>();
 
     @Test
-    void theNextCandidateLeadsWhenTheLeaderResigns() throws Exception {
+    void theNextCandidateLeadsWhenTheLeaderResigns() {
         var servers = members.three();
         var server = servers.getFirst();
         grant(server, 1);
         grant(server, 2);
-        var first = get(campaign(server, 1, "one"));
+        var first = members.await(campaign(server, 1, "one"));
         var second = campaign(servers.get(1), 2, "two");
         assertThat(leader(servers.get(2))).isEqualTo("one");
 
         var _ = elections(servers.get(2)).resign(resignation(first.getLeader()));
 
-        var elected = get(second).getLeader();
+        var elected = members.await(second).getLeader();
         assertThat(elected.getName()).isEqualTo(NAME);
         assertThat(elected.getKey()).isEqualTo(copyFromUtf8("e/2"));
         assertThat(elected.getLease()).isEqualTo(2);
@@ -63,10 +59,10 @@ class EtcdElectionIT {
     }
 
     @Test
-    void onlyTheLeaderCanChangeItsValue() throws Exception {
+    void onlyTheLeaderCanChangeItsValue() {
         var server = members.alone();
         grant(server, 1);
-        var leader = get(campaign(server, 1, "old")).getLeader();
+        var leader = members.await(campaign(server, 1, "old")).getLeader();
         var _ = elections(server).proclaim(proclamation(leader, "new"));
         assertThat(leader(server)).isEqualTo("new");
 
@@ -75,39 +71,39 @@ class EtcdElectionIT {
                 .hasMessage("UNKNOWN: election: not leader");
         var _ = elections(server).resign(resignation(formerLeader));
         assertThat(leader(server)).isEqualTo("new");
-        var again = get(campaign(server, 1, "newer")).getLeader();
+        var again = members.await(campaign(server, 1, "newer")).getLeader();
         assertThat(again).isEqualTo(leader);
         assertThat(leader(server)).isEqualTo("newer");
     }
 
     @Test
-    void observersSeeEachLeaderAndItsValues() throws Exception {
+    void observersSeeEachLeaderAndItsValues() {
         var servers = members.three();
         var server = servers.getFirst();
-        var observed = new Observations();
+        var observed = new StreamReader<LeaderRequest, LeaderResponse>(members);
         ElectionGrpc.newStub(channel(servers.get(1))).observe(request(), observed);
         grant(server, 1);
         grant(server, 2);
 
-        var first = get(campaign(server, 1, "1a")).getLeader();
-        assertThat(observed.next()).isEqualTo("1a");
+        var first = members.await(campaign(server, 1, "1a")).getLeader();
+        assertThat(value(observed.next())).isEqualTo("1a");
         var second = campaign(server, 2, "2a");
         var _ = elections(server).proclaim(proclamation(first, "1b"));
-        assertThat(observed.next()).isEqualTo("1b");
+        assertThat(value(observed.next())).isEqualTo("1b");
         revoke(server, 1);
-        assertThat(observed.next()).isEqualTo("2a");
-        var _ = elections(server).resign(resignation(get(second).getLeader()));
+        assertThat(value(observed.next())).isEqualTo("2a");
+        var _ = elections(server).resign(resignation(members.await(second).getLeader()));
         grant(server, 3);
-        var _ = get(campaign(server, 3, "3a"));
-        assertThat(observed.next()).isEqualTo("3a");
+        var _ = members.await(campaign(server, 3, "3a"));
+        assertThat(value(observed.next())).isEqualTo("3a");
 
-        servers.get(1).close();
-        assertThat(observed.end.get(60, TimeUnit.SECONDS))
+        members.stop(servers.get(1));
+        assertThat(observed.end().asException())
                 .hasMessage("UNAVAILABLE: etcdserver: server stopped");
     }
 
     @Test
-    void rejectsWithEtcdsErrors() throws Exception {
+    void rejectsWithEtcdsErrors() {
         var elections = elections(members.alone());
 
         assertThatThrownBy(() -> elections.leader(request()))
@@ -132,7 +128,8 @@ class EtcdElectionIT {
         return ProclaimRequest.newBuilder().setLeader(leader).setValue(copyFromUtf8(value)).build();
     }
 
-    private ListenableFuture<CampaignResponse> campaign(Server server, long lease, String value) {
+    private ListenableFuture<CampaignResponse> campaign(
+            SimulatedMember server, long lease, String value) {
         return ElectionGrpc.newFutureStub(channel(server))
                 .campaign(
                         CampaignRequest.newBuilder()
@@ -142,53 +139,29 @@ class EtcdElectionIT {
                                 .build());
     }
 
-    private static <T> T get(ListenableFuture<T> future) throws Exception {
-        return future.get(60, TimeUnit.SECONDS);
+    private String leader(SimulatedMember server) {
+        return value(elections(server).leader(request()));
     }
 
-    private String leader(Server server) {
-        return elections(server).leader(request()).getKv().getValue().toStringUtf8();
+    private static String value(LeaderResponse leader) {
+        return leader.getKv().getValue().toStringUtf8();
     }
 
-    private ElectionBlockingStub elections(Server server) {
-        return ElectionGrpc.newBlockingStub(channel(server))
-                .withDeadlineAfter(60, TimeUnit.SECONDS);
+    private ElectionBlockingStub elections(SimulatedMember server) {
+        return ElectionGrpc.newBlockingStub(channel(server));
     }
 
-    private void grant(Server server, long id) {
+    private void grant(SimulatedMember server, long id) {
         var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(100).build();
         var _ = LeaseGrpc.newBlockingStub(channel(server)).leaseGrant(request);
     }
 
-    private void revoke(Server server, long id) {
+    private void revoke(SimulatedMember server, long id) {
         var request = LeaseRevokeRequest.newBuilder().setID(id).build();
         var _ = LeaseGrpc.newBlockingStub(channel(server)).leaseRevoke(request);
     }
 
-    private ManagedChannel channel(Server server) {
+    private ManagedChannel channel(SimulatedMember server) {
         return channels.computeIfAbsent(server, members::channel);
-    }
-
-    /// The values that an observer sees.
-    private static final class Observations implements StreamObserver<LeaderResponse> {
-        final CompletableFuture<Throwable> end = new CompletableFuture<>();
-        private final BlockingQueue<String> values = new LinkedBlockingQueue<>();
-
-        String next() throws InterruptedException {
-            return values.poll(60, TimeUnit.SECONDS);
-        }
-
-        @Override
-        public void onNext(LeaderResponse leader) {
-            values.add(leader.getKv().getValue().toStringUtf8());
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            end.complete(failure);
-        }
-
-        @Override
-        public void onCompleted() {}
     }
 }

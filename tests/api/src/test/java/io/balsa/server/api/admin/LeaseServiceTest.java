@@ -5,8 +5,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.balsa.server.Server;
-import io.balsa.server.TestMembers;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseLeasesRequest;
 import io.balsa.wire.etcd.LeaseRevokeRequest;
@@ -20,33 +20,34 @@ import io.balsa.wire.v1.GrantLeaseResponse;
 import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.Lease;
 import io.balsa.wire.v1.LeaseServiceGrpc;
-import io.balsa.wire.v1.LeaseServiceGrpc.LeaseServiceBlockingV2Stub;
+import io.balsa.wire.v1.LeaseServiceGrpc.LeaseServiceBlockingStub;
 import io.balsa.wire.v1.LeaseStatusRequest;
 import io.balsa.wire.v1.Put;
 import io.grpc.Status;
-import io.grpc.StatusException;
 
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 
-class LeaseServiceIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+class LeaseServiceTest {
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
     @Test
-    void grantsAndShowsLeasesInMilliseconds() throws Exception {
+    void grantsAndShowsLeasesInMilliseconds() {
         var server = members.alone();
         var granted = grant(server, 123_456, 0);
         var _ = grant(server, 99_999, -7);
         put(server, Put.newBuilder().setLease(-7));
 
+        members.advance(Duration.ofSeconds(10));
         var lease = status(server, -7);
         assertThat(granted.getId()).isPositive();
         assertThat(granted.getTtlMillis()).isEqualTo(123_456);
         assertThat(lease.getTtlMillis()).isEqualTo(99_999);
-        assertThat(lease.getRemainingMillis()).isBetween(1L, 99_999L);
+        assertThat(lease.getRemainingMillis()).isBetween(89_990L, 89_999L);
         assertThat(lease.getKeysList()).containsExactly(copyFromUtf8("k"));
         assertThat(
                         etcd(server)
@@ -57,8 +58,8 @@ class LeaseServiceIT {
     }
 
     @Test
-    void deletesTheKeysOfALeaseThatIsRevokedOrNotRenewed() throws Exception {
-        var server = members.alone(TestMembers.LONGER_LEASES);
+    void deletesTheKeysOfALeaseThatIsRevokedOrNotRenewed() {
+        var server = members.alone();
         var _ = grant(server, 100_000, 7);
         put(server, Put.newBuilder().setLease(7));
         var _ = etcd(server).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(7).build());
@@ -67,12 +68,15 @@ class LeaseServiceIT {
         var granted = grant(server, 1, 8);
         put(server, Put.newBuilder().setLease(8));
         assertThat(granted.getTtlMillis()).isGreaterThan(1);
-        TestMembers.await(() -> leaseOfKey(server) == -1);
+        members.advance(Duration.ofMillis(granted.getTtlMillis() - 10));
+        assertThat(leaseOfKey(server)).isEqualTo(8);
+        members.advance(Duration.ofSeconds(1));
+        assertThat(leaseOfKey(server)).isEqualTo(-1);
         assertThat(status(server, 8)).isEqualTo(Lease.getDefaultInstance());
     }
 
     @Test
-    void keepsChangesAndRemovesTheLeaseOfAKey() throws Exception {
+    void keepsChangesAndRemovesTheLeaseOfAKey() {
         var server = members.alone();
         var _ = grant(server, 100_000, 7);
         put(server, Put.newBuilder().setLease(7));
@@ -84,7 +88,7 @@ class LeaseServiceIT {
     }
 
     @Test
-    void rejectsInvalidRequests() throws Exception {
+    void rejectsInvalidRequests() {
         var server = members.alone();
         var _ = grant(server, 100_000, 7);
 
@@ -108,12 +112,8 @@ class LeaseServiceIT {
                 Reason.REASON_INVALID);
     }
 
-    private interface Request {
-        void send() throws Exception;
-    }
-
-    private static void rejects(Request request, Status.Code code, Reason reason) {
-        var failure = catchThrowableOfType(Exception.class, request::send);
+    private static void rejects(ThrowingCallable request, Status.Code code, Reason reason) {
+        var failure = catchThrowableOfType(Exception.class, request);
         assertThat(Status.fromThrowable(failure).getCode()).isEqualTo(code);
         var trailers = Objects.requireNonNull(Status.trailersFromThrowable(failure));
         var detail = Objects.requireNonNull(trailers.get(V1Errors.DETAIL));
@@ -121,43 +121,38 @@ class LeaseServiceIT {
         assertThat(detail.getMayHaveHappened()).isFalse();
     }
 
-    private GrantLeaseResponse grant(Server server, long ttlMillis, long id)
-            throws StatusException {
+    private GrantLeaseResponse grant(SimulatedMember server, long ttlMillis, long id) {
         return leases(server)
                 .grant(GrantLeaseRequest.newBuilder().setTtlMillis(ttlMillis).setId(id).build());
     }
 
-    private Lease status(Server server, long id) throws StatusException {
+    private Lease status(SimulatedMember server, long id) {
         return leases(server)
                 .status(LeaseStatusRequest.newBuilder().setId(id).setKeys(true).build())
                 .getLease();
     }
 
-    private LeaseServiceBlockingV2Stub leases(Server server) {
-        return LeaseServiceGrpc.newBlockingV2Stub(members.channel(server))
-                .withDeadlineAfter(60, TimeUnit.SECONDS);
+    private LeaseServiceBlockingStub leases(SimulatedMember server) {
+        return LeaseServiceGrpc.newBlockingStub(members.channel(server));
     }
 
-    private LeaseGrpc.LeaseBlockingV2Stub etcd(Server server) {
-        return LeaseGrpc.newBlockingV2Stub(members.channel(server))
-                .withDeadlineAfter(60, TimeUnit.SECONDS);
+    private LeaseGrpc.LeaseBlockingStub etcd(SimulatedMember server) {
+        return LeaseGrpc.newBlockingStub(members.channel(server));
     }
 
-    private void put(Server server, Put.Builder put) {
+    private void put(SimulatedMember server, Put.Builder put) {
         put.setKey(copyFromUtf8("k"));
         var _ = execute(server, ExecuteRequest.newBuilder().setPut(put));
     }
 
     /// The lease of the key, 0 if it has none; -1 if the key does not exist.
-    private long leaseOfKey(Server server) {
+    private long leaseOfKey(SimulatedMember server) {
         var get = Get.newBuilder().setKey(copyFromUtf8("k"));
         var got = execute(server, ExecuteRequest.newBuilder().setGet(get)).getGet();
         return got.hasKv() ? got.getKv().getLease() : -1;
     }
 
-    private ExecuteResponse execute(Server server, ExecuteRequest.Builder request) {
-        return KVServiceGrpc.newBlockingStub(members.channel(server))
-                .withDeadlineAfter(60, TimeUnit.SECONDS)
-                .execute(request.build());
+    private ExecuteResponse execute(SimulatedMember server, ExecuteRequest.Builder request) {
+        return KVServiceGrpc.newBlockingStub(members.channel(server)).execute(request.build());
     }
 }

@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.server.TestMembers;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.Compare;
 import io.balsa.wire.etcd.Compare.CompareResult;
@@ -32,18 +33,18 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
-class EtcdKvIT {
+class EtcdKvTest {
     private static final int REQUEST_BYTES_MAX = 10_000;
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
+    private SimulatedMember server;
     private KVBlockingStub kv;
 
     @BeforeEach
-    void startAMember() throws Exception {
-        var server =
+    void startAMember() {
+        server =
                 members.alone(
                         Map.of(
                                 "limits.request_bytes_max",
@@ -52,9 +53,7 @@ class EtcdKvIT {
                                 "100",
                                 "limits.txn_operations_max",
                                 "2"));
-        kv =
-                KVGrpc.newBlockingStub(members.channel(server))
-                        .withDeadlineAfter(60, TimeUnit.SECONDS);
+        kv = KVGrpc.newBlockingStub(members.channel(server));
     }
 
     @Test
@@ -93,13 +92,12 @@ class EtcdKvIT {
     }
 
     @Test
-    void rejectsTooExpensiveRequestsWithoutWriting() throws Exception {
+    void rejectsTooExpensiveRequestsWithoutWriting() {
         var limits = Map.of("limits.txn_keys_max", "9", "limits.response_bytes_max", "500");
-        var strict =
-                KVGrpc.newBlockingStub(members.channel(members.alone(limits)))
-                        .withDeadlineAfter(60, TimeUnit.SECONDS);
+        server.configure(VirtualMembers.settings(1, 1, limits));
+        members.restart(server);
         for (var key = 0; key < 6; key++) {
-            strict.put(put("k" + key, "v".repeat(20)).build());
+            kv.put(put("k" + key, "v".repeat(20)).build());
         }
         var all = range("k").setRangeEnd(copyFromUtf8("l"));
         var newest =
@@ -112,7 +110,7 @@ class EtcdKvIT {
         var write = RequestOp.newBuilder().setRequestPut(put("k0", "new"));
 
         assertThatThrownBy(() ->
-                        strict.txn(
+                        kv.txn(
                                 TxnRequest.newBuilder()
                                         .addSuccess(write)
                                         .addSuccess(read)
@@ -123,9 +121,9 @@ class EtcdKvIT {
                                                         .setResult(CompareResult.GREATER))
                                         .build()))
                 .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: transaction visits too");
-        assertThatThrownBy(() -> strict.range(all.build()))
+        assertThatThrownBy(() -> kv.range(all.build()))
                 .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: response is too large");
-        assertThat(strict.range(range("k0").build()).getKvs(0).getVersion()).isEqualTo(1);
+        assertThat(kv.range(range("k0").build()).getKvs(0).getVersion()).isEqualTo(1);
     }
 
     @Test
@@ -136,12 +134,12 @@ class EtcdKvIT {
         var page = range("b/").setRangeEnd(copyFromUtf8("b0")).setLimit(2);
 
         var reply = kv.range(page.build());
-        assertThat(reply.getKvsList()).extracting(EtcdKvIT::key).containsExactly("b/1", "b/2");
+        assertThat(reply.getKvsList()).extracting(EtcdKvTest::key).containsExactly("b/1", "b/2");
         assertThat(reply.getMore()).isTrue();
         assertThat(reply.getCount()).isEqualTo(3);
         var newest = page.setSortOrder(SortOrder.DESCEND).setSortTarget(SortTarget.MOD);
         assertThat(kv.range(newest.build()).getKvsList())
-                .extracting(EtcdKvIT::key)
+                .extracting(EtcdKvTest::key)
                 .containsExactly("b/2", "b/1");
         assertThat(kv.range(page.setCountOnly(true).build()).getKvsList()).isEmpty();
     }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.UnknownFieldSet;
 
-import io.balsa.server.TestMembers;
+import io.balsa.server.VirtualMembers;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthUserDeleteRequest;
 import io.balsa.wire.etcd.CompactionRequest;
@@ -30,20 +30,24 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
 /// Invalid requests are rejected before they reach the log, including those that only the store's
 /// state makes invalid.
-class RejectedRequestsIT {
+class RejectedRequestsTest {
     private static final PutRequest PUT = PutRequest.newBuilder().setKey(copyFromUtf8("a")).build();
     private static final RequestOp PUT_OPERATION =
             RequestOp.newBuilder().setRequestPut(PUT).build();
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    /// A member writes entries of its own soon after starting.
+    private static final Duration SETTLING_TIME = Duration.ofSeconds(5);
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
     @Test
-    void failWithEtcdsErrorsAndLeaveNoLogEntry() throws Exception {
+    void failWithEtcdsErrorsAndLeaveNoLogEntry() {
         var server = members.alone();
         var channel = members.channel(server);
         var kv = KVGrpc.newBlockingStub(channel);
@@ -53,34 +57,29 @@ class RejectedRequestsIT {
         assertThat(leases.leaseGrant(taken).getID()).isEqualTo(7);
         var future = CompactionRequest.newBuilder().setRevision(1_000).build();
 
-        // Repeats if the member has written an entry of its own, as it does soon after starting.
-        TestMembers.await(() -> {
-            var before = server.state().lastEntry();
-            assertRejected("too large lease TTL", () -> leases.leaseGrant(longestTtl));
-            assertRejected("lease already exists", () -> leases.leaseGrant(taken));
-            assertRejected(
-                    "mvcc: required revision is a future revision", () -> kv.compact(future));
-            sendBadTransactions(kv);
-            sendBadOperations(kv);
-            sendWhatTheStateForbids(channel);
-            return server.state().lastEntry().equals(before);
-        });
+        members.advance(SETTLING_TIME);
+        var before = server.state().lastEntry();
+        assertRejected("too large lease TTL", () -> leases.leaseGrant(longestTtl));
+        assertRejected("lease already exists", () -> leases.leaseGrant(taken));
+        assertRejected("mvcc: required revision is a future revision", () -> kv.compact(future));
+        sendBadTransactions(kv);
+        sendBadOperations(kv);
+        sendWhatTheStateForbids(channel);
+        assertThat(server.state().lastEntry()).isEqualTo(before);
     }
 
     @Test
-    void enterTheLogIfAnEarlierAttemptMayBeInFlight() throws Exception {
+    void enterTheLogIfAnEarlierAttemptMayBeInFlight() {
         var server = members.alone();
         var channel = members.channel(server);
         var unknownLease = PUT.toBuilder().setLease(8).build();
         assertThat(numbered(channel, 0, true).put(PUT).hasHeader()).isTrue();
 
-        TestMembers.await(() -> {
-            var before = server.state().lastEntry();
-            assertRejected(
-                    "requested lease not found",
-                    () -> numbered(channel, 1, true).put(unknownLease));
-            return server.state().lastEntry().equals(before);
-        });
+        members.advance(SETTLING_TIME);
+        var before = server.state().lastEntry();
+        assertRejected(
+                "requested lease not found", () -> numbered(channel, 1, true).put(unknownLease));
+        assertThat(server.state().lastEntry()).isEqualTo(before);
         assertRejected(
                 "requested lease not found", () -> numbered(channel, 1, false).put(unknownLease));
 
@@ -92,7 +91,7 @@ class RejectedRequestsIT {
 
     /// A proxy retries a call with unchanged headers.
     @Test
-    void areNotConfusedWithACopyOfAWriteThatWasApplied() throws Exception {
+    void areNotConfusedWithACopyOfAWriteThatWasApplied() {
         var channel = members.channel(members.alone());
         var leases = LeaseGrpc.newBlockingStub(channel);
         var lease = leases.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(3_600).build()).getID();
@@ -122,9 +121,9 @@ class RejectedRequestsIT {
 
     /// The lease is granted on the leader, and the follower may not have applied it yet.
     @Test
-    void areNotConfusedWithWhatAFollowerDoesNotKnowYet() throws Exception {
+    void areNotConfusedWithWhatAFollowerDoesNotKnowYet() {
         var servers = members.three();
-        var leader = TestMembers.leader(servers);
+        var leader = members.leader(servers);
         var follower = servers.get((servers.indexOf(leader) + 1) % servers.size());
         var leases = LeaseGrpc.newBlockingStub(members.channel(leader));
         var kv = KVGrpc.newBlockingStub(members.channel(follower));

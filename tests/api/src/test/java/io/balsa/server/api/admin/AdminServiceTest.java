@@ -3,8 +3,9 @@ package io.balsa.server.api.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.balsa.server.Server;
-import io.balsa.server.TestMembers;
+import io.balsa.server.StreamReader;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -27,32 +28,25 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
-import io.grpc.reflection.v1.ServerReflectionGrpc;
-import io.grpc.reflection.v1.ServerReflectionRequest;
-import io.grpc.reflection.v1.ServerReflectionResponse;
-import io.grpc.stub.StreamObserver;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
-class AdminServiceIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+class AdminServiceTest {
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
     @Test
-    void growsAndShrinksACluster() throws Exception {
+    void growsAndShrinksACluster() {
         var servers = members.threeUnbootstrapped();
         var first = admin(servers.getFirst());
         assertThat(status(first).getRole()).isEqualTo(Role.ROLE_NOT_A_MEMBER);
 
         first.init(InitRequest.getDefaultInstance());
         for (var id : List.of(2L, 3L)) {
-            var peer = servers.get((int) (id - 1)).peerAddress().toString();
+            var peer = servers.get((int) (id - 1)).config().node().advertised().toString();
             var member = MemberAddress.newBuilder().setId(id).setPeerAddress(peer);
             first.addLearner(
                     AddLearnerRequest.newBuilder().setMember(member).setBlocking(true).build());
@@ -61,7 +55,7 @@ class AdminServiceIT {
         assertThat(voters(promoted.getMembership())).containsExactly(1L, 2L);
         assertThat(first.changeMembership(voters(1, 2, 3)).getMembership().getCommitted()).isTrue();
 
-        TestMembers.await(() -> status(first).getReady());
+        members.await(() -> status(first).getReady());
         var status = status(first);
         assertThat(status.getRole()).isEqualTo(Role.ROLE_LEADER);
         assertThat(voters(status.getMembership())).containsExactly(1L, 2L, 3L);
@@ -74,7 +68,7 @@ class AdminServiceIT {
     }
 
     @Test
-    void changesOnlyTheMembershipThatIsExpected() throws Exception {
+    void changesOnlyTheMembershipThatIsExpected() {
         var server = members.alone();
         var admin = admin(server);
         var member = MemberAddress.newBuilder().setId(2).setPeerAddress("127.0.0.1:1");
@@ -98,9 +92,9 @@ class AdminServiceIT {
     }
 
     @Test
-    void transfersLeadershipThroughAnyMember() throws Exception {
+    void transfersLeadershipThroughAnyMember() {
         var servers = members.three();
-        servers.forEach(TestMembers::awaitLeader);
+
         var leader = Objects.requireNonNull(servers.getFirst().state().leader());
         var to = leader.value() % 3 + 1;
         var other = servers.get((int) to - 1);
@@ -108,34 +102,33 @@ class AdminServiceIT {
         admin(other).transfer(TransferRequest.newBuilder().setTo(to).build());
 
         for (var server : servers) {
-            TestMembers.await(() -> leads(server, to));
+            members.await(() -> leads(server, to));
         }
     }
 
-    private static boolean leads(Server server, long member) {
+    private static boolean leads(SimulatedMember server, long member) {
         var leader = server.state().leader();
         return leader != null && leader.value() == member;
     }
 
     @Test
-    void takesASnapshot() throws Exception {
+    void takesASnapshot() {
         var server = members.alone();
         var admin = admin(server);
 
         var taken = admin.snapshot(SnapshotRequest.getDefaultInstance()).getSnapshot();
 
         assertThat(taken.getIndex()).isPositive();
-        TestMembers.await(() -> status(admin).getSnapshot().equals(taken));
+        members.await(() -> status(admin).getSnapshot().equals(taken));
     }
 
     @Test
-    void streamsStatusChangesUntilTheMemberStops() throws Exception {
+    void streamsStatusChangesUntilTheMemberStops() {
         var server = members.alone();
-        var seen = new LinkedBlockingQueue<MemberStatus>();
-        var end = new CompletableFuture<Throwable>();
+        var seen = new StreamReader<WatchRequest, MemberStatus>(members);
         AdminServiceGrpc.newStub(members.channel(server))
-                .watch(WatchRequest.getDefaultInstance(), observer(seen, end));
-        var first = Objects.requireNonNull(seen.poll(60, TimeUnit.SECONDS));
+                .watch(WatchRequest.getDefaultInstance(), seen);
+        var first = seen.next();
 
         var member = MemberAddress.newBuilder().setId(2).setPeerAddress("127.0.0.1:1");
         admin(server).addLearner(AddLearnerRequest.newBuilder().setMember(member).build());
@@ -143,16 +136,15 @@ class AdminServiceIT {
         assertThat(first.getMembership().getMembersCount()).isEqualTo(1);
         var next = first;
         while (next.getMembership().getMembersCount() == 1) {
-            next = Objects.requireNonNull(seen.poll(60, TimeUnit.SECONDS));
+            next = seen.next();
         }
         assertThat(next.getMembership().getMembers(1).getLearner()).isTrue();
-        server.close();
-        assertThat(Status.fromThrowable(end.get(60, TimeUnit.SECONDS)).getCode())
-                .isEqualTo(Status.Code.UNAVAILABLE);
+        members.stop(server);
+        assertThat(seen.skipToEnd().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     }
 
     @Test
-    void rejectsInvalidRequests() throws Exception {
+    void rejectsInvalidRequests() {
         var admin = admin(members.alone());
 
         assertThat(failure(() -> admin.init(InitRequest.getDefaultInstance())).getStatus())
@@ -173,66 +165,20 @@ class AdminServiceIT {
     }
 
     @Test
-    void itsHealthFollowsReadiness() throws Exception {
+    void itsHealthFollowsReadiness() {
         var servers = members.three();
         var last = servers.getLast();
         var health = HealthGrpc.newBlockingStub(members.channel(last));
         var request = HealthCheckRequest.getDefaultInstance();
-        TestMembers.await(() -> health.check(request).getStatus() == ServingStatus.SERVING);
+        members.await(() -> health.check(request).getStatus() == ServingStatus.SERVING);
 
-        servers.stream().limit(2).forEach(Server::close);
+        servers.stream().limit(2).forEach(members::stop);
 
-        TestMembers.await(() -> health.check(request).getStatus() == ServingStatus.NOT_SERVING);
+        members.await(() -> health.check(request).getStatus() == ServingStatus.NOT_SERVING);
     }
 
-    @Test
-    void supportsReflection() throws Exception {
-        var server = members.alone();
-        var seen = new LinkedBlockingQueue<ServerReflectionResponse>();
-        var call =
-                ServerReflectionGrpc.newStub(members.channel(server))
-                        .serverReflectionInfo(observer(seen, new CompletableFuture<>()));
-
-        call.onNext(ServerReflectionRequest.newBuilder().setListServices("").build());
-        var services = Objects.requireNonNull(seen.poll(60, TimeUnit.SECONDS));
-        call.onNext(
-                ServerReflectionRequest.newBuilder()
-                        .setFileContainingSymbol("balsa.v1.KVService")
-                        .build());
-        var file = Objects.requireNonNull(seen.poll(60, TimeUnit.SECONDS));
-        call.onCompleted();
-
-        assertThat(services.getListServicesResponse().getServiceList())
-                .extracting(each -> each.getName())
-                .contains(
-                        "balsa.v1.KVService",
-                        "balsa.v1.AdminService",
-                        "etcdserverpb.KV",
-                        "grpc.health.v1.Health");
-        assertThat(file.getFileDescriptorResponse().getFileDescriptorProtoCount()).isPositive();
-    }
-
-    private static <T> StreamObserver<T> observer(
-            LinkedBlockingQueue<T> seen, CompletableFuture<Throwable> end) {
-        return new StreamObserver<>() {
-            @Override
-            public void onNext(T value) {
-                seen.add(value);
-            }
-
-            @Override
-            public void onError(Throwable failure) {
-                end.complete(failure);
-            }
-
-            @Override
-            public void onCompleted() {}
-        };
-    }
-
-    private AdminServiceBlockingStub admin(Server server) {
-        return AdminServiceGrpc.newBlockingStub(members.channel(server))
-                .withDeadlineAfter(60, TimeUnit.SECONDS);
+    private AdminServiceBlockingStub admin(SimulatedMember server) {
+        return AdminServiceGrpc.newBlockingStub(members.channel(server));
     }
 
     private static MemberStatus status(AdminServiceBlockingStub admin) {

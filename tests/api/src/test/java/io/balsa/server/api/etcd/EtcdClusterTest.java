@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.testkit.network.FreePorts;
-import io.balsa.server.Server;
-import io.balsa.server.TestMembers;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.ClusterGrpc.ClusterBlockingStub;
 import io.balsa.wire.etcd.Member;
@@ -21,31 +21,47 @@ import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
-class EtcdClusterIT {
+class EtcdClusterTest {
     /// Longer than any election timeout of these members.
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final Duration SILENCE = Duration.ofSeconds(5);
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
-    private ClusterBlockingStub cluster(Server server) {
-        return ClusterGrpc.newBlockingStub(members.channel(server))
-                .withDeadlineAfter(60, TimeUnit.SECONDS);
+    private ClusterBlockingStub cluster(SimulatedMember server) {
+        return ClusterGrpc.newBlockingStub(members.channel(server));
     }
 
-    private static Server follower(List<Server> servers) {
-        var leader = TestMembers.leader(servers);
-        return servers.stream().filter(server -> server != leader).findFirst().orElseThrow();
+    private SimulatedMember follower(List<SimulatedMember> servers) {
+        return members.followers(servers).getFirst();
     }
 
     @Test
-    void addsAMemberThatThenStartsAndVotes() throws Exception {
+    void listsTheMembersAndHowToReachThem() {
+        var servers = members.three();
+        var server = servers.getFirst();
+        var cluster = cluster(server);
+
+        for (var linearizable : List.of(true, false)) {
+            var request = MemberListRequest.newBuilder().setLinearizable(linearizable).build();
+            var reply = cluster.memberList(request);
+            assertThat(reply.getMembersList())
+                    .extracting(Member::getID)
+                    .containsExactly(1L, 2L, 3L);
+            assertThat(reply.getMembers(0).getPeerURLsList())
+                    .containsExactly("http://" + server.config().node().advertised());
+            assertThat(reply.getMembers(0).getClientURLsList())
+                    .containsExactly("http://" + server.address());
+        }
+    }
+
+    @Test
+    void addsAMemberThatThenStartsAndVotes() {
         var servers = members.three();
         var cluster = cluster(follower(servers));
-        var address = "127.0.0.1:" + FreePorts.one();
+        var address = SimulatedCluster.peerAddress(4);
 
         var added = cluster.memberAdd(add("http://" + address).build());
         assertThat(added.getMember().getID()).isEqualTo(4);
@@ -53,18 +69,18 @@ class EtcdClusterIT {
         assertThat(added.getMember().getPeerURLsList()).containsExactly("http://" + address);
         assertThat(added.getMembersList()).hasSize(4).contains(added.getMember());
 
-        var joined = members.start(members.joining(4, address, servers));
-        TestMembers.await(() -> joined.state().membership().isVoter(MemberId.of(4)));
+        var joined = members.start(VirtualMembers.joining(4, servers));
+        members.await(() -> joined.state().membership().isVoter(MemberId.of(4)));
         var listed = cluster.memberList(linearizable()).getMembers(3);
         assertThat(listed.getIsLearner()).isFalse();
         assertThat(listed.getName()).isEqualTo("member-4");
     }
 
     @Test
-    void promotesALearnerOnceItIsInSync() throws Exception {
+    void promotesALearnerOnceItIsInSync() {
         var servers = members.three();
         var cluster = cluster(follower(servers));
-        var address = "127.0.0.1:" + FreePorts.one();
+        var address = SimulatedCluster.peerAddress(4);
         var learner = add("http://" + address).setIsLearner(true).build();
         var id = cluster.memberAdd(learner).getMember().getID();
         var promote = MemberPromoteRequest.newBuilder().setID(id).build();
@@ -74,8 +90,8 @@ class EtcdClusterIT {
                         "FAILED_PRECONDITION: etcdserver: can only promote a learner member which"
                                 + " is in sync with leader");
 
-        members.start(members.joining(id, address, servers));
-        TestMembers.await(() -> succeeds(() -> cluster.memberPromote(promote)));
+        members.start(VirtualMembers.joining(id, servers));
+        members.await(() -> succeeds(() -> cluster.memberPromote(promote)));
         assertThatThrownBy(() -> cluster.memberPromote(promote))
                 .hasMessage("FAILED_PRECONDITION: etcdserver: can only promote a learner member");
         assertThat(cluster.memberList(linearizable()).getMembersList())
@@ -96,7 +112,7 @@ class EtcdClusterIT {
     }
 
     @Test
-    void movesAndRemovesMembers() throws Exception {
+    void movesAndRemovesMembers() {
         var servers = members.three();
         var cluster = cluster(follower(servers));
         var id = cluster.memberAdd(add("http://127.0.0.1:1").build()).getMember().getID();
@@ -113,11 +129,10 @@ class EtcdClusterIT {
     }
 
     @Test
-    void removesTheLeaderThroughAFollower() throws Exception {
+    void removesTheLeaderThroughAFollower() {
         var servers = members.three();
-        var leader = TestMembers.leader(servers);
-        var remove =
-                MemberRemoveRequest.newBuilder().setID(leader.state().member().value()).build();
+        var leader = members.leader(servers);
+        var remove = MemberRemoveRequest.newBuilder().setID(leader.id().value()).build();
 
         var reply = cluster(follower(servers)).memberRemove(remove);
 
@@ -126,15 +141,14 @@ class EtcdClusterIT {
 
     /// The other two members would be no majority of two voters.
     @Test
-    void removesNoMemberThatIsNeededForAMajority() throws Exception {
+    void removesNoMemberThatIsNeededForAMajority() {
         var servers = members.three();
-        var leader = TestMembers.leader(servers);
-        var others = servers.stream().filter(server -> server != leader).toList();
-        var id = others.getFirst().state().member().value();
-        others.getLast().close();
+        var others = members.followers(servers);
+        var id = others.getFirst().id().value();
+        members.stop(others.getLast());
         var cluster = cluster(others.getFirst());
         var remove = MemberRemoveRequest.newBuilder().setID(id).build();
-        TestMembers.await(() -> !isHeard(leader, others.getLast()));
+        members.advance(SILENCE);
 
         assertThatThrownBy(() -> cluster.memberRemove(remove))
                 .hasMessage(
@@ -142,14 +156,9 @@ class EtcdClusterIT {
                                 + " started members");
     }
 
-    private static boolean isHeard(Server leader, Server follower) {
-        var progress = leader.state().followers().get(follower.state().member());
-        return progress != null && progress.contactAgeNanos() < SILENCE_NANOS;
-    }
-
     @Test
-    void rejectsWithEtcdsErrors() throws Exception {
-        var server = members.alone(Map.of("node.listen_addr", "127.0.0.1:" + FreePorts.one()));
+    void rejectsWithEtcdsErrors() {
+        var server = members.alone();
         var cluster = cluster(server);
         var wrong = "INVALID_ARGUMENT: etcdserver: given member URLs are invalid";
         var taken = "FAILED_PRECONDITION: etcdserver: Peer URLs already exists";
@@ -164,7 +173,9 @@ class EtcdClusterIT {
         assertThatThrownBy(() -> cluster.memberAdd(MemberAddRequest.getDefaultInstance()))
                 .hasMessage(wrong);
         assertThatThrownBy(() -> cluster.memberUpdate(update(1, "http://"))).hasMessage(wrong);
-        assertThatThrownBy(() -> cluster.memberAdd(add("http://" + server.peerAddress()).build()))
+        assertThatThrownBy(() ->
+                        cluster.memberAdd(
+                                add("http://" + server.config().node().advertised()).build()))
                 .hasMessage(taken);
         assertThatThrownBy(() -> cluster.memberUpdate(update(9, "http://127.0.0.1:9")))
                 .hasMessage(unknown);

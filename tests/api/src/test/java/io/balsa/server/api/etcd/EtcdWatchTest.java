@@ -4,8 +4,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.server.Server;
-import io.balsa.server.TestMembers;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.Event;
@@ -26,7 +26,6 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,39 +34,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-class EtcdWatchIT {
+class EtcdWatchTest {
     private static final int VALUE_BYTES = 900;
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+    @RegisterExtension final VirtualMembers otherCluster = new VirtualMembers();
 
-    private Server server;
+    private SimulatedMember server;
     private KVBlockingStub kv;
-    private WatchReader watches;
+    private WatchClient watches;
 
     @BeforeEach
-    void startAMember() throws Exception {
+    void startAMember() {
         server =
                 members.alone(
                         Map.of(
                                 "limits.request_bytes_max", "1000",
                                 "limits.watches_per_connection_max", "9",
                                 "limits.watch_progress_interval_ms", "100"));
-        kv =
-                KVGrpc.newBlockingStub(members.channel(server))
-                        .withDeadlineAfter(60, TimeUnit.SECONDS);
-        watches = new WatchReader(members.channel(server));
-    }
-
-    @AfterEach
-    void leave() {
-        watches.close();
+        kv = KVGrpc.newBlockingStub(members.channel(server));
+        watches = WatchClient.open(members, server);
     }
 
     @Test
-    void deliversPutsAndDeletesWithPreviousValues() throws Exception {
+    void deliversPutsAndDeletesWithPreviousValues() {
         put("a", "1");
         var created = watches.create(watch("a").setPrevKv(true));
         put("a", "2");
@@ -94,7 +86,7 @@ class EtcdWatchIT {
     }
 
     @Test
-    void deliversWholeRevisionsAndOnlyWatchedKeys() throws Exception {
+    void deliversWholeRevisionsAndOnlyWatchedKeys() {
         watches.create(watch("a").setRangeEnd(copyFromUtf8("b")));
         var txn = TxnRequest.newBuilder();
         for (var key : List.of("a2", "b", "a1")) {
@@ -115,7 +107,7 @@ class EtcdWatchIT {
     }
 
     @Test
-    void beginsAtAnyRevisionThatIsNotCompacted() throws Exception {
+    void beginsAtAnyRevisionThatIsNotCompacted() {
         LongStream.range(0, 8).forEach(each -> put("a", "v" + each));
         kv.compact(CompactionRequest.newBuilder().setRevision(4).build());
 
@@ -138,7 +130,7 @@ class EtcdWatchIT {
     }
 
     @Test
-    void leavesOutWhatIsFiltered() throws Exception {
+    void leavesOutWhatIsFiltered() {
         watches.create(watch("a").setWatchId(7).addFilters(FilterType.NOPUT));
         watches.create(watch("a").setWatchId(8).addFilters(FilterType.NODELETE));
         put("a", "1");
@@ -151,7 +143,7 @@ class EtcdWatchIT {
     }
 
     @Test
-    void rejectsInvalidWatchesWithEtcdsErrors() throws Exception {
+    void rejectsInvalidWatchesWithEtcdsErrors() {
         watches.create(watch("a").setWatchId(3));
 
         rejected(watch("a").setWatchId(3), "mvcc: duplicate watch ID provided on the WatchStream");
@@ -168,7 +160,7 @@ class EtcdWatchIT {
                         + " (limits.watches_per_connection_max)");
     }
 
-    private void rejected(WatchCreateRequest.Builder request, String reason) throws Exception {
+    private void rejected(WatchCreateRequest.Builder request, String reason) {
         var reply = watches.create(request);
         assertThat(reply.getCreated()).isTrue();
         assertThat(reply.getCanceled()).isTrue();
@@ -177,12 +169,12 @@ class EtcdWatchIT {
     }
 
     @Test
-    void cancelsAWatchOnRequest() throws Exception {
+    void cancelsAWatchOnRequest() {
         watches.create(watch("a"));
         watches.create(watch("a"));
         watches.cancel(5);
         watches.cancel(0);
-        watches.send(WatchRequest.newBuilder());
+        watches.send(WatchRequest.getDefaultInstance());
         var end = watches.next();
         put("a", "1");
 
@@ -192,7 +184,7 @@ class EtcdWatchIT {
     }
 
     @Test
-    void reportsProgressOnRequestAndWhenIdle() throws Exception {
+    void reportsProgressOnRequestAndWhenIdle() {
         watches.create(watch("a").setStartRevision(1));
         put("b", "1");
         watches.requestProgress();
@@ -213,7 +205,7 @@ class EtcdWatchIT {
 
     /// The client may know later revisions from another member, and must not go back.
     @Test
-    void reportsNoProgressBeforeAllWatchesHaveStarted() throws Exception {
+    void reportsNoProgressBeforeAllWatchesHaveStarted() {
         watches.create(watch("a"));
         watches.create(watch("a").setStartRevision(4));
         watches.requestProgress();
@@ -226,7 +218,7 @@ class EtcdWatchIT {
     }
 
     @Test
-    void fragmentsLargeResponsesOnRequest() throws Exception {
+    void fragmentsLargeResponsesOnRequest() {
         putMany(700);
         watches.create(watch("a").setStartRevision(1).setPrevKv(true).setFragment(true));
 
@@ -242,9 +234,9 @@ class EtcdWatchIT {
 
     /// Far more than fits into the buffers of a connection.
     @Test
-    void aSlowClientMissesNothingAndBlocksNoOther() throws Exception {
+    void aSlowClientMissesNothingAndBlocksNoOther() {
         watches.create(watch("a"));
-        try (var other = new WatchReader(members.channel(server))) {
+        try (var other = WatchClient.open(members, server)) {
             other.create(watch("a"));
             putMany(3_000);
             assertThat(other.events(3_000)).hasSize(3_000);
@@ -255,36 +247,37 @@ class EtcdWatchIT {
                 .containsExactlyElementsOf(LongStream.range(2, 3_002).boxed().toList());
     }
 
-    private void putMany(int count) throws Exception {
+    private void putMany(int count) {
         var stub = KVGrpc.newFutureStub(kv.getChannel());
         var puts = new ArrayList<Future<PutResponse>>();
         for (var i = 0; i < count; i++) {
             puts.add(stub.put(putRequest("a", "v".repeat(VALUE_BYTES))));
         }
         for (var put : puts) {
-            var _ = put.get(60, TimeUnit.SECONDS);
+            var _ = members.await(put);
         }
     }
 
     @Test
-    void needsALeaderOnlyIfTheClientSaysSo() throws Exception {
-        var stub = WatchGrpc.newStub(members.channel(members.withoutAQuorum()));
+    void needsALeaderOnlyIfTheClientSaysSo() {
+        var stub = WatchGrpc.newStub(otherCluster.channel(otherCluster.withoutAQuorum()));
         var headers = new Metadata();
         headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
 
         var demanding =
-                new WatchReader(
+                WatchClient.open(
+                        otherCluster,
                         stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)));
         assertThat(demanding.end().getDescription()).isEqualTo("etcdserver: no leader");
-        try (var generous = new WatchReader(stub)) {
+        try (var generous = WatchClient.open(otherCluster, stub)) {
             assertThat(generous.create(watch("a")).getCreated()).isTrue();
         }
     }
 
     @Test
-    void endsWhenTheMemberStops() throws Exception {
+    void endsWhenTheMemberStops() {
         watches.create(watch("a"));
-        server.close();
+        members.stop(server);
 
         var end = watches.end();
         assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);

@@ -5,8 +5,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.balsa.server.Server;
-import io.balsa.server.TestMembers;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.wire.v1.Consistency;
 import io.balsa.wire.v1.Delete;
 import io.balsa.wire.v1.ErrorDetail;
@@ -19,21 +19,17 @@ import io.balsa.wire.v1.Put;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
-@Order(2) // Slow classes start first.
-class KvServiceIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+class KvServiceTest {
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
     @Test
-    void putsGetsAndDeletes() throws Exception {
+    void putsGetsAndDeletes() {
         var server = members.alone();
 
         var first = execute(server, put("a", "1"));
@@ -56,9 +52,9 @@ class KvServiceIT {
     }
 
     @Test
-    void appliesARetriedWriteExactlyOnce() throws Exception {
+    void appliesARetriedWriteExactlyOnce() {
         var servers = members.three();
-        servers.forEach(TestMembers::awaitLeader);
+
         var once =
                 IdempotencyKey.newBuilder()
                         .setClientId(copyFromUtf8("me"))
@@ -82,21 +78,21 @@ class KvServiceIT {
     }
 
     @Test
-    void readsOnAFollowerWhatWasWrittenThroughAnother() throws Exception {
+    void readsOnAFollowerWhatWasWrittenThroughAnother() {
         var servers = members.three();
         for (var writer : servers) {
-            var key = "by " + writer.state().member();
+            var key = "by " + writer.id();
             execute(writer, put(key, "1"));
             for (var reader : servers) {
                 var got = execute(reader, get(key, Consistency.CONSISTENCY_FOLLOWER));
                 assertThat(got.getGet().getKv().getValue().toStringUtf8()).isEqualTo("1");
-                assertThat(got.getMemberId()).isEqualTo(reader.state().member().value());
+                assertThat(got.getMemberId()).isEqualTo(reader.id().value());
             }
         }
     }
 
     @Test
-    void rejectsInvalidRequests() throws Exception {
+    void rejectsInvalidRequests() {
         var server = members.alone(Map.of("limits.key_bytes_max", "10"));
         var once = IdempotencyKey.newBuilder().setClientId(copyFromUtf8("me")).setOpens(true);
 
@@ -114,29 +110,29 @@ class KvServiceIT {
 
     /// The first write went to a leader without a quorum, so its result is unknown.
     @Test
-    void saysWhetherAWriteMayHaveBeenApplied() throws Exception {
-        var servers = members.threeWithSlowStepDown();
-        var leader = TestMembers.leader(servers);
+    void saysWhetherAWriteMayHaveBeenApplied() {
+        var servers = members.three();
+        var leader = members.leader(servers);
         execute(leader, put("warm", "up"));
-        servers.stream().filter(server -> server != leader).forEach(Server::close);
+        members.followers(servers).forEach(SimulatedMember::crash);
 
-        var unknown = CompletableFuture.supplyAsync(() -> failure(leader, put("a", "1")));
-        TestMembers.await(() -> leader.state().leader() == null);
+        var unknown = failure(leader, put("a", "1"));
+        members.await(() -> leader.state().leader() == null);
         var rejected = failure(leader, put("a", "2"));
 
-        assertThat(detail(unknown.join()).getMayHaveHappened()).isTrue();
+        assertThat(detail(unknown).getMayHaveHappened()).isTrue();
         assertThat(detail(rejected).getMayHaveHappened()).isFalse();
         assertThat(detail(rejected).getReason()).isEqualTo(ErrorDetail.Reason.REASON_NO_LEADER);
     }
 
-    private void rejects(Server server, ExecuteRequest request, String why) {
+    private void rejects(SimulatedMember server, ExecuteRequest request, String why) {
         var failure = failure(server, request);
         assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(failure.getStatus().getDescription()).startsWith(why);
         assertThat(detail(failure).getMayHaveHappened()).isFalse();
     }
 
-    private StatusRuntimeException failure(Server server, ExecuteRequest request) {
+    private StatusRuntimeException failure(SimulatedMember server, ExecuteRequest request) {
         return catchThrowableOfType(StatusRuntimeException.class, () -> execute(server, request));
     }
 
@@ -145,10 +141,8 @@ class KvServiceIT {
         return Objects.requireNonNull(trailers.get(V1Errors.DETAIL));
     }
 
-    private ExecuteResponse execute(Server server, ExecuteRequest request) {
-        return KVServiceGrpc.newBlockingStub(members.channel(server))
-                .withDeadlineAfter(60, TimeUnit.SECONDS)
-                .execute(request);
+    private ExecuteResponse execute(SimulatedMember server, ExecuteRequest request) {
+        return KVServiceGrpc.newBlockingStub(members.channel(server)).execute(request);
     }
 
     private static ExecuteRequest put(String key, String value) {

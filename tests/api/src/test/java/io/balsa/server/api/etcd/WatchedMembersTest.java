@@ -4,8 +4,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.server.Server;
-import io.balsa.server.TestMembers;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
@@ -22,22 +22,21 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 /// Watches survive snapshot installs and leader changes.
-class WatchedMembersIT {
-    @RegisterExtension final TestMembers members = new TestMembers();
+class WatchedMembersTest {
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
     /// The member has no keys yet when the watch begins. What it lacks then is no longer in the
     /// log.
     @Test
-    void aSnapshotThatIsInstalledUnderAWatchShowsAllOfItsHistory() throws Exception {
+    void aSnapshotThatIsInstalledUnderAWatchShowsAllOfItsHistory() {
         var both = leaderAndPartitionedLearner();
         var kv = kv(both.getFirst());
         put(kv, 5);
-        try (var watches = new WatchReader(members.channel(both.get(1)))) {
+        try (var watches = WatchClient.open(members, both.get(1))) {
             watches.create(watch().setStartRevision(2).setPrevKv(true));
             catchUpBySnapshot(both);
             put(kv, 5);
@@ -51,12 +50,12 @@ class WatchedMembersIT {
     }
 
     @Test
-    void aSnapshotWithoutTheNextChangesEndsAWatch() throws Exception {
+    void aSnapshotWithoutTheNextChangesEndsAWatch() {
         var both = leaderAndPartitionedLearner();
         var kv = kv(both.getFirst());
         put(kv, 5);
         var _ = kv.compact(CompactionRequest.newBuilder().setRevision(4).build());
-        try (var watches = new WatchReader(members.channel(both.get(1)))) {
+        try (var watches = WatchClient.open(members, both.get(1))) {
             watches.create(watch().setStartRevision(2));
             watches.create(watch().setStartRevision(4));
             catchUpBySnapshot(both);
@@ -72,19 +71,19 @@ class WatchedMembersIT {
     }
 
     @Test
-    void everyMemberShowsTheSameThroughAChangeOfLeader() throws Exception {
+    void everyMemberShowsTheSameThroughAChangeOfLeader() {
         var servers = members.three();
-        var leader = TestMembers.leader(servers);
+        var leader = members.leader(servers);
         var rest = servers.stream().filter(server -> server != leader).toList();
-        var watches = new ArrayList<WatchReader>();
+        var watches = new ArrayList<WatchClient>();
         for (var server : rest) {
-            var reader = new WatchReader(members.channel(server));
+            var reader = WatchClient.open(members, server);
             reader.create(watch().setStartRevision(2));
             watches.add(reader);
         }
         put(kv(leader), 5);
-        leader.close();
-        rest.forEach(TestMembers::awaitLeader);
+        members.stop(leader);
+        rest.forEach(members::awaitLeader);
         put(kv(rest.getFirst()), 5);
 
         for (var reader : watches) {
@@ -96,42 +95,46 @@ class WatchedMembersIT {
     }
 
     /// The only voter of a cluster, and a learner that caught up once and is now partitioned.
-    private List<Server> leaderAndPartitionedLearner() throws Exception {
-        var settings = members.settingsOfThree();
-        settings.forEach(each -> {
-            each.put("cluster.bootstrap", "false");
-            each.put("raft.log_retention_entries", "0");
-            each.put("raft.log_retention_bytes", "0");
-        });
+    private List<SimulatedMember> leaderAndPartitionedLearner() {
+        var settings =
+                VirtualMembers.settingsOfThree(
+                        Map.of(
+                                "cluster.bootstrap",
+                                "false",
+                                "raft.log_retention_entries",
+                                "0",
+                                "raft.log_retention_bytes",
+                                "0"));
         var first = members.start(settings.getFirst());
         var second = members.start(settings.get(1));
         var admin = AdminServiceGrpc.newBlockingStub(members.channel(first));
         var _ = admin.init(InitRequest.getDefaultInstance());
         var request = AddLearnerRequest.newBuilder().setBlocking(true);
-        request.getMemberBuilder().setId(2).setPeerAddress(second.peerAddress().toString());
+        request.getMemberBuilder()
+                .setId(2)
+                .setPeerAddress(second.config().node().advertised().toString());
         var _ = admin.addLearner(request.build());
         var _ = kv(second).range(RangeRequest.newBuilder().setKey(copyFromUtf8("a")).build());
-        second.separateFrom(Set.of(first.state().member()));
+        members.separate(second);
         return List.of(first, second);
     }
 
-    private void catchUpBySnapshot(List<Server> both) {
+    private void catchUpBySnapshot(List<SimulatedMember> both) {
         var first = both.getFirst();
         var _ =
                 AdminServiceGrpc.newBlockingStub(members.channel(first))
                         .snapshot(SnapshotRequest.getDefaultInstance());
-        TestMembers.await(() ->
+        members.await(() ->
                 first.state().log().purged().index() > both.get(1).state().lastEntry().index());
-        both.get(1).separateFrom(Set.of());
+        members.heal();
     }
 
     private static WatchCreateRequest.Builder watch() {
         return WatchCreateRequest.newBuilder().setKey(copyFromUtf8("a"));
     }
 
-    private KVBlockingStub kv(Server server) {
-        return KVGrpc.newBlockingStub(members.channel(server))
-                .withDeadlineAfter(60, TimeUnit.SECONDS);
+    private KVBlockingStub kv(SimulatedMember server) {
+        return KVGrpc.newBlockingStub(members.channel(server));
     }
 
     private static void put(KVBlockingStub kv, int times) {

@@ -1,0 +1,44 @@
+package io.balsa.server.service.compaction;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.server.VirtualMembers;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.RangeRequest;
+import io.grpc.StatusRuntimeException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.util.Map;
+
+class AutomaticCompactionTest {
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    @Test
+    void aMemberCompactsAutomatically() {
+        var server = members.alone(Map.of("history.retention_revisions", "10"));
+        var kv = KVGrpc.newBlockingStub(members.channel(server));
+        var put = PutRequest.newBuilder().setKey(copyFromUtf8("k")).build();
+        for (var i = 0; i < 50; i++) {
+            kv.put(put);
+        }
+
+        members.await(() -> !isReadable(kv, 39));
+        assertThat(isReadable(kv, 42)).isTrue();
+    }
+
+    private static boolean isReadable(KVGrpc.KVBlockingStub kv, long revision) {
+        try {
+            var read = RangeRequest.newBuilder().setKey(copyFromUtf8("k")).setRevision(revision);
+            return kv.range(read.build()).getCount() == 1;
+        } catch (StatusRuntimeException compacted) {
+            assertThat(compacted).hasMessageContaining("has been compacted");
+            return false;
+        }
+    }
+}
