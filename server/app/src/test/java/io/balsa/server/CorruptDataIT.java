@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.ByteString;
 
@@ -18,7 +17,6 @@ import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
-import io.grpc.StatusRuntimeException;
 
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -33,7 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// Flips a byte of a stopped member's files, and starts it again.
+/// Flips a byte of a stopped member's real files, and starts it again.
 @Order(2) // Slow classes start first.
 class CorruptDataIT {
     private static final ByteString VALUE = ByteString.copyFrom(new byte[20_000]);
@@ -46,7 +44,6 @@ class CorruptDataIT {
     @ParameterizedTest
     @CsvSource({
         "segmented, memory, log, .log",
-        "segmented, memory, snapshots, .snapshot",
         "rocksdb, memory, snapshots, .delta",
         "rocksdb, rocksdb, log-rocksdb/database, .log"
     })
@@ -87,33 +84,6 @@ class CorruptDataIT {
                 draft.stream().write(new byte[400_000]);
                 draft.finish();
             }
-        }
-    }
-
-    /// Two of three members are corrupt in different ways. The third is intact and has all data.
-    @Test
-    void theOnlyIntactMemberRepairsAllOthers() throws Exception {
-        var settings = members.settingsOfThree();
-        settings.forEach(member -> member.put("raft.log_segment_bytes", "1048576"));
-        var servers = members.startAll(settings);
-        put(TestMembers.leader(servers), "key");
-        TestMembers.await(() ->
-                servers.stream().map(it -> it.state().appliedIndex()).distinct().count() == 1);
-        servers.forEach(Server::close);
-        flipAByte(Path.of(settings.get(0).get("node.data_dir"), "log"), ".log", 300_000);
-        flipAByte(Path.of(settings.get(1).get("node.data_dir"), "log"), ".log", 500_000);
-
-        var first = members.start(settings.get(0));
-        var kv = KVGrpc.newBlockingStub(members.channel(first)).withDeadlineAfter(1, SECONDS);
-        assertThatThrownBy(
-                        () -> kv.range(allKeys()), "an empty store is no old state of the cluster")
-                .isInstanceOf(StatusRuntimeException.class);
-        var again = List.of(first, members.start(settings.get(1)), members.start(settings.get(2)));
-
-        assertThat(TestMembers.leader(again)).isSameAs(again.get(2));
-        for (var server : again) {
-            TestMembers.await(() -> server.state().logTrust() == LogTrust.PROVEN);
-            assertThat(keysAt(server)).hasSize(KEYS);
         }
     }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.server.Server;
-import io.balsa.server.TestHttpClient;
-import io.balsa.server.TestMembers;
+import io.balsa.server.VirtualHttpClient;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.wire.etcd.AlarmMember;
 import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
@@ -32,20 +32,25 @@ import io.balsa.wire.etcd.StatusRequest;
 import io.balsa.wire.etcd.StatusResponse;
 import io.balsa.wire.etcd.TxnRequest;
 import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
-class EtcdMaintenanceIT {
+class EtcdMaintenanceTest {
     private static final String FULL =
             "RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded";
 
-    @RegisterExtension final TestMembers members = new TestMembers();
-    @RegisterExtension final TestHttpClient http = new TestHttpClient();
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+    private final VirtualHttpClient http = members.http();
 
-    private MaintenanceBlockingStub maintenance(Server server) {
+    private MaintenanceBlockingStub maintenance(SimulatedMember server) {
         return MaintenanceGrpc.newBlockingStub(members.channel(server));
     }
 
@@ -68,9 +73,53 @@ class EtcdMaintenanceIT {
         return maintenance.hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
     }
 
+    @Test
+    void reportsMemberStatus() {
+        var server = members.alone();
+        var channel = members.channel(server);
+        var maintenance = MaintenanceGrpc.newBlockingStub(channel);
+        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+        var _ = KVGrpc.newBlockingStub(channel).put(put);
+
+        var status = maintenance.status(StatusRequest.getDefaultInstance());
+        assertThat(status.getLeader()).isEqualTo(1);
+        assertThat(status.getVersion()).matches("3\\.\\d+\\.\\d+");
+        assertThat(status.getRaftTerm()).isPositive();
+        assertThat(status.getRaftAppliedIndex()).isPositive();
+        assertThat(status.getDbSize()).isPositive();
+        assertThat(status.getErrorsList()).isEmpty();
+        var alarms = maintenance.alarm(AlarmRequest.getDefaultInstance());
+        assertThat(alarms.getAlarmsList()).isEmpty();
+        var raise = AlarmRequest.newBuilder().setAction(AlarmAction.ACTIVATE).build();
+        assertThatThrownBy(() -> maintenance.alarm(raise))
+                .isInstanceOf(StatusRuntimeException.class)
+                .hasMessageStartingWith("UNIMPLEMENTED");
+    }
+
+    @Test
+    void isHealthyWhileItKnowsALeader() {
+        var health = HealthGrpc.newBlockingStub(members.channel(members.alone()));
+
+        members.await(() ->
+                health.check(HealthCheckRequest.getDefaultInstance()).getStatus()
+                        == ServingStatus.SERVING);
+    }
+
+    @Test
+    void isUnhealthyWithoutALeader() {
+        var server = members.withoutAQuorum();
+        var health = HealthGrpc.newBlockingStub(members.channel(server));
+
+        members.await(() ->
+                health.check(HealthCheckRequest.getDefaultInstance()).getStatus()
+                        == ServingStatus.NOT_SERVING);
+        assertThat(status(maintenance(server)).getErrorsList())
+                .containsExactly("etcdserver: no leader");
+    }
+
     /// The numbers are those of etcd 3.4 and 3.7 after the same requests.
     @Test
-    void hashesKeysAsEtcdDoes() throws Exception {
+    void hashesKeysAsEtcdDoes() {
         var server = members.alone();
         var kv = KVGrpc.newBlockingStub(members.channel(server));
         var maintenance = maintenance(server);
@@ -101,17 +150,17 @@ class EtcdMaintenanceIT {
     }
 
     @Test
-    void allMembersHaveTheSameHashes() throws Exception {
+    void allMembersHaveTheSameHashes() {
         var servers = members.three();
         var kv = KVGrpc.newBlockingStub(members.channel(servers.getFirst()));
         for (var i = 0; i < 20; i++) {
             var _ = kv.put(put("key-" + i % 7, "value-" + i));
         }
         var all = servers.stream().map(this::maintenance).toList();
-        TestMembers.await(() -> all.stream().allMatch(each -> revision(each) == 21));
+        members.await(() -> all.stream().allMatch(each -> revision(each) == 21));
 
         assertThat(all.stream().map(each -> hash(each, 15).getHash()).distinct()).hasSize(1);
-        TestMembers.await(() ->
+        members.await(() ->
                 all.stream()
                                 .map(each -> each.hash(HashRequest.getDefaultInstance()).getHash())
                                 .distinct()
@@ -124,8 +173,8 @@ class EtcdMaintenanceIT {
     }
 
     @Test
-    void aFullStoreRejectsPutsAndRaisesAnAlarmUntilKeysAreDeleted() throws Exception {
-        var settings = members.settingsOfThree();
+    void aFullStoreRejectsPutsAndRaisesAnAlarmUntilKeysAreDeleted() {
+        var settings = VirtualMembers.settingsOfThree(Map.of());
         settings.forEach(each -> each.put("limits.store_bytes_max", "100000"));
         // A member reports its own quota until the leader's has been replicated.
         settings.getLast().put("limits.store_bytes_max", "100001");
@@ -135,7 +184,7 @@ class EtcdMaintenanceIT {
         var kv = KVGrpc.newBlockingStub(channel);
         var maintenance = MaintenanceGrpc.newBlockingStub(channel);
         var last = MaintenanceGrpc.newBlockingStub(members.channel(servers.getLast()));
-        TestMembers.await(() -> status(last).getDbSizeQuota() == 100_000);
+        members.await(() -> status(last).getDbSizeQuota() == 100_000);
 
         var full = fill(kv);
 
@@ -161,22 +210,17 @@ class EtcdMaintenanceIT {
     }
 
     @Test
-    void theNoSpaceAlarmCanBeRaisedAndDisarmedManually() throws Exception {
+    void theNoSpaceAlarmCanBeRaisedAndDisarmedManually() {
         var servers = members.three();
         var kv = KVGrpc.newBlockingStub(members.channel(servers.getFirst()));
         var alarm = AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE);
 
-        // A member may not have contacted all others yet.
-        TestMembers.await(() -> {
-            try {
-                return maintenance(servers.get(1))
-                                .alarm(alarm.setAction(AlarmAction.ACTIVATE).build())
-                                .getAlarmsCount()
-                        == 1;
-            } catch (StatusRuntimeException _) {
-                return false;
-            }
-        });
+        members.advance(Duration.ofSeconds(1)); // Until each member has contacted all others.
+
+        var raised =
+                maintenance(servers.get(1)).alarm(alarm.setAction(AlarmAction.ACTIVATE).build());
+
+        assertThat(raised.getAlarmsList()).hasSize(1);
         assertThatThrownBy(() -> kv.put(put("a", "1")))
                 .hasMessageContaining("etcdserver: mvcc: database space exceeded");
         assertShowsTheAlarm(servers.get(2));
@@ -185,9 +229,9 @@ class EtcdMaintenanceIT {
         assertThat(kv.put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);
     }
 
-    private void assertShowsTheAlarm(Server server) throws Exception {
+    private void assertShowsTheAlarm(SimulatedMember server) {
         var maintenance = maintenance(server);
-        TestMembers.await(() -> !alarms(maintenance).isEmpty());
+        members.await(() -> !alarms(maintenance).isEmpty());
         var alarm = alarms(maintenance).getFirst();
         assertThat(alarm.getAlarm()).isEqualTo(AlarmType.NOSPACE);
         assertThat(status(maintenance).getErrorsList())
@@ -224,7 +268,7 @@ class EtcdMaintenanceIT {
     }
 
     @Test
-    void rejectsDowngrades() throws Exception {
+    void rejectsDowngrades() {
         var maintenance = maintenance(members.alone());
         var request = DowngradeRequest.newBuilder().setVersion("3.4.0");
 

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
 
-import io.balsa.server.Server;
-import io.balsa.server.TestHttpClient;
-import io.balsa.server.TestMembers;
+import io.balsa.server.VirtualHttpClient;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.LeaseGrantRequest;
@@ -24,31 +24,28 @@ import io.balsa.wire.etcd.LockResponse;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.UnlockRequest;
 import io.grpc.ManagedChannel;
-import io.grpc.StatusRuntimeException;
 
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-@Order(2) // Slow classes start first.
-class EtcdLockIT {
+class EtcdLockTest {
     private static final int MANY = 1_000;
 
-    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
-    @RegisterExtension final TestHttpClient http = new TestHttpClient();
+    private final VirtualHttpClient http = members.http();
 
-    private final Map<Server, ManagedChannel> channels = new HashMap<>();
+    private final Map<SimulatedMember, ManagedChannel> channels = new HashMap<>();
 
     @Test
-    void clientsOfAllMembersAcquireALockInFifoOrder() throws Exception {
+    void clientsOfAllMembersAcquireALockInFifoOrder() {
         var servers = members.three();
         var waiting = new ArrayList<ListenableFuture<LockResponse>>();
         for (var client = 1; client <= 9; client++) {
@@ -59,7 +56,7 @@ class EtcdLockIT {
 
         var token = 0L;
         for (var client = 1; client <= 9; client++) {
-            var held = get(waiting.get(client - 1));
+            var held = members.await(waiting.get(client - 1));
             var first = queue(servers.getFirst()).getFirst();
             assertThat(held.getKey()).isEqualTo(key(client)).isEqualTo(first.getKey());
             assertThat(first.getCreateRevision()).isGreaterThan(token);
@@ -71,12 +68,12 @@ class EtcdLockIT {
     }
 
     @Test
-    void aClientThatCancelsLeavesTheQueue() throws Exception {
+    void aClientThatCancelsLeavesTheQueue() {
         var server = members.alone();
         grant(server, 1, 100);
         grant(server, 2, 100);
         grant(server, 3, 100);
-        var holder = get(lock(server, 1));
+        var holder = members.await(lock(server, 1));
         var second = lock(server, 2);
         awaitQueue(server, 2);
         var third = lock(server, 3);
@@ -87,85 +84,88 @@ class EtcdLockIT {
         assertThat(third.isDone()).isFalse();
         unlock(server, holder.getKey());
 
-        assertThat(get(third).getKey()).isEqualTo(key(3));
+        assertThat(members.await(third).getKey()).isEqualTo(key(3));
     }
 
     @Test
-    void aClientWhoseDeadlinePassesLeavesTheQueue() throws Exception {
+    void aClientWhoseDeadlinePassesLeavesTheQueue() {
         var server = members.alone();
-        var _ = get(lock(server, 0));
-        var withTimeouts = locks(server).withDeadlineAfter(100, TimeUnit.MILLISECONDS);
+        var _ = members.await(lock(server, 0));
+        var withTimeouts =
+                locks(server).withDeadline(members.deadlineAfter(Duration.ofMillis(100)));
 
-        assertThatThrownBy(() -> get(withTimeouts.lock(request(0))))
+        assertThatThrownBy(() -> members.await(withTimeouts.lock(request(0))))
                 .hasMessageContaining("DEADLINE_EXCEEDED");
         awaitQueue(server, 1);
     }
 
     @Test
-    void theNextClientGetsTheLockWhenTheHoldersLeaseExpires() throws Exception {
-        var server = members.alone(TestMembers.LONGER_LEASES);
+    void theNextClientGetsTheLockWhenTheHoldersLeaseExpires() {
+        var server = members.alone();
         grant(server, 1, 1);
         grant(server, 2, 100);
-        var _ = get(lock(server, 1));
+        var _ = members.await(lock(server, 1));
 
-        assertThat(get(lock(server, 2)).getKey()).isEqualTo(key(2));
+        assertThat(members.await(lock(server, 2)).getKey()).isEqualTo(key(2));
     }
 
     @Test
-    void aWaiterFailsImmediatelyWhenItLosesItsLease() throws Exception {
+    void aWaiterFailsImmediatelyWhenItLosesItsLease() {
         var server = members.alone();
         grant(server, 1, 100);
         grant(server, 2, 100);
-        var _ = get(lock(server, 1));
+        var _ = members.await(lock(server, 1));
         var waiting = lock(server, 2);
         awaitQueue(server, 2);
 
         revoke(server, 2);
 
-        assertThatThrownBy(() -> get(waiting)).hasMessage("UNKNOWN: mutex: session is expired");
+        assertThatThrownBy(() -> members.await(waiting))
+                .hasMessage("UNKNOWN: mutex: session is expired");
         assertThat(queue(server)).extracting(KeyValue::getKey).containsExactly(key(1));
     }
 
     @Test
-    void aHolderThatRetriesHoldsTheSameLock() throws Exception {
+    void aHolderThatRetriesHoldsTheSameLock() {
         var server = members.alone();
         grant(server, 1, 100);
-        var held = get(lock(server, 1));
+        var held = members.await(lock(server, 1));
         var token = queue(server).getFirst().getCreateRevision();
 
-        assertThat(get(lock(server, 1)).getKey()).isEqualTo(held.getKey());
+        assertThat(members.await(lock(server, 1)).getKey()).isEqualTo(held.getKey());
         assertThat(queue(server)).extracting(KeyValue::getCreateRevision).containsExactly(token);
     }
 
     /// The first request ends long after the client has retried. That must not remove the client
     /// from the queue.
     @Test
-    void aWaiterThatRetriesKeepsItsPlace() throws Exception {
+    void aWaiterThatRetriesKeepsItsPlace() {
         var servers = members.three();
         var server = servers.getFirst();
         for (var client = 1; client <= 3; client++) {
             grant(server, client, 100);
         }
-        var holder = get(lock(server, 1));
+        var holder = members.await(lock(server, 1));
         var first = lock(servers.get(1), 2);
         awaitQueue(server, 2);
         var other = lock(server, 3);
         awaitQueue(server, 3);
 
         var second = lock(servers.get(2), 2);
-        TestMembers.await(() -> queue(server).get(1).getVersion() == 2);
+        members.await(() -> queue(server).get(1).getVersion() == 2);
         first.cancel(true);
-        TestMembers.await(() -> metric(servers.get(1), "grpc_calls_cancelled_total") > 0);
+        members.advance(Duration.ofSeconds(1));
+        assertThat(metric(servers.get(1), "watch_watchers{")).isZero();
         unlock(server, holder.getKey());
 
-        assertThat(get(second).getKey()).isEqualTo(key(2));
+        assertThat(members.await(second).getKey()).isEqualTo(key(2));
         assertThat(other.isDone()).isFalse();
     }
 
     @Test
-    void withoutALeaseTheLockLastsForAMinute() throws Exception {
+    void withoutALeaseTheLockLastsForAMinute() {
         var server = members.alone();
-        var held = get(lock(server, 0));
+        var held = members.await(lock(server, 0));
         var lease = queue(server).getFirst().getLease();
         var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
         var granted = LeaseGrpc.newBlockingStub(channel(server)).leaseTimeToLive(request);
@@ -175,118 +175,116 @@ class EtcdLockIT {
     }
 
     @Test
-    void waitingClientsOutliveTheLeader() throws Exception {
+    void waitingClientsOutliveTheLeader() {
         var servers = members.three();
-        var leader = TestMembers.leader(servers);
+        var leader = members.leader(servers);
         var rest = servers.stream().filter(server -> server != leader).toList();
         grant(leader, 1, 100);
         grant(leader, 2, 100);
-        var held = get(lock(leader, 1));
+        var held = members.await(lock(leader, 1));
         var waiting = lock(rest.getFirst(), 2);
         awaitQueue(leader, 2);
 
-        leader.close();
-        rest.forEach(TestMembers::awaitLeader);
+        members.stop(leader);
+        rest.forEach(members::awaitLeader);
         assertThat(waiting.isDone()).isFalse();
         unlock(rest.get(1), held.getKey());
 
-        assertThat(get(waiting).getKey()).isEqualTo(key(2));
+        assertThat(members.await(waiting).getKey()).isEqualTo(key(2));
     }
 
     @Test
-    void aClientWhoseMemberStopsKeepsItsPlaceAtAnotherMember() throws Exception {
+    void aClientWhoseMemberStopsKeepsItsPlaceAtAnotherMember() {
         var servers = members.three();
         var rest = servers.subList(1, 3);
         for (var client = 1; client <= 3; client++) {
             grant(rest.getFirst(), client, 100);
         }
-        var holder = get(lock(rest.getFirst(), 1));
+        var holder = members.await(lock(rest.getFirst(), 1));
         var cutOff = lock(servers.getFirst(), 2);
         awaitQueue(rest.getFirst(), 2);
         var other = lock(rest.getFirst(), 3);
         awaitQueue(rest.getFirst(), 3);
 
-        servers.getFirst().close();
-        assertThatThrownBy(() -> get(cutOff)).hasMessage("UNAVAILABLE: etcdserver: server stopped");
-        rest.forEach(TestMembers::awaitLeader);
+        members.stop(servers.getFirst());
+        assertThatThrownBy(() -> members.await(cutOff))
+                .hasMessage("UNAVAILABLE: etcdserver: server stopped");
+        rest.forEach(members::awaitLeader);
         var again = lock(rest.get(1), 2);
-        TestMembers.await(() -> queue(rest.getFirst()).get(1).getVersion() == 2);
+        members.await(() -> queue(rest.getFirst()).get(1).getVersion() == 2);
         unlock(rest.getFirst(), holder.getKey());
 
-        assertThat(get(again).getKey()).isEqualTo(key(2));
+        assertThat(members.await(again).getKey()).isEqualTo(key(2));
         assertThat(other.isDone()).isFalse();
     }
 
     @Test
-    void waitersFailAfterTenSecondsWithoutALeader() throws Exception {
+    void waitersFailAfterTenSecondsWithoutALeader() {
         var servers = members.three();
         var last = servers.getFirst();
-        var _ = get(lock(last, 0));
+        var _ = members.await(lock(last, 0));
         var waiting = lock(last, 0);
         awaitQueue(last, 2);
 
-        servers.get(1).close();
-        servers.get(2).close();
+        members.stop(servers.get(1));
+        members.stop(servers.get(2));
 
-        assertThatThrownBy(() -> get(waiting)).hasMessage("UNAVAILABLE: etcdserver: no leader");
+        assertThatThrownBy(() -> members.await(waiting))
+                .hasMessage("UNAVAILABLE: etcdserver: no leader");
         assertThat(last.state().leaderContactAgeNanos())
                 .isGreaterThan(TimeUnit.SECONDS.toNanos(10));
     }
 
     /// Each waits for the one before it, so an unlock costs as much as with one waiting client.
     @Test
-    void anUnlockWakesOneOfManyClients() throws Exception {
+    void anUnlockWakesOneOfManyClients() {
         var server = members.alone();
-        var holder = get(lock(server, 0));
+        var holder = members.await(lock(server, 0));
         var waiting = new ArrayList<ListenableFuture<LockResponse>>();
         for (var i = 0; i < MANY; i++) {
             waiting.add(lock(server, 0));
         }
         awaitQueue(server, MANY + 1);
-        TestMembers.await(() -> metric(server, "watch_watchers{") == 2 * MANY);
+        members.await(() -> metric(server, "watch_watchers{") == 2 * MANY);
         var before = metric(server, "storage_reads_total");
 
         unlock(server, holder.getKey());
-        TestMembers.await(() -> waiting.stream().anyMatch(ListenableFuture::isDone));
+        members.advance(Duration.ofSeconds(1));
 
         assertThat(metric(server, "storage_reads_total") - before).isLessThan(MANY / 10);
         assertThat(waiting).filteredOn(ListenableFuture::isDone).hasSize(1);
     }
 
     @Test
-    void rejectsToWaitOverTheLimitOfWatches() throws Exception {
+    void rejectsToWaitOverTheLimitOfWatches() {
         var server = members.alone(Map.of("limits.watches_per_connection_max", "1"));
-        var _ = get(lock(server, 0));
+        var _ = members.await(lock(server, 0));
 
-        assertThatThrownBy(() -> get(lock(server, 0)))
+        assertThatThrownBy(() -> members.await(lock(server, 0)))
                 .hasMessage("RESOURCE_EXHAUSTED: etcdserver: too many requests");
         awaitQueue(server, 1);
     }
 
     @Test
-    void rejectsWithEtcdsErrors() throws Exception {
+    void rejectsWithEtcdsErrors() {
         var server = members.alone();
 
-        assertThatThrownBy(() -> get(lock(server, 9)))
+        assertThatThrownBy(() -> members.await(lock(server, 9)))
                 .hasMessage("NOT_FOUND: etcdserver: requested lease not found");
         assertThatThrownBy(() -> unlock(server, ByteString.EMPTY))
                 .hasMessage("INVALID_ARGUMENT: etcdserver: key is not provided");
         unlock(server, copyFromUtf8("nobody's"));
         var longName = LockRequest.newBuilder().setName(copyFromUtf8("x".repeat(1_025))).build();
-        assertThatThrownBy(() -> get(locks(server).lock(longName)))
+        assertThatThrownBy(() -> members.await(locks(server).lock(longName)))
                 .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: a lock or election name");
     }
 
-    private long metric(Server server, String name) {
-        try {
-            return http.get(server, "/metrics")
-                    .lines()
-                    .filter(line -> line.startsWith(name))
-                    .mapToLong(line -> (long) Double.parseDouble(line.replaceAll(".* ", "")))
-                    .sum();
-        } catch (Exception broken) {
-            throw new AssertionError(broken);
-        }
+    private long metric(SimulatedMember server, String name) {
+        return http.get(server, "/metrics")
+                .lines()
+                .filter(line -> line.startsWith(name))
+                .mapToLong(line -> (long) Double.parseDouble(line.replaceAll(".* ", "")))
+                .sum();
     }
 
     private static ByteString key(long lease) {
@@ -297,45 +295,37 @@ class EtcdLockIT {
         return LockRequest.newBuilder().setName(copyFromUtf8("a")).setLease(lease).build();
     }
 
-    private ListenableFuture<LockResponse> lock(Server server, long lease) {
+    private ListenableFuture<LockResponse> lock(SimulatedMember server, long lease) {
         return locks(server).lock(request(lease));
     }
 
-    private void unlock(Server server, ByteString key) throws Exception {
-        var _ = get(locks(server).unlock(UnlockRequest.newBuilder().setKey(key).build()));
+    private void unlock(SimulatedMember server, ByteString key) {
+        var _ = members.await(locks(server).unlock(UnlockRequest.newBuilder().setKey(key).build()));
     }
 
-    private LockFutureStub locks(Server server) {
+    private LockFutureStub locks(SimulatedMember server) {
         return LockGrpc.newFutureStub(channel(server));
     }
 
-    private static <T> T get(ListenableFuture<T> future) throws Exception {
-        try {
-            return future.get(60, TimeUnit.SECONDS);
-        } catch (ExecutionException failure) {
-            throw (StatusRuntimeException) failure.getCause();
-        }
-    }
-
-    private void grant(Server server, long id, long seconds) {
+    private void grant(SimulatedMember server, long id, long seconds) {
         var _ =
                 LeaseGrpc.newBlockingStub(channel(server))
                         .leaseGrant(
                                 LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build());
     }
 
-    private void revoke(Server server, long id) {
+    private void revoke(SimulatedMember server, long id) {
         var _ =
                 LeaseGrpc.newBlockingStub(channel(server))
                         .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(id).build());
     }
 
-    private void awaitQueue(Server server, int clients) {
-        TestMembers.await(() -> queue(server).size() == clients);
+    private void awaitQueue(SimulatedMember server, int clients) {
+        members.await(() -> queue(server).size() == clients);
     }
 
     /// The keys of the lock, the holder's first.
-    private List<KeyValue> queue(Server server) {
+    private List<KeyValue> queue(SimulatedMember server) {
         var request =
                 RangeRequest.newBuilder()
                         .setKey(copyFromUtf8("a/"))
@@ -343,13 +333,10 @@ class EtcdLockIT {
                         .setSortTarget(RangeRequest.SortTarget.CREATE)
                         .setSortOrder(RangeRequest.SortOrder.ASCEND)
                         .build();
-        return KVGrpc.newBlockingStub(channel(server))
-                .withDeadlineAfter(60, TimeUnit.SECONDS)
-                .range(request)
-                .getKvsList();
+        return KVGrpc.newBlockingStub(channel(server)).range(request).getKvsList();
     }
 
-    private ManagedChannel channel(Server server) {
+    private ManagedChannel channel(SimulatedMember server) {
         return channels.computeIfAbsent(server, members::channel);
     }
 }

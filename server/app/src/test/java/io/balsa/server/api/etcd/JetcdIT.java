@@ -5,20 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.server.Server;
 import io.balsa.server.TestMembers;
-import io.balsa.wire.etcd.AlarmRequest;
-import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
-import io.balsa.wire.etcd.ClusterGrpc;
-import io.balsa.wire.etcd.KVGrpc;
-import io.balsa.wire.etcd.MaintenanceGrpc;
-import io.balsa.wire.etcd.Member;
-import io.balsa.wire.etcd.MemberListRequest;
-import io.balsa.wire.etcd.PutRequest;
-import io.balsa.wire.etcd.StatusRequest;
+import io.etcd.jetcd.Auth;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
+import io.etcd.jetcd.auth.Permission;
 import io.etcd.jetcd.election.NoLeaderException;
 import io.etcd.jetcd.election.NotLeaderException;
 import io.etcd.jetcd.op.Cmp;
@@ -26,32 +19,31 @@ import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.DeleteOption;
 import io.etcd.jetcd.options.GetOption;
+import io.etcd.jetcd.options.LeaseOption;
 import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
-import io.grpc.StatusRuntimeException;
-import io.grpc.health.v1.HealthCheckRequest;
-import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
-import io.grpc.health.v1.HealthGrpc;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.ByteArrayOutputStream;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-class EtcdToolsIT {
+/// Calls each etcd service with jetcd over real sockets, as a check by a client that was not
+/// written for Balsa. The details of the services are tested in virtual time, in tests/api.
+class JetcdIT {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     @Test
     void servesJetcd() throws Exception {
         var servers = members.three();
-        var endpoints = servers.stream().map(server -> "http://" + server.clientAddress()).toList();
-        try (var client = Client.builder().endpoints(endpoints.toArray(String[]::new)).build()) {
+        try (var client = builder(servers).build()) {
             var kv = client.getKVClient();
             var previous = PutOption.builder().withPrevKV().build();
             assertThat(get(kv.put(bytes("a/1"), bytes("x"))).hasPrevKv()).isFalse();
@@ -77,10 +69,9 @@ class EtcdToolsIT {
     @Test
     void jetcdsWatchesResumeWhenAMemberIsLost() throws Exception {
         var servers = members.three();
-        var endpoints = servers.stream().map(server -> "http://" + server.clientAddress()).toList();
         var shown = new LinkedBlockingQueue<WatchEvent>();
         var option = WatchOption.builder().withRevision(2).withPrevKV(true).withRequireLeader(true);
-        try (var client = Client.builder().endpoints(endpoints.toArray(String[]::new)).build();
+        try (var client = builder(servers).build();
                 var _ =
                         client.getWatchClient()
                                 .watch(
@@ -104,8 +95,7 @@ class EtcdToolsIT {
     @Test
     void jetcdsLocksAndElectionsGoToOneClientAtATime() throws Exception {
         var servers = members.three();
-        var endpoints = servers.stream().map(server -> "http://" + server.clientAddress()).toList();
-        try (var client = Client.builder().endpoints(endpoints.toArray(String[]::new)).build()) {
+        try (var client = builder(servers).build()) {
             var first = get(client.getLeaseClient().grant(100)).getID();
             var second = get(client.getLeaseClient().grant(100)).getID();
             var locks = client.getLockClient();
@@ -156,66 +146,82 @@ class EtcdToolsIT {
         }
     }
 
-    private static WatchEvent next(BlockingQueue<WatchEvent> shown) throws Exception {
-        var event = shown.poll(60, TimeUnit.SECONDS);
-        assertThat(event).isNotNull();
-        return event;
-    }
-
     @Test
-    void listsTheMembersAndHowToReachThem() throws Exception {
-        var servers = members.three();
-        var server = servers.getFirst();
-        var cluster = ClusterGrpc.newBlockingStub(members.channel(server));
+    void jetcdRenewsAndRevokesALease() throws Exception {
+        try (var client = builder(List.of(members.alone())).build()) {
+            var kv = client.getKVClient();
+            var leases = client.getLeaseClient();
+            var lease = get(leases.grant(100)).getID();
+            get(kv.put(bytes("a"), bytes("1"), PutOption.builder().withLeaseId(lease).build()));
 
-        for (var linearizable : List.of(true, false)) {
-            var request = MemberListRequest.newBuilder().setLinearizable(linearizable).build();
-            var reply = cluster.memberList(request);
-            assertThat(reply.getMembersList())
-                    .extracting(Member::getID)
-                    .containsExactly(1L, 2L, 3L);
-            assertThat(reply.getMembers(0).getPeerURLsList())
-                    .containsExactly("http://" + server.peerAddress());
-            assertThat(reply.getMembers(0).getClientURLsList())
-                    .containsExactly("http://" + server.clientAddress());
+            assertThat(get(leases.keepAliveOnce(lease)).getTTL()).isEqualTo(100);
+            var withKeys = LeaseOption.builder().withAttachedKeys().build();
+            assertThat(get(leases.timeToLive(lease, withKeys)).getKeys())
+                    .containsExactly(bytes("a"));
+            get(leases.revoke(lease));
+            assertThat(get(kv.get(bytes("a"))).getKvs()).isEmpty();
         }
     }
 
     @Test
-    void reportsMemberStatus() throws Exception {
+    void jetcdAddsAndRemovesALearner() throws Exception {
         var server = members.alone();
-        var channel = members.channel(server);
-        var maintenance = MaintenanceGrpc.newBlockingStub(channel);
-        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
-        var _ = KVGrpc.newBlockingStub(channel).put(put);
+        try (var client = builder(List.of(server)).build()) {
+            var cluster = client.getClusterClient();
+            var peerUrls = List.of(URI.create("http://127.0.0.1:1"));
 
-        var status = maintenance.status(StatusRequest.getDefaultInstance());
-        assertThat(status.getLeader()).isEqualTo(1);
-        assertThat(status.getVersion()).matches("3\\.\\d+\\.\\d+");
-        assertThat(status.getRaftTerm()).isPositive();
-        assertThat(status.getRaftAppliedIndex()).isPositive();
-        assertThat(status.getDbSize()).isPositive();
-        assertThat(status.getErrorsList()).isEmpty();
-        var alarms = maintenance.alarm(AlarmRequest.getDefaultInstance());
-        assertThat(alarms.getAlarmsList()).isEmpty();
-        var raise = AlarmRequest.newBuilder().setAction(AlarmAction.ACTIVATE).build();
-        assertThatThrownBy(() -> maintenance.alarm(raise))
-                .isInstanceOf(StatusRuntimeException.class)
-                .hasMessageStartingWith("UNIMPLEMENTED");
+            var added = get(cluster.addMember(peerUrls, true)).getMember();
+
+            assertThat(added.getPeerURIs()).isEqualTo(peerUrls);
+            assertThat(get(cluster.listMember()).getMembers().getFirst().getClientURIs())
+                    .containsExactly(TestMembers.uri(server, ""));
+            assertThat(get(cluster.removeMember(added.getId())).getMembers()).hasSize(1);
+        }
     }
 
     @Test
-    void isHealthyWhileItKnowsALeader() throws Exception {
-        var leading = HealthGrpc.newBlockingStub(members.channel(members.alone()));
-        var lost = members.channel(members.withoutAQuorum());
-        var waiting = HealthGrpc.newBlockingStub(lost);
-        var request = HealthCheckRequest.getDefaultInstance();
+    void jetcdLogsInAndHasItsUsersPermissions() throws Exception {
+        var servers = List.of(members.alone());
+        try (var anonymous = builder(servers).build()) {
+            addUsers(anonymous.getAuthClient());
+            assertThatThrownBy(() -> get(anonymous.getKVClient().get(bytes("a"))))
+                    .hasMessageContaining("user name is empty");
+        }
+        try (var ann = builder(servers).user(bytes("ann")).password(bytes("word")).build();
+                var wrong = builder(servers).user(bytes("ann")).password(bytes("guess")).build()) {
+            get(ann.getKVClient().put(bytes("a/1"), bytes("x")));
+            assertThatThrownBy(() -> get(ann.getKVClient().put(bytes("b"), bytes("x"))))
+                    .hasMessageContaining("permission denied");
+            var rejection = new CompletableFuture<Throwable>();
+            ann.getWatchClient().watch(bytes("b"), _ -> {}, rejection::complete);
+            assertThat(get(rejection)).hasMessageContaining("permission denied");
+            assertThatThrownBy(() -> get(wrong.getKVClient().get(bytes("a"))))
+                    .hasMessageContaining("UNAUTHENTICATED");
+        }
+    }
 
-        TestMembers.await(() -> leading.check(request).getStatus() == ServingStatus.SERVING);
-        TestMembers.await(() -> waiting.check(request).getStatus() == ServingStatus.NOT_SERVING);
-        var status =
-                MaintenanceGrpc.newBlockingStub(lost).status(StatusRequest.getDefaultInstance());
-        assertThat(status.getErrorsList()).containsExactly("etcdserver: no leader");
+    /// `ann` may read and write keys from `a` to `b`.
+    private static void addUsers(Auth auth) throws Exception {
+        get(auth.userAdd(bytes("root"), bytes("secret")));
+        get(auth.userGrantRole(bytes("root"), bytes("root")));
+        get(auth.userAdd(bytes("ann"), bytes("word")));
+        get(auth.roleAdd(bytes("some")));
+        get(
+                auth.roleGrantPermission(
+                        bytes("some"), bytes("a"), bytes("b"), Permission.Type.READWRITE));
+        get(auth.userGrantRole(bytes("ann"), bytes("some")));
+        get(auth.authEnable());
+    }
+
+    private static ClientBuilder builder(List<Server> servers) {
+        var endpoints = servers.stream().map(server -> "http://" + server.clientAddress());
+        return Client.builder().endpoints(endpoints.toArray(String[]::new));
+    }
+
+    private static WatchEvent next(BlockingQueue<WatchEvent> shown) throws Exception {
+        var event = shown.poll(60, TimeUnit.SECONDS);
+        assertThat(event).isNotNull();
+        return event;
     }
 
     private static ByteSequence bytes(String text) {
