@@ -1,5 +1,7 @@
 package io.balsa.server;
 
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +12,11 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.ClusterId;
 import io.balsa.server.startup.StartException;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.WatchCreateRequest;
+import io.balsa.wire.etcd.WatchGrpc;
+import io.balsa.wire.etcd.WatchRequest;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.grpc.reflection.v1.ServerReflectionRequest;
 
@@ -244,6 +251,33 @@ class ServerIT {
         try (var files = Files.list(directory.resolve("log"))) {
             assertThat(files.filter(file -> file.toFile().length() == segmentBytes)).hasSize(1);
         }
+    }
+
+    /// Clients must get etcd's error before the port closes their connection.
+    @Test
+    void endsWatchesOnShutdown() throws Exception {
+        var server = members.alone();
+        var call =
+                WatchGrpc.newBlockingV2Stub(members.channel(server))
+                        .withDeadlineAfter(60, TimeUnit.SECONDS)
+                        .watch();
+        var create = WatchCreateRequest.newBuilder().setKey(copyFromUtf8("a"));
+        call.write(WatchRequest.newBuilder().setCreateRequest(create).build());
+        assertThat(call.read().getCreated()).isTrue();
+
+        server.close();
+
+        assertThatThrownBy(call::read).hasMessage("UNAVAILABLE: etcdserver: server stopped");
+    }
+
+    /// The port rejects it before any service sees it.
+    @Test
+    void rejectsAHugeRequestWithEtcdsError() throws Exception {
+        var kv = KVGrpc.newBlockingStub(members.channel(members.alone()));
+        var put = PutRequest.newBuilder().setKey(copyFromUtf8("k".repeat(10_000_000))).build();
+
+        assertThatThrownBy(() -> kv.put(put))
+                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: request is too large");
     }
 
     /// Reflection lists the services of the gRPC server, which only a real port has.
