@@ -1,14 +1,10 @@
 package io.balsa.server;
 
-import static com.google.protobuf.ByteString.copyFromUtf8;
-
 import io.balsa.raft.core.Role;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.startup.StartException;
-import io.balsa.wire.etcd.KVGrpc;
-import io.balsa.wire.etcd.RangeRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 
@@ -34,10 +30,6 @@ import java.util.stream.IntStream;
 
 /// Real members on loopback, each with a data directory that is deleted when the test ends.
 public final class TestMembers implements AfterEachCallback {
-    /// Settings with which the shortest lease outlasts a pause of a busy machine.
-    public static final Map<String, String> LONGER_LEASES =
-            Map.of("raft.election_timeout_ms", "4000");
-
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -97,19 +89,6 @@ public final class TestMembers implements AfterEachCallback {
         servers.forEach(TestMembers::awaitLeader);
         await(() -> servers.stream().anyMatch(server -> server.state().allVotersProven()));
         return servers;
-    }
-
-    /// A member of three that has caught up, and knows no leader because the other two have
-    /// stopped.
-    public Server withoutAQuorum() throws Exception {
-        var servers = three();
-        var last = servers.getLast();
-        var _ =
-                KVGrpc.newBlockingStub(channel(last))
-                        .range(RangeRequest.newBuilder().setKey(copyFromUtf8("a")).build());
-        servers.subList(0, 2).forEach(Server::closeWithoutTransfer);
-        await(() -> last.state().leader() == null);
-        return last;
     }
 
     /// Three members that know each other but have not been bootstrapped.
