@@ -33,9 +33,6 @@ import java.util.stream.Stream;
 /// only to cluster members. It forbids inline scripts and styles, so a value that contains HTML
 /// cannot run, and it forbids framing.
 public final class ConsoleRoutes {
-    /// Files are read and compressed on first request, off the event loop.
-    private static final Executor LOADER = Thread::startVirtualThread;
-
     private static final String INDEX = "index.html";
     private static final String SETTINGS = "settings.json";
 
@@ -98,13 +95,18 @@ public final class ConsoleRoutes {
 
     private final Map<String, CompletableFuture<ConsoleFile>> files = new ConcurrentHashMap<>();
     private final Supplier<? extends Collection<String>> members;
+    private final Executor loader;
 
     /// A hash of all files; unknown until the page is first requested.
     private final AtomicReference<String> version = new AtomicReference<>("unknown");
 
     private ConsoleRoutes(
-            ConsoleMode mode, String cluster, Supplier<? extends Collection<String>> members) {
+            ConsoleMode mode,
+            String cluster,
+            Supplier<? extends Collection<String>> members,
+            Executor loader) {
         this.members = members;
+        this.loader = loader;
         var version = ConsoleRoutes.class.getPackage().getImplementationVersion();
         var settings =
                 JsonNodeFactory.instance
@@ -123,15 +125,17 @@ public final class ConsoleRoutes {
     ///
     /// @param cluster the cluster name
     /// @param members the members' origins, such as `http://10.0.0.1:*`
+    /// @param loader reads and compresses a file on its first request, off the event loop
     public static void addTo(
             HttpApi routes,
             ConsoleMode mode,
             String cluster,
-            Supplier<? extends Collection<String>> members) {
+            Supplier<? extends Collection<String>> members,
+            Executor loader) {
         if (mode == ConsoleMode.OFF) {
             return;
         }
-        var console = new ConsoleRoutes(mode, cluster, members);
+        var console = new ConsoleRoutes(mode, cluster, members, loader);
         routes.onHandler(HttpMethod.GET, "/", _ -> redirect("console/"));
         routes.onHandler(HttpMethod.GET, "/console", _ -> redirect("console/"));
         routes.onHandler(HttpMethod.GET, "/console/{+file}", console::file);
@@ -152,7 +156,7 @@ public final class ConsoleRoutes {
         }
         var isImmutable = directory.equals(version.get() + "/");
         return files.computeIfAbsent(
-                        name, _ -> CompletableFuture.supplyAsync(() -> load(name), LOADER))
+                        name, _ -> CompletableFuture.supplyAsync(() -> load(name), loader))
                 .thenApply(file -> secured(file.response(request, isImmutable)));
     }
 

@@ -156,7 +156,11 @@ public final class ClientApis implements AutoCloseable {
         new HttpRouteTable(member, metrics, etcd, self, config.metrics().enabled()).addTo(api);
         api.on(HttpMethod.GET, "/audit", new AuditRoute(parts.add(RecentAuditLines.attached())));
         ConsoleRoutes.addTo(
-                api, config.console(), self.cluster(), () -> urls.reachable(members.get()));
+                api,
+                config.console(),
+                self.cluster(),
+                () -> urls.reachable(members.get()),
+                member.environment().runtime().background());
         var pages =
                 new WebOrigins(
                         routes,
