@@ -13,6 +13,7 @@ import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedDisk;
@@ -32,6 +33,7 @@ import io.balsa.server.startup.ClusterId;
 import io.balsa.server.startup.CompositeObserver;
 import io.balsa.server.startup.MemberStarter;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
+import io.balsa.server.telemetry.tracing.Tracing;
 import io.balsa.simulator.world.Host;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
@@ -68,6 +70,7 @@ public final class SimulatedMember {
     private final SimulatedBackups backups;
     private ServerConfig config;
     private Supplier<@Nullable ServerMetrics> metrics = () -> null;
+    private @Nullable Tracing tracing;
     private @Nullable Incarnation incarnation;
     private boolean isStopping;
     private boolean hasBadReads;
@@ -102,6 +105,11 @@ public final class SimulatedMember {
     /// Lets each start create meters, which seeds do without because they are slow to create.
     public void measureWith(Supplier<@Nullable ServerMetrics> meters) {
         metrics = meters;
+    }
+
+    /// Records spans from the next start on.
+    public void traceWith(Tracing spans) {
+        tracing = spans;
     }
 
     // ---- Life cycle ----
@@ -142,7 +150,6 @@ public final class SimulatedMember {
     private void run(SimulatedProcess process, MemberStores stores) {
         var meters = metrics.get();
         var replica = new KvStore();
-        var recorder = cluster.ledger().recorder();
         var raft =
                 new RaftSetup.Environment(
                         process.control(),
@@ -150,16 +157,14 @@ public final class SimulatedMember {
                         stores.snapshots(),
                         cluster.peers().transport(id(), process.control()),
                         random.split(),
-                        meters == null
-                                ? recorder
-                                : new CompositeObserver(meters.observer(), recorder));
+                        observer(meters));
         var listener = meters == null ? (RequestListener) (_, _) -> {} : meters.storeListener();
         var member = new MemberStarter(config).start(replica, raft, environment(process, listener));
         if (meters != null) {
             meters.bind(member, () -> NO_TRAFFIC, config.limits().store().bytesMax());
             meters.bindSnapshots(stores.snapshots()::chain);
         }
-        var apis = new ClientApis(config, member, urls(), null);
+        var apis = new ClientApis(config, member, urls(), tracing);
         var services = apis.grpc().stream().map(CallErrorInterceptor::around).toList();
         var started = new Incarnation(process, member, replica, apis);
         incarnation = started;
@@ -167,6 +172,13 @@ public final class SimulatedMember {
         member.onListening();
         world.whenDone(member.failure(), (cause, _) -> onFailure(started, cause));
         cluster.onStarted(this);
+    }
+
+    private Observer observer(@Nullable ServerMetrics meters) {
+        var recorder = cluster.ledger().recorder();
+        var measured =
+                meters == null ? recorder : new CompositeObserver(meters.observer(), recorder);
+        return tracing == null ? measured : new CompositeObserver(measured, tracing.entries());
     }
 
     private MemberEnvironment environment(SimulatedProcess process, RequestListener listener) {
@@ -178,7 +190,7 @@ public final class SimulatedMember {
                 token == null ? null : token::equals,
                 PASSWORD_COST,
                 listener,
-                WriteTracer.NOTHING);
+                tracing == null ? WriteTracer.NOTHING : tracing.writes());
     }
 
     private void probeDisk() throws IOException {

@@ -1,5 +1,7 @@
 package io.balsa.simulator.network;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
@@ -37,7 +39,10 @@ public final class ClientNetwork {
     }
 
     /// An open client port.
-    record Port(SimulatedProcess process, Map<String, ServerMethodDefinition<?, ?>> methods) {}
+    record Port(
+            SimulatedProcess process,
+            Map<String, ServerMethodDefinition<?, ?>> methods,
+            ServiceList services) {}
 
     /// Opens a client port.
     public void listen(
@@ -48,7 +53,14 @@ public final class ClientNetwork {
                 methods.put(method.getMethodDescriptor().getFullMethodName(), method);
             }
         }
-        ports.put(address, new Port(process, methods));
+        ports.put(address, new Port(process, methods, new ServiceList(services)));
+    }
+
+    /// The services of an open port.
+    public List<ServerServiceDefinition> servicesAt(String address) {
+        return requireNonNull(ports.get(address), "the port is open")
+                .services()
+                .getImmutableServices();
     }
 
     /// Refuses new connections to a port, and new calls on the present ones, like HTTP/2's GOAWAY.

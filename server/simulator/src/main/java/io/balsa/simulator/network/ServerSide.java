@@ -46,7 +46,12 @@ final class ServerSide<Q, A> extends ServerCall<Q, A> {
 
     void onStart(Metadata headers) {
         connection.serverSides().add(this);
-        listener = definition.getServerCallHandler().startCall(this, headers);
+        var handler = definition.getServerCallHandler();
+        connection
+                .port()
+                .services()
+                .context()
+                .run(() -> listener = handler.startCall(this, headers));
         if (!isClosed && !getMethodDescriptor().getType().serverSendsOneMessage()) {
             listener.onReady();
         }
