@@ -20,7 +20,6 @@ import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,12 +69,6 @@ public final class Server implements AutoCloseable {
                 config.tracing().enabled()
                         ? Tracing.open(config.node().id(), config.tracing())
                         : null;
-        return start(config, tracing, ports);
-    }
-
-    /// Starts a member with the given tracing.
-    static Server start(ServerConfig config, @Nullable Tracing tracing, OpenPorts ports)
-            throws StartException {
         var parts = new OpenResources();
         try {
             if (tracing != null) {

@@ -166,6 +166,56 @@ class SecuredServerIT {
         assertThat(shown(metrics, "tls_authority_expiry_seconds")).isEqualTo((double) authority);
     }
 
+    @Test
+    void withUsersAnAdminCertificateCountsOnlyAsItsUser() throws Exception {
+        var files = new TestCertificates(directory);
+        var settings = new HashMap<>(files.settings("tls", "server"));
+        settings.put("admin.client_cert_auth", "true");
+        var server = members.alone(settings);
+        for (var name : List.of("root", "ann", "unknown", "")) {
+            files.settings("tls", name);
+        }
+        for (var step :
+                List.of(
+                        "user/add {'name':'root'}",
+                        "user/add {'name':'ann'}",
+                        "user/grant {'user':'root','role':'root'}",
+                        "enable {}")) {
+            var parts = step.split(" ", 2);
+            assertThat(withCertificate(server, "ann", "/v3/auth/" + parts[0], parts[1]))
+                    .isEqualTo(200);
+        }
+
+        for (var path :
+                List.of(
+                        "/v3/cluster/member/remove",
+                        "/admin/change-membership",
+                        "/v3/auth/user/list",
+                        "/v3/maintenance/hash")) {
+            assertThat(withCertificate(server, "ann", path, "{}")).isEqualTo(403);
+            assertThat(withCertificate(server, "unknown", path, "{}")).isEqualTo(403);
+            assertThat(withCertificate(server, "", path, "{}")).isIn(400, 401);
+        }
+        assertThat(withCertificate(server, "", "/kv/secret", "x")).isEqualTo(401);
+        assertThat(withCertificate(server, "root", "/v3/auth/user/list", "{}")).isEqualTo(200);
+    }
+
+    private int withCertificate(Server server, String name, String path, String body)
+            throws Exception {
+        var own =
+                new TlsFiles.CertificateAndKey(
+                        directory.resolve(name + ".pem"), directory.resolve(name + "-key.pem"));
+        try (var credentials =
+                        Credentials.open("a test", new TlsFiles(own, directory.resolve("ca.pem")));
+                var client = HttpClient.newBuilder().sslContext(credentials.context()).build()) {
+            var request =
+                    HttpRequest.newBuilder(URI.create("https://" + server.clientAddress() + path))
+                            .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+            return client.send(request.build(), HttpResponse.BodyHandlers.discarding())
+                    .statusCode();
+        }
+    }
+
     /// The value for the client port.
     private static double shown(String metrics, String name) {
         var line =

@@ -8,9 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.testkit.network.FreePorts;
-import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.membership.Address;
-import io.balsa.server.startup.ClusterId;
 import io.balsa.server.startup.StartException;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
@@ -56,17 +54,6 @@ class ServerIT {
         var again = members.start(TestMembers.settings(directory));
         TestMembers.awaitLeader(again);
         assertThat(again.state().term()).isGreaterThan(1);
-    }
-
-    @Test
-    void waitsForPeersUnlessConfiguredToBootstrap() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
-        settings.put("cluster.bootstrap", "false");
-
-        var server = members.start(settings);
-
-        assertThat(server.state().membership().voters()).isEmpty();
-        assertThat(server.state().leader()).isNull();
     }
 
     @Test
@@ -214,31 +201,6 @@ class ServerIT {
     }
 
     @Test
-    void derivesTheSameClusterIdFromEveryMembersPointOfView() throws Exception {
-        var ids = new HashMap<MemberId, Long>();
-        for (var settings : members.settingsOfThree()) {
-            var config = ConfigReader.withoutFile(settings);
-            ids.put(config.node().id(), ClusterId.of(config));
-        }
-
-        assertThat(ids).hasSize(3);
-        assertThat(ids.values()).containsOnly(ids.get(MemberId.of(1)));
-    }
-
-    @Test
-    void derivesTheSameClusterIdForAMemberThatJoinsLater() throws Exception {
-        var settings = members.settingsOfThree();
-        var first = settings.getFirst();
-        var list = "1=%s,%s".formatted(first.get("node.listen_addr"), first.get("cluster.peers"));
-        var joining = Map.of("node.node_id", "4", "cluster.join", "true", "cluster.peers", list);
-
-        var id = ClusterId.of(ConfigReader.withoutFile(first));
-        assertThat(ClusterId.of(ConfigReader.withoutFile(joining))).isEqualTo(id);
-        var other = Map.of("node.node_id", "4", "cluster.peers", list);
-        assertThat(ClusterId.of(ConfigReader.withoutFile(other))).isNotEqualTo(id);
-    }
-
-    @Test
     void writesSegmentsOfTheConfiguredSize() throws Exception {
         var segmentBytes = 2 << 20;
         var directory = members.directory();
@@ -280,7 +242,7 @@ class ServerIT {
                 .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: request is too large");
     }
 
-    /// Reflection lists the services of the gRPC server, which only a real port has.
+    /// Reflection lists the services of the port's own gRPC server.
     @Test
     void supportsGrpcReflection() throws Exception {
         var call =

@@ -142,11 +142,7 @@ public final class TestMembers implements AfterEachCallback {
 
     /// Starts a member with only these settings.
     public Server start(Map<String, String> settings) throws ConfigException, StartException {
-        return keep(Server.start(ConfigReader.withoutFile(settings)));
-    }
-
-    /// Closes a member that was started elsewhere when the test ends.
-    Server keep(Server server) {
+        var server = Server.start(ConfigReader.withoutFile(settings));
         open.push(server);
         return server;
     }

@@ -11,50 +11,12 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import java.util.Base64;
-import java.util.HashMap;
-import java.util.Map;
-
+/// What the gateway's streams need from a real connection.
 class GatewayStreamsIT {
     private static final String ALL = "{'create_request':{'key':'AA==','range_end':'AA=='}}";
 
     @RegisterExtension final TestMembers members = new TestMembers();
-
     @RegisterExtension final TestHttpClient http = new TestHttpClient();
-
-    /// Some clients parse each chunk separately.
-    @Test
-    void showsEachChangeAsALineAndAChunk() throws Exception {
-        var server = members.alone();
-        try (var watch = new ChunkedReader(server, "/v3/watch", ALL)) {
-            assertThat(watch.head()).startsWith("HTTP/1.1 200 OK\n").contains("application/json");
-            assertThat(watch.chunk()).endsWith("\"created\":true}}\n");
-
-            http.postJson(server, "/v3/kv/put", "{'key':'YQ==','value':'MQ=='}");
-            assertThat(watch.chunk().replace('"', '\''))
-                    .startsWith("{'result':{'header':{")
-                    .endsWith(
-                            "'events':[{'kv':{'key':'YQ==','create_revision':'2',"
-                                    + "'mod_revision':'2','version':'1','value':'MQ=='}}]}}\n");
-            http.postJson(server, "/v3/kv/deleterange", "{'key':'YQ=='}");
-            assertThat(watch.chunk().replace('"', '\''))
-                    .endsWith(
-                            "'events':[{'type':'DELETE',"
-                                    + "'kv':{'key':'YQ==','mod_revision':'3'}}]}}\n");
-        }
-        TestMembers.await(() -> metric(server, "watch_watchers") == 0);
-    }
-
-    @Test
-    void respondsToEveryRequestOfABody() throws Exception {
-        var server = members.alone();
-        var two = "{'create_request':{'key':'YQ=='}} {'create_request':{'key':'Yg=='}}";
-        try (var watch = new ChunkedReader(server, "/v3/watch", two)) {
-            watch.head();
-            assertThat(watch.chunk()).endsWith("\"created\":true}}\n");
-            assertThat(watch.chunk()).endsWith("\"watch_id\":\"1\",\"created\":true}}\n");
-        }
-    }
 
     @Test
     void endsACompletedStreamAndReusesTheConnection() throws Exception {
@@ -70,67 +32,6 @@ class GatewayStreamsIT {
         assertThat(http.post(server, "/v3/lease/keepalive", "{'ID':'x'}")).startsWith("400 ");
     }
 
-    @Test
-    void givesAStreamThatFailsAtOnceTheStatusOfItsError() throws Exception {
-        var server = members.start(withoutAGroup());
-        var rejected =
-                http.send(
-                        server,
-                        "POST",
-                        "/v3/watch",
-                        ALL.replace('\'', '"'),
-                        "grpc-metadata-hasleader",
-                        "true");
-
-        assertThat(rejected.statusCode()).isEqualTo(503);
-        assertThat(rejected.body()).contains("\"error\":\"etcdserver: no leader\"", "\"code\":14");
-    }
-
-    private Map<String, String> withoutAGroup() throws Exception {
-        var settings = new HashMap<>(TestMembers.settings(members.directory()));
-        settings.put("cluster.bootstrap", "false");
-        return settings;
-    }
-
-    /// The changes that it does not read stay in the history, not in buffers for this client.
-    @Test
-    void pausesTheWatchOfAClientThatDoesNotReadAndShowsItEverythingLater() throws Exception {
-        var server = members.alone();
-        var value = Base64.getEncoder().encodeToString(new byte[100_000]);
-        var count = 200;
-        try (var watch = new ChunkedReader(server, "/v3/watch", ALL)) {
-            for (var put = 0; put < count; put++) {
-                http.postJson(server, "/v3/kv/put", "{'key':'YQ==','value':'%s'}".formatted(value));
-            }
-            assertThat(metric(server, "watch_watchers_behind")).isEqualTo(1);
-
-            watch.head();
-            watch.chunk();
-            var seen = 0;
-            while (seen < count) {
-                seen += watch.chunk().split("\"kv\":", -1).length - 1;
-            }
-            assertThat(seen).isEqualTo(count);
-        }
-    }
-
-    /// A lock granted to a disconnected client would never be released.
-    @Test
-    void takesAWaiterThatLeavesOutOfTheQueueOfALock() throws Exception {
-        var server = members.alone();
-        var lock = "{'name':'YQ=='}";
-        var held = http.postJson(server, "/v3/lock/lock", lock).get("key").textValue();
-        var queue = "{'key':'YS8=','range_end':'YTA=','count_only':true}";
-
-        try (var _ = new ChunkedReader(server, "/v3/lock/lock", lock)) {
-            TestMembers.await(() -> count(server, queue) == 2);
-        }
-
-        TestMembers.await(() -> count(server, queue) == 1);
-        http.postJson(server, "/v3/lock/unlock", "{'key':'%s'}".formatted(held));
-        assertThat(http.post(server, "/v3/lock/lock", lock)).startsWith("200 ");
-    }
-
     /// Reading pauses after a pipelined request. Only epoll still reports the disconnect then.
     @Test
     @EnabledOnOs(OS.LINUX)
@@ -144,14 +45,6 @@ class GatewayStreamsIT {
         }
 
         TestMembers.await(() -> metric(server, "watch_watchers") == 0);
-    }
-
-    private int count(Server server, String range) {
-        try {
-            return http.postJson(server, "/v3/kv/range", range).get("count").asInt();
-        } catch (Exception failure) {
-            throw new AssertionError(failure);
-        }
     }
 
     @Test

@@ -1,0 +1,145 @@
+package io.balsa.server.telemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.google.protobuf.ByteString;
+import com.sun.net.httpserver.HttpServer;
+
+import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.server.Server;
+import io.balsa.server.TestHttpClient;
+import io.balsa.server.TestMembers;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.PutRequest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Pattern;
+
+/// The metrics and traces that come from real ports, or leave through them.
+class TelemetryIT {
+    @RegisterExtension final TestMembers members = new TestMembers();
+    @RegisterExtension final TestHttpClient http = new TestHttpClient();
+
+    @Test
+    void showsThemOnAPortOfTheirOwn() throws Exception {
+        var listen = "127.0.0.1:" + FreePorts.one();
+        members.alone(Map.of("metrics.listen_addr", listen));
+        try (var client = HttpClient.newHttpClient()) {
+            var metrics = HttpRequest.newBuilder(URI.create("http://%s/metrics".formatted(listen)));
+            var keys = HttpRequest.newBuilder(URI.create("http://%s/kv/a".formatted(listen)));
+            var health = HttpRequest.newBuilder(URI.create("http://%s/health".formatted(listen)));
+            var ready = HttpRequest.newBuilder(URI.create("http://%s/ready".formatted(listen)));
+
+            assertThat(client.send(metrics.build(), BodyHandlers.ofString()).body())
+                    .contains("raft_current_term{node_id=\"1\"");
+            assertThat(client.send(health.build(), BodyHandlers.ofString()).body())
+                    .contains("\"status\":\"healthy\"");
+            assertThat(client.send(ready.build(), BodyHandlers.ofString()).body())
+                    .contains("\"ready\":true");
+            assertThat(client.send(keys.build(), BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(404);
+        }
+    }
+
+    @Test
+    void measuresPeerRoundTripTime() throws Exception {
+        var server = members.three().getFirst();
+        var name = "etcd_network_peer_round_trip_time_seconds";
+
+        TestMembers.await(() -> number(metrics(server), name + "_count") > 0);
+
+        assertThat(number(metrics(server), name + "_sum")).isPositive();
+    }
+
+    @Test
+    void countsGrpcCallsAsServersInGoDo() throws Exception {
+        var server = members.alone();
+        var store = KVGrpc.newBlockingStub(members.channel(server));
+        var put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"";
+        var _ = store.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build());
+        assertThatThrownBy(() -> store.put(PutRequest.getDefaultInstance()))
+                .hasMessageContaining("key is not provided");
+
+        assertThat(value(server, "grpc_server_started_total", put)).isEqualTo(2);
+        assertThat(value(server, "grpc_server_handling_seconds_count", put)).isEqualTo(2);
+        assertThat(number(metrics(server), "etcd_network_client_grpc_received_bytes_total"))
+                .isPositive();
+        for (var code : new String[] {"OK", "InvalidArgument"}) {
+            var ended = "grpc_code=\"%s\",%s".formatted(code, put);
+            assertThat(value(server, "grpc_server_handled_total", ended)).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void sendsSpansToACollector() throws Exception {
+        var bodies = new ConcurrentLinkedQueue<String>();
+        var collector =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        collector.createContext(
+                "/v1/traces",
+                exchange -> {
+                    bodies.add(new String(exchange.getRequestBody().readAllBytes(), ISO_8859_1));
+                    exchange.sendResponseHeaders(200, -1);
+                    exchange.close();
+                });
+        collector.start();
+        try {
+            var endpoint =
+                    "http://127.0.0.1:%d/v1/traces".formatted(collector.getAddress().getPort());
+            var server =
+                    members.alone(Map.of("tracing.enabled", "true", "tracing.endpoint", endpoint));
+            http.send(server, "POST", "/kv/color", "blue");
+            server.close();
+
+            TestMembers.await(() -> !bodies.isEmpty());
+            assertThat(String.join("", bodies))
+                    .contains("received", "proposed", "appended", "committed", "applied")
+                    .contains("responded", "service.instance.id");
+        } finally {
+            collector.stop(0);
+        }
+    }
+
+    private String metrics(Server server) {
+        try {
+            return http.get(server, "/metrics");
+        } catch (Exception failure) {
+            throw new AssertionError(failure);
+        }
+    }
+
+    /// The value of a metric without further labels.
+    private static double number(String metrics, String name) {
+        return metrics.lines()
+                .filter(line -> line.startsWith(name + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no " + name));
+    }
+
+    /// The value of the first line of this name whose labels contain `labels`.
+    private double value(Server server, String name, String labels) {
+        var text = metrics(server);
+        var line =
+                Pattern.compile(
+                                "^%s\\{[^\n]*%s[^\n]*\\} (\\S+)$"
+                                        .formatted(name, Pattern.quote(labels)),
+                                Pattern.MULTILINE)
+                        .matcher(text);
+        assertThat(line.find()).as(name + " {" + labels + "} in " + text).isTrue();
+        return Double.parseDouble(line.group(1));
+    }
+}

@@ -1,0 +1,79 @@
+package io.balsa.server.net.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.server.VirtualHttpClient;
+import io.balsa.server.VirtualHttpClient.Response;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.util.List;
+import java.util.Map;
+
+class WebOriginsTest {
+    private static final String ALLOW_ORIGIN = "access-control-allow-origin";
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    private final VirtualHttpClient http = members.http();
+
+    @Test
+    void letsOnlyPagesOfAllowedSitesAndItsOwnUseTheRoutes() {
+        var server = members.alone(Map.of("http.cors_origins", "https://a.example, http://b:81"));
+
+        var foreign = post(server, "https://c.example");
+        var allowed = post(server, "http://b:81");
+        var own = post(server, "http://" + server.address());
+        var requested =
+                http.send(server, "OPTIONS", "/v3/kv/put", "", "origin", "https://a.example");
+
+        assertThat(foreign.statusCode()).isEqualTo(403);
+        assertThat(foreign.body()).contains("https://c.example", "http.cors_origins");
+        assertThat(allowed.statusCode()).isEqualTo(200);
+        assertThat(allowed.headers().firstValue(ALLOW_ORIGIN)).hasValue("http://b:81");
+        assertThat(own.statusCode()).isEqualTo(200);
+        assertThat(own.headers().firstValue(ALLOW_ORIGIN)).isEmpty();
+        assertThat(requested.statusCode()).isEqualTo(204);
+        assertThat(requested.headers().firstValue(ALLOW_ORIGIN)).hasValue("https://a.example");
+        assertThat(requested.headers().firstValue("access-control-allow-headers"))
+                .hasValueSatisfying(headers -> assertThat(headers).contains("content-type"));
+        assertThat(http.postJson(server, "/v3/kv/range", "{'key':'YQ=='}").at("/kvs/0/version"))
+                .as("the rejected page has written nothing")
+                .hasToString("\"2\"");
+    }
+
+    @Test
+    void allowsEveryOriginIfConfigured() {
+        var server = members.alone(Map.of("http.cors_origins", "*"));
+
+        assertThat(post(server, "https://c.example").headers().firstValue(ALLOW_ORIGIN))
+                .hasValue("https://c.example");
+    }
+
+    @Test
+    void letsTheConsoleOfAnotherMemberUseThem() {
+        var servers = members.startAll(onLoopback(VirtualMembers.settingsOfThree(Map.of())));
+        var other = "http://" + servers.get(1).address();
+        assertThat(isAllowed(servers.get(0), other)).isTrue();
+
+        assertThat(isAllowed(servers.get(0), other.replace("127.0.0.1", "localhost"))).isTrue();
+        assertThat(isAllowed(servers.get(0), other + "1")).isFalse();
+    }
+
+    private static List<Map<String, String>> onLoopback(List<Map<String, String>> settings) {
+        settings.forEach(
+                each -> each.put("http.listen_addr", "127.0.0.1:238" + each.get("node.node_id")));
+        return settings;
+    }
+
+    private boolean isAllowed(SimulatedMember server, String origin) {
+        return post(server, origin).statusCode() == 200;
+    }
+
+    private Response post(SimulatedMember server, String origin) {
+        return http.send(server, "POST", "/v3/kv/put", "{\"key\":\"YQ==\"}", "origin", origin);
+    }
+}

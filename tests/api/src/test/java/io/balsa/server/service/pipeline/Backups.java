@@ -1,0 +1,54 @@
+package io.balsa.server.service.pipeline;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.testkit.world.SimulatedDisk;
+import io.balsa.server.VirtualMembers;
+import io.balsa.server.service.backup.snapshot.SnapshotFile;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.backup.snapshot.SortSpace;
+import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.wire.etcd.MaintenanceGrpc;
+import io.balsa.wire.etcd.SnapshotRequest;
+import io.grpc.Channel;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/// Downloads backups, and starts new clusters from them.
+final class Backups {
+    private Backups() {}
+
+    static byte[] download(Channel channel) {
+        var backup = new ByteArrayOutputStream();
+        MaintenanceGrpc.newBlockingStub(channel)
+                .snapshot(SnapshotRequest.getDefaultInstance())
+                .forEachRemaining(part -> backup.writeBytes(part.getBlob().toByteArray()));
+        return backup.toByteArray();
+    }
+
+    /// Starts a cluster of one member from a backup.
+    static SimulatedMember restore(VirtualMembers members, byte[] backup) throws Exception {
+        var member = members.add(VirtualMembers.settings(1, 1, Map.of("cluster.name", "restored")));
+        var voters =
+                Membership.ofVoters(
+                        new TreeMap<>(Map.of(member.id(), SimulatedCluster.peerAddress(1))));
+        var options = new SnapshotRestore.Options(0, Duration.ZERO, Checksum.REQUIRED);
+        var file = new SimulatedDisk(new SplittableRandom(0)).create("backup", backup.length);
+        file.write(0, ByteBuffer.wrap(backup));
+        try (var snapshot =
+                        SnapshotFile.open(file, SortSpace.HEAP, (_, _) -> {}, options.checksum());
+                var stores = member.openStores()) {
+            new SnapshotRestore(snapshot, options, (_, _) -> {})
+                    .writeTo(stores.log(), stores.snapshots(), voters, new KvStore());
+        }
+        member.start();
+        return member;
+    }
+}

@@ -1,0 +1,57 @@
+package io.balsa.server.telemetry.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+import io.balsa.server.VirtualHttpClient;
+import io.balsa.server.VirtualMembers;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/// The alerts and the dashboard in deploy/monitoring use only metrics that members export.
+class MonitoringFilesTest {
+    private static final Path DIRECTORY = Path.of("../..", "deploy", "monitoring");
+
+    private static final Pattern METRIC =
+            Pattern.compile("\\b(raft|storage|watch|http|process|tls)_[a-z_]+\\b");
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+    private final VirtualHttpClient http = members.http();
+
+    private static Set<String> metrics(String text) {
+        var found = new TreeSet<String>();
+        METRIC.matcher(text).results().forEach(match -> found.add(match.group()));
+        return found;
+    }
+
+    @Test
+    void useOnlyExportedMetrics() throws Exception {
+        var servers = members.three();
+        var leader = members.leader(servers);
+        http.post(leader, "/kv/a", "1");
+        // These exist only with TLS.
+        var shown = new TreeSet<>(Set.of("tls_certificate_expiry_seconds"));
+        members.await(() -> {
+            shown.addAll(metrics(http.get(leader, "/metrics")));
+            return shown.contains("raft_follower_counts");
+        });
+
+        for (var name : Set.of("alerts.yaml", "grafana-dashboard.json")) {
+            var requested = metrics(Files.readString(DIRECTORY.resolve(name)));
+            assertThat(requested).as(name).hasSizeGreaterThan(5).isSubsetOf(shown);
+        }
+        assertThat(
+                        new ObjectMapper()
+                                .readTree(DIRECTORY.resolve("grafana-dashboard.json").toFile())
+                                .get("panels"))
+                .isNotEmpty();
+    }
+}

@@ -1,0 +1,278 @@
+package io.balsa.server.telemetry.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.raft.core.Role;
+import io.balsa.server.StreamReader;
+import io.balsa.server.VirtualHttpClient;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.WatchCreateRequest;
+import io.balsa.wire.etcd.WatchGrpc;
+import io.balsa.wire.etcd.WatchRequest;
+import io.balsa.wire.etcd.WatchResponse;
+import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.v1.SnapshotRequest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/// Triggers each event and checks that its meter changes.
+class ServerMetricsTest {
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    private final VirtualHttpClient http = members.http();
+
+    @Test
+    void tracksASingleMember() {
+        var server = members.alone(Map.of("limits.value_bytes_max", "100"));
+        var before = server.state().lastEntry().index();
+
+        assertThat(value(server, "raft_current_term", ""))
+                .isEqualTo((double) server.state().term());
+        assertThat(value(server, "raft_state", "state=\"Leader\"")).isEqualTo(1);
+        assertThat(value(server, "raft_state", "state=\"Follower\"")).isZero();
+        assertThat(value(server, "raft_election_latency_ms_count", "")).isEqualTo(1);
+        http.post(server, "/kv/key", "value");
+        for (var name :
+                new String[] {
+                    "raft_commit_index",
+                    "raft_applied_index",
+                    "raft_log_length",
+                    "storage_log_entries"
+                }) {
+            assertThat(value(server, name, "")).as(name).isEqualTo((double) before + 1);
+        }
+    }
+
+    /// `etcdctl check datascale` cannot read the line with a label.
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void showsTheMemoryOfTheProcessWithoutLabels() {
+        assertThat(http.get(members.alone(), "/metrics"))
+                .containsPattern("(?m)^process_resident_memory_bytes [1-9]");
+    }
+
+    @Test
+    void countsStoreRequests() {
+        var server = members.alone(Map.of("limits.value_bytes_max", "100"));
+        http.post(server, "/kv/a", "1234");
+        http.post(server, "/write", "{'Set':{'key':'b','value':'12'}}");
+        http.post(server, "/kv/b", "1");
+        http.get(server, "/kv/a");
+        http.post(server, "/kv/c", "x".repeat(101));
+        http.post(server, "/kv/gone", "");
+        http.send(server, "DELETE", "/kv/gone", "");
+
+        assertThat(value(server, "storage_keys_total", "")).isEqualTo(2);
+        assertThat(value(server, "storage_size_bytes", "")).isEqualTo(1 + 4 + 1 + 1);
+        assertThat(value(server, "storage_writes_total", "status=\"success\"")).isEqualTo(4);
+        assertThat(value(server, "storage_writes_total", "status=\"error\"")).isEqualTo(1);
+        assertThat(value(server, "storage_reads_total", "status=\"success\"")).isEqualTo(1);
+        assertThat(value(server, "storage_deletes_total", "status=\"success\"")).isEqualTo(1);
+        var created = value(server, "storage_snapshots_created_total", "");
+        var _ =
+                AdminServiceGrpc.newBlockingStub(members.channel(server))
+                        .snapshot(SnapshotRequest.getDefaultInstance());
+        members.await(() -> value(server, "storage_snapshots_created_total", "") == created + 1);
+    }
+
+    @Test
+    void showsWhatClientsWatch() {
+        var server = members.alone();
+        try (var watches = new StreamReader<WatchRequest, WatchResponse>(members)) {
+            var _ = WatchGrpc.newStub(members.channel(server)).watch(watches);
+            var all = ByteString.copyFrom(new byte[1]);
+            var create = WatchCreateRequest.newBuilder().setKey(all).setRangeEnd(all);
+            watches.send(WatchRequest.newBuilder().setCreateRequest(create).build());
+            assertThat(watches.next().getCreated()).isTrue();
+            http.post(server, "/kv/a", "1");
+            assertThat(watches.next().getEventsCount()).isEqualTo(1);
+
+            members.await(() -> value(server, "watch_events_total", "") == 1);
+            assertThat(value(server, "watch_streams", "")).isEqualTo(1);
+            assertThat(value(server, "watch_watchers", "")).isEqualTo(1);
+            assertThat(value(server, "watch_watchers_behind", "")).isZero();
+        }
+        members.await(() -> value(server, "watch_watchers", "") == 0);
+    }
+
+    @Test
+    void countsReadsAndDeletesThatFail() {
+        var server = members.alone(Map.of("limits.key_bytes_max", "4"));
+
+        http.get(server, "/kv/too-long");
+        http.send(server, "DELETE", "/kv/too-long", "");
+
+        assertThat(value(server, "storage_reads_total", "status=\"error\"")).isEqualTo(1);
+        assertThat(value(server, "storage_deletes_total", "status=\"error\"")).isEqualTo(1);
+    }
+
+    /// What the new member lacks is no longer in the log.
+    @Test
+    void countsAnInstalledSnapshot() {
+        var settings = VirtualMembers.settingsOfThree(Map.of());
+        settings.forEach(each -> {
+            each.put("cluster.bootstrap", "false");
+            each.put("raft.log_retention_entries", "0");
+            each.put("raft.log_retention_bytes", "0");
+        });
+        var first = members.start(settings.getFirst());
+        var second = members.start(settings.get(1));
+        http.post(first, "/init", "");
+        http.post(first, "/kv/a", "1");
+        var _ =
+                AdminServiceGrpc.newBlockingStub(members.channel(first))
+                        .snapshot(SnapshotRequest.getDefaultInstance());
+        members.await(() -> first.state().log().purged().index() > 0);
+
+        http.postJson(
+                first, "/add-learner", "[2,'%s']".formatted(second.config().node().advertised()));
+
+        members.await(() -> value(second, "storage_snapshots_restored_total", "") > 0);
+        assertThat(value(second, "storage_snapshots_restored_total", "")).isEqualTo(1);
+    }
+
+    @Test
+    void countsHttpResponses() {
+        var server = members.alone();
+        http.get(server, "/kv/a");
+        http.get(server, "/kv/b");
+        http.get(server, "/nowhere/at/all");
+
+        var notThere = "endpoint=\"/kv/{key}\",method=\"GET\",node_id=\"1\",status=\"404\"";
+        assertThat(value(server, "http_requests_total", notThere)).isEqualTo(2);
+        assertThat(value(server, "http_requests_total", "endpoint=\"unknown\"")).isEqualTo(1);
+        assertThat(value(server, "http_request_duration_ms_count", "endpoint=\"/kv/{key}\""))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void followsElectionsAndReplication() {
+        var servers = members.threeUnbootstrapped();
+        var first = servers.getFirst();
+        http.post(first, "/init", "");
+        http.post(first, "/kv/a", "1");
+        for (var id = 2; id <= 3; id++) {
+            var peer = servers.get(id - 1).config().node().advertised();
+            http.postJson(first, "/add-learner", "[%d,'%s']".formatted(id, peer));
+        }
+        http.postJson(first, "/change-membership", "[1,2,3]");
+        var success = "peer=\"2\",status=\"success\"";
+        var before = value(first, "raft_append_entries_total", success);
+
+        http.post(first, "/kv/a", "2");
+        http.post(first, "/kv/a", "3");
+
+        members.await(() -> value(first, "raft_append_entries_total", success) > before);
+        assertThat(value(first, "raft_replication_latency_ms_count", "peer=\"2\"")).isPositive();
+        var latest = servers.getLast();
+        assertThat(value(latest, "raft_vote_requests_total", "granted=\"true\"")).isZero();
+
+        members.stop(first);
+
+        members.await(() -> hasNewLeader(latest));
+        var granted =
+                value(servers.get(1), "raft_vote_requests_total", "granted=\"true\"")
+                        + value(latest, "raft_vote_requests_total", "granted=\"true\"");
+        assertThat(granted).isPositive();
+    }
+
+    private static boolean hasNewLeader(SimulatedMember server) {
+        var leader = server.state().leader();
+        return leader != null && leader.value() != 1;
+    }
+
+    /// A new leader probes for the point where its log matches that of a lagging member.
+    @Test
+    void followsConflictsOfLogs() {
+        var servers = members.three();
+        var id = Objects.requireNonNull(servers.getFirst().state().leader()).value();
+        var leader = servers.get((int) id - 1);
+        var lagging = id % 3 + 1;
+        var heir = servers.get((int) (lagging % 3));
+        var lags = servers.get((int) lagging - 1);
+        members.await(() -> lags.state().appliedIndex() > 0);
+        members.stop(lags);
+        http.post(leader, "/kv/a", "1");
+        members.await(() -> heir.state().appliedIndex() == leader.state().appliedIndex());
+        members.stop(leader);
+
+        lags.start();
+
+        members.await(() -> heir.state().role() instanceof Role.Leader);
+        var conflicts = "peer=\"%d\",status=\"conflict\"".formatted(lagging);
+        http.post(heir, "/kv/a", "2");
+        assertThat(value(heir, "raft_append_entries_total", conflicts)).isPositive();
+    }
+
+    @Test
+    void showsTheMetersOfTheLibraryToo() {
+        var server = members.alone();
+
+        assertThat(value(server, "raft_leading", "")).isEqualTo(1);
+        assertThat(value(server, "raft_entries_applied_total", "")).isNotNegative();
+    }
+
+    /// The names that the dashboards and alerts in etcd's repository read.
+    @Test
+    void hasTheNamesOfEtcd() {
+        var server = members.alone(Map.of("limits.store_bytes_max", "10000000"));
+        var before = metrics(server);
+        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+        var _ = KVGrpc.newBlockingStub(members.channel(server)).put(put);
+
+        // The member proposes its quota soon after its start, so the put need not be the last.
+        members.await(() -> number(metrics(server), "etcd_server_proposals_pending") == 0);
+        var after = metrics(server);
+        assertThat(number(after, "etcd_server_has_leader")).isEqualTo(1);
+        assertThat(number(after, "etcd_server_is_leader")).isEqualTo(1);
+        assertThat(number(after, "etcd_server_leader_changes_seen_total")).isEqualTo(1);
+        assertThat(number(after, "etcd_server_proposals_applied_total"))
+                .isGreaterThan(number(before, "etcd_server_proposals_applied_total"));
+        assertThat(number(after, "etcd_server_proposals_failed_total")).isZero();
+        assertThat(number(after, "etcd_server_quota_backend_bytes")).isEqualTo(10_000_000);
+        assertThat(number(after, "etcd_mvcc_db_total_size_in_bytes")).isPositive();
+        assertThat(number(after, "etcd_disk_wal_fsync_duration_seconds_count"))
+                .isEqualTo(
+                        number(after, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\"}"))
+                .isGreaterThan(number(before, "etcd_disk_wal_fsync_duration_seconds_count"));
+        assertThat(number(after, "etcd_network_peer_sent_failures_total")).isZero();
+    }
+
+    private String metrics(SimulatedMember server) {
+        return http.get(server, "/metrics");
+    }
+
+    /// The value of a metric without further labels.
+    private static double number(String metrics, String name) {
+        return metrics.lines()
+                .filter(line -> line.startsWith(name + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no " + name));
+    }
+
+    /// The value of the first line of this name whose labels contain `labels`.
+    private double value(SimulatedMember server, String name, String labels) {
+        var text = metrics(server);
+        var line =
+                Pattern.compile(
+                                "^%s\\{[^\n]*%s[^\n]*\\} (\\S+)$"
+                                        .formatted(name, Pattern.quote(labels)),
+                                Pattern.MULTILINE)
+                        .matcher(text);
+        assertThat(line.find()).as(name + " {" + labels + "} in " + text).isTrue();
+        return Double.parseDouble(line.group(1));
+    }
+}
