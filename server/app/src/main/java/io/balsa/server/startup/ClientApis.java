@@ -149,7 +149,7 @@ public final class ClientApis implements AutoCloseable {
         }
         var self =
                 new LocalMember(
-                        config.node().id(), config.cluster().name(), urls.peer(), urls.own()::get);
+                        config.node().id(), config.cluster().name(), urls.peer(), urls.own());
         var routes = new HttpRoutes(metrics.http());
         var api = new HttpApi(routes, member.pipeline());
         Supplier<Membership> members = () -> member.store().state().membership();
