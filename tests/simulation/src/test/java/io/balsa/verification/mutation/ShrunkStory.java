@@ -3,13 +3,13 @@ package io.balsa.verification.mutation;
 import io.balsa.simulator.Plan;
 import io.balsa.simulator.Shrinker;
 import io.balsa.simulator.Simulation;
-/// Shrinks the first failing seed from a given one on, with the copy of Balsa that this class was
-/// loaded with. Returns the original plan, and then the story of the shrunk one.
 import io.balsa.simulator.Story;
 
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
+/// Shrinks the first failing seed from a given one on, with the copy of Balsa that this class was
+/// loaded with. Returns the original plan, and then the story of the shrunk one.
 public final class ShrunkStory implements LongFunction<String> {
     private static final int FAULTS_MIN = 3;
 

@@ -14,10 +14,6 @@ import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Request;
-/// Creates the requests that read the whole store: backups and checksums.
-///
-/// Each can take minutes, and pins a point-in-time view in memory. So each runs on a background
-/// thread instead of a worker, and only one of a kind at a time.
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -28,6 +24,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
+/// Creates the requests that read the whole store: backups and checksums.
+///
+/// Each can take minutes, and pins a point-in-time view in memory. So each runs on a background
+/// thread instead of a worker, and only one of a kind at a time.
 public final class BackupRequests {
     private final ReplicatedStore store;
     private final long cluster;

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 
 /// Decides whether this member has a leader, for clients that would rather use another member than
 /// wait at one that is cut off. Thread-safe.
-
 public final class LeaderPresence {
     /// For how many election timeouts streams survive without a leader, as in etcd.
     private static final int ELECTIONS_WITHOUT_A_LEADER = 3;

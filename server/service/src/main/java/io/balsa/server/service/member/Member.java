@@ -261,8 +261,8 @@ public final class Member implements AutoCloseable {
         budgets.put("requests in flight", (long) deadlines.inFlight());
         budgets.put("lock waiters", (long) locks.waiting());
         budgets.put("lock cleanup bytes", (long) locks.retryBytes());
-        budgets.put("watch streams", (long) watches.statistics().streams());
-        budgets.put("watches", (long) watches.statistics().watches());
+        budgets.put("watch streams", watches.statistics().streams());
+        budgets.put("watches", watches.statistics().watches());
         budgets.put("backup downloads", backupRequests.isDownloading() ? 1L : 0L);
         return budgets;
     }
