@@ -39,6 +39,7 @@ public final class Simulation {
     private final Plan plan;
     private final World world;
     private final SimulatedCluster cluster;
+    private final FaultInjector faults;
     private final ClusterSettings settings;
     private final List<Property> properties = new ArrayList<>();
     private final List<Workload> workloads = new ArrayList<>();
@@ -48,6 +49,7 @@ public final class Simulation {
         this.plan = plan;
         this.world = world;
         this.cluster = new SimulatedCluster(world, random.split(), drawConditions(random));
+        this.faults = new FaultInjector(cluster);
         var hasLeaseReads = random.nextInt(4) == 0 && !plan.has(FaultKind.BAD_CLOCK);
         var joiners =
                 plan.workloads().keySet().stream().anyMatch(WorkloadKind::addsMembers)
@@ -130,7 +132,6 @@ public final class Simulation {
         }
         cluster.members().forEach(SimulatedMember::start);
         workloads.forEach(Workload::start);
-        var faults = new FaultInjector(cluster);
         plan.incidents().forEach(faults::schedule);
         world.runFor(plan.faultyNanos());
 
@@ -150,7 +151,8 @@ public final class Simulation {
         var random = new SplittableRandom(Fingerprint.mix(plan.seed(), kind.name().hashCode()));
         workloads.add(
                 kind.create(
-                        new WorkloadContext(cluster, random, clients, settings, properties::add)));
+                        new WorkloadContext(
+                                cluster, faults, random, clients, settings, properties::add)));
         world.count("workload " + kind);
     }
 }

@@ -2,6 +2,10 @@ package io.balsa.simulator;
 
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
+import io.balsa.simulator.workload.keys.AlarmWorkload;
+import io.balsa.simulator.workload.keys.CompactionWorkload;
+import io.balsa.simulator.workload.keys.IdempotentWritesWorkload;
+import io.balsa.simulator.workload.keys.KeyValueWorkload;
 import io.balsa.simulator.workload.keys.KeysWorkload;
 import io.balsa.simulator.workload.watch.WatchesWorkload;
 
@@ -10,16 +14,16 @@ import java.util.function.Function;
 /// The workloads that a seed chooses from.
 public enum WorkloadKind {
     /// Puts, ranges, deletes and transactions.
-    KEYS(KeysWorkload::new),
+    KEYS(KeyValueWorkload::new),
 
     /// Writes of the Java client, which it retries within a session.
-    IDEMPOTENT_WRITES(KeysWorkload::new),
+    IDEMPOTENT_WRITES(IdempotentWritesWorkload::new),
 
     /// An operator who compacts the history.
-    COMPACTION(KeysWorkload::new),
+    COMPACTION(CompactionWorkload::new),
 
     /// A store that reaches its quota, and an operator who raises and clears alarms.
-    ALARMS(KeysWorkload::new),
+    ALARMS(AlarmWorkload::new),
 
     /// Watches that are slow, resumed or start in the past, and writes for them to see.
     WATCHES(WatchesWorkload::new),

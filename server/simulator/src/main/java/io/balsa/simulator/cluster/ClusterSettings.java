@@ -52,6 +52,10 @@ public record ClusterSettings(
         var settings = SimulatedCluster.settings(id, size);
         drawn.forEach((key, value) -> settings.put(key, value.toString()));
         settings.putAll(overrides);
+        var quotaFactor = random.nextDouble(1, 1.25);
+        settings.computeIfPresent(
+                "limits.store_bytes_max",
+                (_, bytes) -> Long.toString((long) (quotaFactor * Long.parseLong(bytes))));
         return settings;
     }
 }

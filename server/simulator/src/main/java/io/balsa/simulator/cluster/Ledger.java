@@ -29,9 +29,9 @@ import java.util.function.Consumer;
 /// It applies the commands to a store of its own, and never forgets a revision.
 public final class Ledger {
     private final World world;
-    private final KvStore store = new KvStore();
     private final List<RevisionChanges> revisions = new ArrayList<>();
     private final List<Consumer<Commit>> listeners = new ArrayList<>();
+    private KvStore store = new KvStore();
     private long lastIndex;
 
     /// An applied command.
@@ -48,6 +48,11 @@ public final class Ledger {
 
     Ledger(World world) {
         this.world = world;
+    }
+
+    /// Replaces its store before the first command.
+    void use(KvStore empty) {
+        store = empty;
     }
 
     /// Calls `listener` for every future command, after the ledger has applied it.

@@ -1,5 +1,7 @@
 package io.balsa.simulator.cluster;
 
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.SimulatedNetwork;
@@ -33,6 +35,7 @@ public final class SimulatedCluster {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final List<Consumer<SimulatedMember>> startListeners = new ArrayList<>();
     private @Nullable String adminToken;
+    private SessionLimits sessionLimits = SessionLimits.DEFAULT;
     private int clientCount;
 
     public SimulatedCluster(World world, SplittableRandom random, Conditions conditions) {
@@ -156,6 +159,16 @@ public final class SimulatedCluster {
 
     void onStarted(SimulatedMember member) {
         startListeners.forEach(listener -> listener.accept(member));
+    }
+
+    /// Changes how many sessions the store keeps. No member may have started yet.
+    public void limitSessions(SessionLimits limits) {
+        sessionLimits = limits;
+        ledger.use(new KvStore(limits));
+    }
+
+    SessionLimits sessionLimits() {
+        return sessionLimits;
     }
 
     /// Configures an admin token for the members that start from now on.

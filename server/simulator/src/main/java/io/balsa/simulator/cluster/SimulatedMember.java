@@ -149,7 +149,7 @@ public final class SimulatedMember {
 
     private void run(SimulatedProcess process, MemberStores stores) {
         var meters = metrics.get();
-        var replica = new KvStore();
+        var replica = new KvStore(cluster.sessionLimits());
         var raft =
                 new RaftSetup.Environment(
                         process.control(),

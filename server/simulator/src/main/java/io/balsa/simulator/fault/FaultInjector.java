@@ -52,6 +52,44 @@ public final class FaultInjector {
                         });
     }
 
+    /// Has the leader transfer its leadership, but keeps the news from it and from as many other
+    /// members as the election can spare. Under the faults of a plan, two members hardly ever lead
+    /// at once, because a leader steps down about when its followers start to campaign.
+    public void deposeLeaderUnnoticed(long nanos) {
+        var leader = cluster.leader();
+        if (hasEnded || leader == null || !cluster.isHealthy()) {
+            return;
+        }
+        var voters = leader.state().membership().voters();
+        if (voters.size() < 3) {
+            return;
+        }
+        var majority =
+                voters.stream()
+                        .filter(id -> !id.equals(leader.id()))
+                        .sorted()
+                        .limit(voters.size() / 2 + 1)
+                        .toList();
+        var repair =
+                partitions.deafen(
+                        cluster.members().stream()
+                                .map(SimulatedMember::id)
+                                .filter(id -> !majority.contains(id))
+                                .toList());
+        repairs.add(repair);
+        world.time().after(nanos, () -> end(repair));
+        leader.narrate("is deposed without noticing it");
+        var running = leader.running();
+        running.process()
+                .execute(() -> {
+                    var _ =
+                            running.member()
+                                    .node()
+                                    .membership()
+                                    .transferLeadership(majority.getFirst());
+                });
+    }
+
     private void end(Runnable repair) {
         if (repairs.remove(repair)) {
             repair.run();

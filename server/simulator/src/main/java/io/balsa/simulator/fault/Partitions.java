@@ -54,6 +54,14 @@ final class Partitions {
         return cut("members %s cannot send to %s".formatted(cut.from, cut.to), List.of(cut));
     }
 
+    /// The others still hear these members.
+    Runnable deafen(List<MemberId> side) {
+        var others = ids().filter(id -> !side.contains(id)).toList();
+        return cut(
+                "members %s cannot send to %s".formatted(others, side),
+                List.of(new Cut(others, side)));
+    }
+
     private Stream<MemberId> ids() {
         return cluster.members().stream().map(SimulatedMember::id);
     }

@@ -9,6 +9,7 @@ import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.fault.FaultInjector;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;
 import io.grpc.Metadata;
@@ -28,6 +29,7 @@ import java.util.stream.LongStream;
 /// @param properties receives the properties that it wants checked
 public record WorkloadContext(
         SimulatedCluster cluster,
+        FaultInjector faults,
         RandomGenerator random,
         int clients,
         ClusterSettings settings,

@@ -1,0 +1,58 @@
+package io.balsa.simulator.property.keys;
+
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.network.CallObserver;
+import io.balsa.simulator.property.Property;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.RangeResponse;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/// A member that starts without data, because it is new or has lost or quarantined it, serves no
+/// read from the states that it passes while it catches up. Even a serializable read sees all that
+/// was committed before that start.
+public final class NoObsoleteReads implements Property {
+    private final SimulatedCluster cluster;
+
+    /// The cluster's revision when a member last started without data, by client address.
+    private final Map<String, Long> revisionsAtStart = new HashMap<>();
+
+    public NoObsoleteReads(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        cluster.onStart(this::onStart);
+        cluster.clientNetwork().observe(this::observe);
+    }
+
+    private void onStart(SimulatedMember member) {
+        if (member.state().lastEntry().index() == 0) {
+            revisionsAtStart.put(member.address(), cluster.ledger().revision());
+        }
+    }
+
+    private @Nullable CallObserver observe(CallObserver.Start call) {
+        if (!call.method().equals(KVGrpc.getRangeMethod().getFullMethodName())) {
+            return null;
+        }
+        return new CallObserver() {
+            @Override
+            public void onSent(Object response) {
+                check(call.address(), ((RangeResponse) response).getHeader().getRevision());
+            }
+        };
+    }
+
+    private void check(String address, long revision) {
+        var needed = revisionsAtStart.getOrDefault(address, 0L);
+        if (revision < needed) {
+            cluster.world()
+                    .fail(
+                            getClass(),
+                            "%s started without data at revision %d, and serves revision %d"
+                                    .formatted(cluster.memberAt(address), needed, revision));
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.balsa.simulator.property.keys;
+
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.simulator.cluster.Ledger;
+import io.balsa.simulator.property.Property;
+import io.balsa.simulator.world.World;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// No put is applied while the `NOSPACE` alarm is raised or the store has reached its quota, and
+/// only then is one rejected for lack of space. A request to raise or clear the alarm is
+/// acknowledged only if the alarm was in that state at some instant during the call.
+public final class NoSpaceIsEnforced implements Property {
+    private final World world;
+    private final Ledger ledger;
+    private final List<State> states = new ArrayList<>(List.of(new State(false, false)));
+    private long quota;
+
+    private record State(boolean isRaised, boolean isAtQuota) {
+        boolean isFull() {
+            return isRaised || isAtQuota;
+        }
+    }
+
+    public NoSpaceIsEnforced(World world, Ledger ledger) {
+        this.world = world;
+        this.ledger = ledger;
+        ledger.listen(this::onCommit);
+    }
+
+    /// A client sends a request.
+    public Call begin() {
+        return new Call();
+    }
+
+    /// A request that was sent.
+    public final class Call {
+        private final int firstState = states.size() - 1;
+
+        private Call() {}
+
+        /// A request to raise or clear the alarm has succeeded.
+        public void onAlarmChanged(boolean isRaised) {
+            require(
+                    state -> state.isRaised == isRaised,
+                    "the alarm is reported as %s, but was not"
+                            .formatted(isRaised ? "raised" : "cleared"));
+        }
+
+        /// A put was rejected because the store is full.
+        public void onStoreFull() {
+            world.count("alarms: a put is rejected");
+            require(State::isFull, "a put is rejected for lack of space, but there was space");
+        }
+
+        private void require(Predicate<State> atSomeInstant, String violation) {
+            if (states.stream().skip(firstState).noneMatch(atSomeInstant)) {
+                world.fail(NoSpaceIsEnforced.class, violation);
+            }
+        }
+    }
+
+    private void onCommit(Ledger.Commit commit) {
+        var before = states.getLast();
+        if (commit.result() instanceof KvResult.Rejected) {
+            return;
+        }
+        if (before.isFull() && !commit.changes().stream().allMatch(KeyChange::isDelete)) {
+            world.fail(
+                    getClass(),
+                    "revision %d puts a key into a full store".formatted(ledger.revision()));
+        }
+        if (commit.command() instanceof Command.SetQuota(var bytes)) {
+            quota = bytes;
+        }
+        var isRaised =
+                commit.command() instanceof Command.RejectPuts(var rejects)
+                        ? rejects
+                        : before.isRaised;
+        var after = new State(isRaised, quota > 0 && ledger.store().sizeBytes() >= quota);
+        if (after.isAtQuota && !before.isAtQuota) {
+            world.count("alarms: the store reaches its quota");
+        }
+        if (after.isRaised && !before.isRaised && commit.authBefore().isEnabled()) {
+            world.count("alarms: raised with authentication enabled");
+        }
+        states.add(after);
+    }
+}
