@@ -7,6 +7,9 @@ import io.balsa.simulator.workload.keys.CompactionWorkload;
 import io.balsa.simulator.workload.keys.IdempotentWritesWorkload;
 import io.balsa.simulator.workload.keys.KeyValueWorkload;
 import io.balsa.simulator.workload.keys.KeysWorkload;
+import io.balsa.simulator.workload.lease.LeasesWorkload;
+import io.balsa.simulator.workload.lock.ElectionsWorkload;
+import io.balsa.simulator.workload.lock.LocksWorkload;
 import io.balsa.simulator.workload.watch.WatchesWorkload;
 
 import java.util.function.Function;
@@ -29,13 +32,13 @@ public enum WorkloadKind {
     WATCHES(WatchesWorkload::new),
 
     /// Leases that are renewed, revoked or left to expire.
-    LEASES(KeysWorkload::new),
+    LEASES(LeasesWorkload::new),
 
     /// Contenders for the server's locks.
-    LOCKS(KeysWorkload::new),
+    LOCKS(LocksWorkload::new),
 
     /// Candidates and observers of the server's elections.
-    ELECTIONS(KeysWorkload::new),
+    ELECTIONS(ElectionsWorkload::new),
 
     /// Applications that use the recipes of the Java client.
     RECIPES(KeysWorkload::new),

@@ -1,0 +1,161 @@
+package io.balsa.simulator.property.lease;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.command.Command.GrantLease;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.raft.core.DiskState;
+import io.balsa.simulator.cluster.ClusterSettings;
+import io.balsa.simulator.cluster.Ledger;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.property.Property;
+import io.balsa.simulator.world.SimulatedProcess;
+import io.balsa.simulator.world.World;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// A leader expires a lease one TTL after it applied the last grant or renewal, whether or not it
+/// was the leader then. So elections do not renew leases. A restart does, on that member.
+///
+/// Two delays are allowed. A new leader grants a grace period of half the TTL. And if the lease may
+/// have been due while the leader could not propose, the leader retries two seconds later.
+///
+/// Lateness counts only while the leader is running and has applied its whole log, because it then
+/// cannot have proposed the expiry. A leader whose clock has been skewed is not judged.
+public final class NoLeaseOutlivesItsTtl implements Property {
+    private static final long SAMPLE_NANOS = MILLISECONDS.toNanos(50);
+    private static final long RETRY_NANOS = SECONDS.toNanos(2);
+
+    /// Covers the leader's polling interval and the drift of its clock.
+    private static final int LATE_SAMPLES_MAX = 4;
+
+    private final SimulatedCluster cluster;
+    private final World world;
+    private final Map<Long, Renewal> leases = new LinkedHashMap<>();
+    private long term;
+    private long leaderSince;
+
+    /// Since when the present leader has been able to propose without interruption.
+    private long stableSince;
+
+    /// A leader does not propose while it transfers its leadership, which its state does not show.
+    private boolean isTransferRequested;
+
+    /// The last grant or renewal of a lease.
+    private static final class Renewal {
+        final Lease lease;
+        final long committedAt;
+        final Map<SimulatedProcess, Long> appliedAt = new HashMap<>();
+        int lateSamples;
+
+        Renewal(Lease lease, long committedAt) {
+            this.lease = lease;
+            this.committedAt = committedAt;
+        }
+    }
+
+    /// Observes the leases of all workloads.
+    public NoLeaseOutlivesItsTtl(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.world = cluster.world();
+        cluster.ledger().listen(this::onCommit);
+        cluster.clientNetwork()
+                .observe(call -> {
+                    isTransferRequested |=
+                            call.method().endsWith("/Transfer")
+                                    || call.method().endsWith("/MoveLeader");
+                    return null;
+                });
+        world.time().after(SAMPLE_NANOS, this::sample);
+    }
+
+    private void onCommit(Ledger.Commit commit) {
+        if (commit.command() instanceof GrantLease grant) {
+            record(grant.id());
+        } else if (commit.command() instanceof Command.RenewLeases(var ids)) {
+            ids.forEach(this::record);
+        }
+    }
+
+    private void record(long id) {
+        var lease = cluster.ledger().store().lease(id);
+        var last = leases.get(id);
+        if (lease != null && (last == null || last.lease.renewals() != lease.renewals())) {
+            leases.put(id, new Renewal(lease, world.now()));
+        }
+    }
+
+    private void sample() {
+        world.time().after(SAMPLE_NANOS, this::sample);
+        leases.keySet().removeIf(id -> cluster.ledger().store().lease(id) == null);
+        cluster.members().stream().filter(SimulatedMember::isUp).forEach(this::recordApplied);
+        var leader = cluster.leader();
+        if (leader != null && leader.state().term() != term) {
+            term = leader.state().term();
+            leaderSince = world.now();
+            stableSince = world.now();
+        } else if (leader == null || !canPropose(leader)) {
+            stableSince = world.now();
+        } else if (leader.host().hasAccurateClock()
+                && leader.state().appliedIndex() == leader.state().lastEntry().index()) {
+            leases.values().forEach(renewal -> judge(renewal, leader));
+        }
+    }
+
+    private void recordApplied(SimulatedMember member) {
+        for (var renewal : leases.values()) {
+            var applied = member.running().replica().lease(renewal.lease.id());
+            if (applied != null && applied.renewals() == renewal.lease.renewals()) {
+                renewal.appliedAt.putIfAbsent(member.running().process(), world.now());
+            }
+        }
+    }
+
+    private static boolean canPropose(SimulatedMember leader) {
+        return !leader.isStopping()
+                && !leader.running().process().control().isPaused()
+                && leader.state().disk() == DiskState.WRITABLE
+                && leader.state().membership().isVoter(leader.id());
+    }
+
+    private void judge(Renewal renewal, SimulatedMember leader) {
+        var appliedAt = renewal.appliedAt.get(leader.running().process());
+        if (appliedAt == null) {
+            return;
+        }
+        // As a double, because a TTL may be centuries.
+        var ttl = (double) MILLISECONDS.toNanos(renewal.lease.ttlMillis());
+        var deadline = Math.max(appliedAt + ttl, leaderSince + ttl / 2);
+        if (renewal.committedAt + ttl < stableSince + 2 * SAMPLE_NANOS) {
+            deadline = Math.max(deadline, stableSince + RETRY_NANOS);
+        }
+        if (isTransferRequested) {
+            deadline += RETRY_NANOS + MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MAX);
+        }
+        renewal.lateSamples = world.now() > deadline ? renewal.lateSamples + 1 : 0;
+        if (renewal.lateSamples == 1 && renewal.committedAt < leaderSince) {
+            world.count("leases: due under a new leader");
+        }
+        if (renewal.lateSamples > LATE_SAMPLES_MAX) {
+            world.fail(
+                    getClass(),
+                    "lease %x with a TTL of %d ms is alive %d ms after its last renewal, although %s has led for %d ms"
+                            .formatted(
+                                    renewal.lease.id(),
+                                    renewal.lease.ttlMillis(),
+                                    millisSince(renewal.committedAt),
+                                    leader,
+                                    millisSince(leaderSince)));
+        }
+    }
+
+    private long millisSince(long nanos) {
+        return NANOSECONDS.toMillis(world.now() - nanos);
+    }
+}

@@ -1,0 +1,124 @@
+package io.balsa.simulator.workload.lease;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.property.lease.KeysVanishWithTheirLease;
+import io.balsa.simulator.property.lease.NoLeaseExpiresEarly;
+import io.balsa.simulator.property.lease.NoLeaseOutlivesItsTtl;
+import io.balsa.simulator.workload.Workload;
+import io.balsa.simulator.workload.WorkloadContext;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.LeaseTimeToLiveRequest;
+import io.balsa.wire.etcd.PutRequest;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Clients that hold one lease after the other. They attach keys to it, which they take from each
+/// other, and then revoke it, abandon it, or renew it at the last moment.
+public final class LeasesWorkload implements Workload {
+    private static final int KEYS = 3;
+
+    private final WorkloadContext context;
+    private final List<Long> granted = new ArrayList<>();
+    private boolean isFinishing;
+    private int running;
+
+    public LeasesWorkload(WorkloadContext context) {
+        this.context = context;
+        context.checking(new NoLeaseExpiresEarly(context.cluster()));
+        context.checking(new NoLeaseOutlivesItsTtl(context.cluster()));
+        context.checking(new KeysVanishWithTheirLease(context.cluster()));
+    }
+
+    @Override
+    public void start() {
+        for (running = 0; running < context.clients(); running++) {
+            grant(context.cluster().newClient("lease holder " + (running + 1)));
+        }
+    }
+
+    private void grant(SimulatedClient client) {
+        var ttlMillis = context.oneIn(3) ? 1_000 : context.random().nextLong(200, 1_600);
+        RenewedLease.grant(
+                context,
+                client,
+                ttlMillis,
+                lease -> {
+                    granted.add(lease.id());
+                    if (isFinishing) {
+                        lease.revoke(() -> running--);
+                    } else {
+                        attach(client, lease.id());
+                        client.startAfter(
+                                context.drawNanos(300), () -> use(client, lease, ttlMillis));
+                    }
+                });
+    }
+
+    private void use(SimulatedClient client, RenewedLease lease, long ttlMillis) {
+        if (isFinishing || !lease.isRenewed()) {
+            lease.revoke(() -> grant(client));
+            return;
+        }
+        Runnable next = () -> use(client, lease, ttlMillis);
+        switch (context.random().nextInt(8)) {
+            case 0 -> attach(client, context.oneIn(3) ? 0 : lease.id());
+            case 1, 2 -> timeToLive(client, context.any(granted));
+            case 3 -> next = () -> lease.revoke(() -> grant(client));
+            case 4 -> {
+                renewLate(client, lease, ttlMillis);
+                next = () -> grant(client);
+            }
+            default -> {
+                lease.abandon();
+                next = () -> grant(client);
+            }
+        }
+        client.startAfter(context.drawNanos(200), next);
+    }
+
+    /// Renews it once, and once more at about the time that the leader expires it.
+    private void renewLate(SimulatedClient client, RenewedLease lease, long ttlMillis) {
+        lease.abandon();
+        lease.sendRenewal();
+        client.startAfter(
+                MILLISECONDS.toNanos(ttlMillis) + context.drawNanos(20),
+                () -> {
+                    if (!isFinishing) {
+                        lease.sendRenewal();
+                    }
+                });
+    }
+
+    private void attach(SimulatedClient client, long lease) {
+        var key = ByteString.copyFromUtf8("leases/" + context.random().nextInt(KEYS));
+        var put = PutRequest.newBuilder().setKey(key).setLease(lease).build();
+        context.call(client, KVGrpc.getPutMethod(), put, (_, _) -> {});
+    }
+
+    private void timeToLive(SimulatedClient client, long lease) {
+        var request =
+                LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(context.oneIn(2)).build();
+        context.call(client, LeaseGrpc.getLeaseTimeToLiveMethod(), request, (_, _) -> {});
+    }
+
+    @Override
+    public void finish() {
+        isFinishing = true;
+    }
+
+    @Override
+    public List<String> pending() {
+        return running > 0
+                ? List.of("the last lease of a client")
+                : granted.stream()
+                        .filter(id -> context.ledger().store().lease(id) != null)
+                        .map("the expiry of lease %x"::formatted)
+                        .toList();
+    }
+}
