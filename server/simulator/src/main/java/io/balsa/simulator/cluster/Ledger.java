@@ -37,7 +37,8 @@ public final class Ledger {
     /// An applied command.
     ///
     /// @param authBefore the users and roles that it was authorized against
-    /// @param changes of keys, all at the revision of the result
+    /// @param changes of keys, in order. A command that expires several leases has a revision for
+    ///   each
     public record Commit(
             EntryId id,
             Principal principal,
@@ -83,10 +84,10 @@ public final class Ledger {
         var before = store.revision();
         var auth = store.auth();
         var result = store.apply(entry.id(), entry.payload()).result();
-        List<KeyChange> changes = List.of();
-        if (store.revision() > before) {
-            revisions.add(store.changes().since(store.revision(), 1).getFirst());
-            changes = revisions.getLast().list();
+        var changes = new ArrayList<KeyChange>();
+        for (var revision = before + 1; revision <= store.revision(); revision++) {
+            revisions.add(store.changes().since(revision, 1).getFirst());
+            changes.addAll(revisions.getLast().list());
         }
         var command = CommandReader.read(entry.payload());
         var commit =
