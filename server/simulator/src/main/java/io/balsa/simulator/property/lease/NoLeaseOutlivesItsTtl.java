@@ -145,7 +145,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         if (renewal.lateSamples > LATE_SAMPLES_MAX) {
             world.fail(
                     getClass(),
-                    "lease %x with a TTL of %d ms is alive %d ms after its last renewal, although %s has led for %d ms"
+                    "lease %x with a TTL of %d ms is alive after %d ms; %s has led for %d ms"
                             .formatted(
                                     renewal.lease.id(),
                                     renewal.lease.ttlMillis(),

@@ -134,7 +134,8 @@ public final class LockHistory {
         var first =
                 queue.stream().min(Comparator.comparingLong(KeyValue::createRevision)).orElse(null);
         if (!Objects.equals(first, heads.lastEntry().getValue().keyValue)) {
-            heads.put(ledger.revision(), new Head(ledger.revision(), first));
+            var revision = change.keyValue().modRevision();
+            heads.put(revision, new Head(revision, first));
         }
         if (change.isDelete() && isAlive(leaseOf(key))) {
             listeners.forEach(listener -> listener.onDequeued(leaseOf(key)));
