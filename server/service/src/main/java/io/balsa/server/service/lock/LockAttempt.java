@@ -5,6 +5,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.Compare.Attribute;
+import io.balsa.kv.store.model.Compare.OfNumber;
+import io.balsa.kv.store.model.Compare.Relation;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.RangeResult;
@@ -173,10 +176,33 @@ public final class LockAttempt {
                     var last = ((RangeResult) response.result()).keyValues();
                     if (last.isEmpty() || last.getFirst().createRevision() != createRevision) {
                         fail(LockFailure.lostKey());
-                    } else if (last.size() == 1) {
+                    } else if (last.size() > 1) {
+                        await(last.getLast().key(), response.result().revision());
+                    } else if (last.getFirst().modRevision() == modRevision) {
                         succeed(response);
                     } else {
-                        await(last.getLast().key(), response.result().revision());
+                        rewriteAndSucceed();
+                    }
+                });
+    }
+
+    /// Another request of the client has written the key since. If that one is still waiting, its
+    /// cancellation would delete the key of the holder, unless the key is written once more.
+    private void rewriteAndSucceed() {
+        var isSame =
+                new OfNumber(
+                        KeyRange.of(key),
+                        Attribute.CREATE_REVISION,
+                        Relation.EQUAL,
+                        createRevision);
+        var txn = new Txn(List.of(isSame), List.of(new Put(key, null, null, false)), List.of());
+        then(
+                call.run(locks.requests().writeIdempotent(txn)),
+                response -> {
+                    if (((TxnResult) response.result()).succeeded()) {
+                        succeed(response);
+                    } else {
+                        fail(LockFailure.lostKey());
                     }
                 });
     }

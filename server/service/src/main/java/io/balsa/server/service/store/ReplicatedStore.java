@@ -105,7 +105,7 @@ public final class ReplicatedStore {
         return submit(caller, command, Kind.DEDUPLICATED_WRITE, !number.isFirstAttempt());
     }
 
-    /// Like [#write], for a transaction whose compares are false once it has been applied. It is
+    /// Like [#write], for a transaction that does no harm if it is applied a second time. It is
     /// retried when the leader is lost, so the response may be that of the second attempt.
     public CompletableFuture<StoreResult> writeIdempotent(CallerContext caller, Operation.Txn txn) {
         return submit(
