@@ -79,7 +79,13 @@ public final class LeaseClock implements LeaseListener {
         var now = clock.getAsLong();
         var restored = new ConcurrentHashMap<Long, Expiry>();
         for (var lease : all) {
-            restored.put(lease.id(), new Expiry(lease, now + lease.remainingMillis()));
+            // A snapshot from the leader does not renew the leases that this member already knows.
+            var known = leases.get(lease.id());
+            var deadline = now + lease.remainingMillis();
+            if (known != null && known.lease.renewals() == lease.renewals()) {
+                deadline = Math.min(deadline, known.deadline);
+            }
+            restored.put(lease.id(), new Expiry(lease, deadline));
         }
         leases = restored;
         checks.clear();

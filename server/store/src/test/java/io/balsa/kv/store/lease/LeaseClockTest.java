@@ -140,6 +140,18 @@ class LeaseClockTest {
         assertThat(expired()).hasSize(2);
     }
 
+    @Test
+    void aSnapshotExtendsOnlyTheLeasesThatWereRenewed() {
+        clock.onUpdated(lease(1, 1_000));
+        clock.onUpdated(lease(2, 1_000));
+
+        now = 900;
+        clock.onRestored(List.of(lease(1, 1_000), lease(2, 1_000).renewed()));
+
+        assertThat(clock.remainingMillis(1)).hasValue(100);
+        assertThat(clock.remainingMillis(2)).hasValue(1_000);
+    }
+
     private List<Remaining> expired() {
         return clock.due(TERM, ALL);
     }
