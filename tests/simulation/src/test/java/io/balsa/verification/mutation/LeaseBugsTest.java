@@ -1,0 +1,49 @@
+package io.balsa.verification.mutation;
+
+import io.balsa.simulator.property.lease.KeysVanishWithTheirLease;
+import io.balsa.simulator.property.lease.NoLeaseExpiresEarly;
+import io.balsa.simulator.property.lease.NoLeaseOutlivesItsTtl;
+import io.balsa.verification.mutation.PlantedBug.Change;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The simulation of the whole server finds bugs that are planted in leases.
+@Tag("nightly")
+class LeaseBugsTest {
+    @Test
+    void findsAnExpiryThatIgnoresARenewal() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "an expiry takes effect although a renewal precedes it in the log",
+                        "LeaseCommands",
+                        new Change(" || lease.renewals() != time.renewals()", "")),
+                NoLeaseExpiresEarly.class);
+    }
+
+    @Test
+    void findsElectionsThatRenewLeases() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "a new leader gives all leases their full TTL",
+                        "LeaseClock",
+                        new Change("leaderSince + grace", "leaderSince + lease.ttlMillis()")),
+                NoLeaseOutlivesItsTtl.class);
+    }
+
+    @Test
+    void findsAKeyThatDoesNotMoveToItsNewLease() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "a key that leaves one lease is not attached to the next",
+                        "LeaseTable",
+                        new Change(
+                                "if (joined != null) {", "if (joined != null && left == null) {")),
+                KeysVanishWithTheirLease.class);
+    }
+
+    private static PlantedBug inStore(String name, String type, Change change) {
+        var file = "server/store/src/main/java/io/balsa/kv/store/lease/" + type + ".java";
+        return PlantedBug.inFile(name, file, change);
+    }
+}
