@@ -32,16 +32,8 @@ public final class TestHttpClient implements AfterEachCallback {
     }
 
     /// Returns the body of a response with status 200.
-    public JsonNode json(Server server, String target, String... headers) throws Exception {
-        return ok(get(server, target, headers));
-    }
-
-    /// Returns the body of a response with status 200.
     public JsonNode postJson(Server server, String target, String body) throws Exception {
-        return ok(post(server, target, body));
-    }
-
-    private static JsonNode ok(String response) throws Exception {
+        var response = post(server, target, body);
         if (!response.startsWith("200 ")) {
             throw new AssertionError(response);
         }

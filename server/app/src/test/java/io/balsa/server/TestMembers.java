@@ -91,16 +91,6 @@ public final class TestMembers implements AfterEachCallback {
         return servers;
     }
 
-    /// Three members that know each other but have not been bootstrapped.
-    public List<Server> threeUnbootstrapped() throws Exception {
-        var servers = new ArrayList<Server>();
-        for (var each : settingsOfThree()) {
-            each.put("cluster.bootstrap", "false");
-            servers.add(start(each));
-        }
-        return servers;
-    }
-
     /// The settings of a three-member cluster. Client ports are fixed, as in production: peers
     /// learn an ephemeral port only when they reconnect.
     public List<Map<String, String>> settingsOfThree() throws IOException {
@@ -122,22 +112,6 @@ public final class TestMembers implements AfterEachCallback {
             all.add(settings);
         }
         return all;
-    }
-
-    /// The settings of a member that joins the cluster of `first` with this id and peer address.
-    public Map<String, String> joining(long id, String address, List<Server> first)
-            throws IOException {
-        var settings = new HashMap<>(settings(directory()));
-        settings.put("node.node_id", Long.toString(id));
-        settings.put("node.listen_addr", address);
-        settings.put("cluster.bootstrap", "false");
-        settings.put("cluster.join", "true");
-        settings.put(
-                "cluster.peers",
-                first.stream()
-                        .map(server -> server.state().member() + "=" + server.peerAddress())
-                        .collect(Collectors.joining(",")));
-        return settings;
     }
 
     /// Starts a member with only these settings.

@@ -256,7 +256,7 @@ class BypassTest {
                         "localhost.other.test",
                         "notexample.org",
                         "svc.other.test")) {
-            assertThat(getAs(server, "/state", host))
+            assertThat(callFromPage(server, "/state", host))
                     .startsWith("421 ")
                     .contains("http.allowed_hosts");
         }
@@ -268,14 +268,14 @@ class BypassTest {
                         "balsa.default.svc.cluster.local.:2379",
                         "ETCD.example.com",
                         "a.example.org:80")) {
-            assertThat(getAs(server, "/state", host)).startsWith("200 ");
-            assertThat(getAs(server, "/console/main.js", host)).startsWith("200 ");
+            assertThat(callFromPage(server, "/state", host)).startsWith("200 ");
+            assertThat(callFromPage(server, "/console/main.js", host)).startsWith("200 ");
         }
         assertThat(http.get(server, "/healthz", "host", "other.test")).startsWith("200 ");
     }
 
     /// Calls the member from a page that was loaded from `host`.
-    private String getAs(SimulatedMember server, String target, String host) {
+    private String callFromPage(SimulatedMember server, String target, String host) {
         return http.get(server, target, "host", host, "origin", "http://" + host);
     }
 }
