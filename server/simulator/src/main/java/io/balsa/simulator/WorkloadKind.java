@@ -10,6 +10,7 @@ import io.balsa.simulator.workload.keys.KeysWorkload;
 import io.balsa.simulator.workload.lease.LeasesWorkload;
 import io.balsa.simulator.workload.lock.ElectionsWorkload;
 import io.balsa.simulator.workload.lock.LocksWorkload;
+import io.balsa.simulator.workload.recipe.RecipesWorkload;
 import io.balsa.simulator.workload.watch.WatchesWorkload;
 
 import java.util.function.Function;
@@ -41,7 +42,7 @@ public enum WorkloadKind {
     ELECTIONS(ElectionsWorkload::new),
 
     /// Applications that use the recipes of the Java client.
-    RECIPES(KeysWorkload::new),
+    RECIPES(RecipesWorkload::new),
 
     /// Users and permissions that change, and clients that attempt what they may not do.
     USERS(KeysWorkload::new),

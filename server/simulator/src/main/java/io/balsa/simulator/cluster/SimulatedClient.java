@@ -118,6 +118,11 @@ public final class SimulatedClient implements ClientRuntime {
     /// Ends the process. Members notice that its connections have closed.
     public void crash() {
         process.control().crash();
+        resetConnections();
+    }
+
+    /// Breaks all its connections.
+    public void resetConnections() {
         cluster.clientNetwork().connections().stream()
                 .filter(connection -> connection.caller().equals(caller))
                 .forEach(Connection::reset);

@@ -15,6 +15,15 @@ import org.junit.jupiter.api.Test;
 /// Each guarantee of watches finds a bug that violates it.
 @Tag("nightly")
 class WatchBugsTest {
+    static final PlantedBug HIDDEN_COMPACTION =
+            PlantedBug.inService(
+                    "a watch skips compacted revisions",
+                    "watch/EventDispatcher",
+                    new Change(
+                            "if (watcher.next < compactedRevision) {",
+                            "watcher.next = Math.max(watcher.next, compactedRevision);"
+                                    + " if (false) {"));
+
     @Test
     void eventsInKeyOrder() throws Exception {
         ServerBugs.assertFound(
@@ -38,14 +47,7 @@ class WatchBugsTest {
 
     @Test
     void hiddenCompaction() throws Exception {
-        ServerBugs.assertFound(
-                PlantedBug.inService(
-                        "a watch skips compacted revisions",
-                        "watch/EventDispatcher",
-                        new Change(
-                                "if (watcher.next < compactedRevision) {",
-                                "watcher.next = Math.max(watcher.next, compactedRevision); if (false) {")),
-                WatchesAreReliable.class);
+        ServerBugs.assertFound(HIDDEN_COMPACTION, WatchesAreReliable.class);
     }
 
     @Test

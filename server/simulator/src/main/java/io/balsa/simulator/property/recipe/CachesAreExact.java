@@ -1,0 +1,53 @@
+package io.balsa.simulator.property.recipe;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.client.KeyValue;
+import io.balsa.client.recipes.CachedPrefix;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.simulator.cluster.Ledger;
+import io.balsa.simulator.property.Property;
+import io.balsa.simulator.world.World;
+
+import java.util.List;
+
+/// A cache, and the settings that are read through one, equal the store at their revision.
+public record CachesAreExact(World world, Ledger ledger) implements Property {
+    public void onState(String prefix, CachedPrefix.State state) {
+        var cached = List.copyOf(state.keyValues().values());
+        var stored = stored(prefix, state.revision());
+        if (!cached.equals(stored)) {
+            world.fail(
+                    getClass(),
+                    "at revision %d, a cache has %s instead of %s"
+                            .formatted(state.revision(), cached, stored));
+        }
+    }
+
+    /// @param value what the settings of `revision` say; empty if they lack the key
+    public void onSetting(String key, long revision, String value) {
+        var stored = stored(key, revision).stream().map(KeyValue::text).findAny().orElse("");
+        if (!value.equals(stored)) {
+            world.fail(
+                    getClass(),
+                    "at revision %d, %s is '%s' instead of '%s'"
+                            .formatted(revision, key, value, stored));
+        }
+    }
+
+    private List<KeyValue> stored(String prefix, long revision) {
+        var keys = KeyRange.prefix(Bytes.of(prefix));
+        return ledger.keyValuesAt(revision).values().stream()
+                .filter(each -> keys.contains(each.key()))
+                .map(each ->
+                        new KeyValue(
+                                ByteString.copyFrom(each.key().array()),
+                                ByteString.copyFrom(each.value().array()),
+                                each.createRevision(),
+                                each.modRevision(),
+                                each.version(),
+                                each.lease()))
+                .toList();
+    }
+}

@@ -1,0 +1,99 @@
+package io.balsa.simulator.workload.recipe;
+
+import io.balsa.client.CallFailure;
+import io.balsa.client.recipes.Recipes;
+import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.property.recipe.Holder;
+import io.balsa.simulator.workload.WorkloadContext;
+
+/// Repeatedly acquires a lock, writes to the resources that it protects, and releases it.
+final class Contender {
+    private static final long PAUSE_MILLIS = 300;
+    private static final long GIVE_UP_MILLIS = 500;
+    private static final long WRITE_INTERVAL_MILLIS = 100;
+    private static final long LATE_WRITE_MILLIS = 500;
+
+    /// How many writes a turn has on average.
+    private static final int WRITES = 7;
+
+    private final WorkloadContext context;
+    private final SimulatedClient client;
+    private final Recipes recipes;
+    private final SharedLocks locks;
+    private boolean isFinishing;
+    private boolean isDone;
+
+    Contender(WorkloadContext context, SimulatedClient client, Recipes recipes, SharedLocks locks) {
+        this.context = context;
+        this.client = client;
+        this.recipes = recipes;
+        this.locks = locks;
+    }
+
+    void start() {
+        client.startAfter(
+                context.drawNanos(isFinishing ? PAUSE_MILLIS / 4 : PAUSE_MILLIS), this::acquire);
+    }
+
+    private void acquire() {
+        var kind = context.any(locks.kinds());
+        var acquisition = SharedLocks.acquire(kind, recipes);
+        if (!isFinishing && context.oneIn(4)) {
+            client.startAfter(context.drawNanos(GIVE_UP_MILLIS), () -> acquisition.cancel(false));
+        }
+        context.world()
+                .whenDone(
+                        acquisition,
+                        (lock, failure) -> {
+                            if (lock != null) {
+                                var holder = new Holder(client, kind, lock);
+                                isDone = isFinishing;
+                                locks.onAcquired(holder);
+                                work(holder);
+                            } else if (acquisition.isCancelled()) {
+                                context.world().count("recipes: waits given up");
+                                start();
+                            } else if (failure instanceof CallFailure) {
+                                start();
+                            } else {
+                                throw new IllegalStateException(
+                                        "an acquisition has failed unexpectedly", failure);
+                            }
+                        });
+    }
+
+    /// Checks that it holds the lock, then writes. The write may arrive after the lock is lost.
+    private void work(Holder holder) {
+        if (!holder.isHolding()) {
+            context.world().count("recipes: locks lost");
+            release(holder);
+            return;
+        }
+        for (var resource : holder.kind().resources()) {
+            var delay = context.drawNanos(context.oneIn(4) ? LATE_WRITE_MILLIS : 1);
+            context.world().time().after(delay, () -> locks.write(resource, holder));
+        }
+        if (isFinishing || context.oneIn(WRITES)) {
+            release(holder);
+        } else {
+            client.startAfter(context.drawNanos(WRITE_INTERVAL_MILLIS), () -> work(holder));
+        }
+    }
+
+    private void release(Holder holder) {
+        context.world().narrate(() -> holder + " releases");
+        var _ = holder.lock().release();
+        if (!isDone) {
+            start();
+        }
+    }
+
+    /// It stops after its next turn.
+    void finish() {
+        isFinishing = true;
+    }
+
+    boolean isDone() {
+        return isDone;
+    }
+}

@@ -1,0 +1,117 @@
+package io.balsa.verification.mutation;
+
+import io.balsa.simulator.property.EveryoneIsServed;
+import io.balsa.simulator.property.recipe.AddsCountOnce;
+import io.balsa.simulator.property.recipe.BarriersHold;
+import io.balsa.simulator.property.recipe.CachesAreExact;
+import io.balsa.simulator.property.recipe.CachesMoveOn;
+import io.balsa.simulator.property.recipe.HoldersAreAlone;
+import io.balsa.simulator.property.recipe.HoldersCanWrite;
+import io.balsa.simulator.property.recipe.HoldersKnow;
+import io.balsa.simulator.property.recipe.OneHolderWrites;
+import io.balsa.verification.mutation.PlantedBug.Change;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Each promise of the Java client's recipes finds a bug that breaks it.
+@Tag("nightly")
+class RecipeBugsTest {
+    private static final String TOKEN = "new HeldLock(key, position.revision,";
+
+    private static PlantedBug inClient(String name, String type, Change change) {
+        return PlantedBug.inFile(
+                name, "client/src/main/java/io/balsa/client/" + type + ".java", change);
+    }
+
+    @Test
+    void equalTokens() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "the fencing token is the version of the key, which is always 1",
+                        "recipes/Acquisition",
+                        new Change(TOKEN, "new HeldLock(key, 1,")),
+                OneHolderWrites.class);
+    }
+
+    @Test
+    void unorderedTokens() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "the fencing token is the id of the lease",
+                        "recipes/Acquisition",
+                        new Change(TOKEN, "new HeldLock(key, position.lease.id(),")),
+                HoldersCanWrite.class);
+    }
+
+    @Test
+    void ignoredClock() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a holder keeps its lock until a member says that it has expired",
+                        "KeptLease",
+                        new Change("hasEnded || age >= lostAge()", "hasEnded")),
+                HoldersKnow.class);
+    }
+
+    @Test
+    void oneHolderTooMany() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a queue admits one holder too many",
+                        "recipes/Acquisition",
+                        new Change("ahead.size() >= request", "ahead.size() > request")),
+                HoldersAreAlone.class);
+    }
+
+    @Test
+    void retryOutsideTheSession() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a write is retried without its session",
+                        "call/RetryingCall",
+                        new Change(
+                                "var once = request.once();",
+                                "var once = failureCount == 0 ? request.once() : null;")),
+                AddsCountOnce.class);
+    }
+
+    @Test
+    void staleBarrier() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a waiter reads the barrier from a member's local state",
+                        "recipes/DistributedBarrier",
+                        new Change(
+                                "RangeQuery.of(KeyRange.of(name))",
+                                "RangeQuery.of(KeyRange.of(name)).with(io.balsa.client.Consistency.LOCAL)")),
+                BarriersHold.class);
+    }
+
+    @Test
+    void hiddenCompaction() throws Exception {
+        ServerBugs.assertFound(WatchBugsTest.HIDDEN_COMPACTION, CachesAreExact.class);
+    }
+
+    @Test
+    void earlyEndOfAWait() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a wait for a revision ends one revision early",
+                        "recipes/CachedPrefix",
+                        new Change(
+                                "if (this.revision >= revision)",
+                                "if (this.revision + 1 >= revision)")),
+                CachesMoveOn.class);
+    }
+
+    @Test
+    void hiddenProgress() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a cache requests no progress notifications",
+                        "KeyFollower",
+                        new Change("watch.requestProgress();", "")),
+                EveryoneIsServed.class);
+    }
+}
