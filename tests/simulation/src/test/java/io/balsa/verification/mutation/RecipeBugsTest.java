@@ -84,7 +84,8 @@ class RecipeBugsTest {
                         "recipes/DistributedBarrier",
                         new Change(
                                 "RangeQuery.of(KeyRange.of(name))",
-                                "RangeQuery.of(KeyRange.of(name)).with(io.balsa.client.Consistency.LOCAL)")),
+                                "RangeQuery.of(KeyRange.of(name))"
+                                        + ".with(io.balsa.client.Consistency.LOCAL)")),
                 BarriersHold.class);
     }
 

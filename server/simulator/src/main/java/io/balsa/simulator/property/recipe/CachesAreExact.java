@@ -21,7 +21,7 @@ public record CachesAreExact(World world, Ledger ledger) implements Property {
             world.fail(
                     getClass(),
                     "at revision %d, a cache has %s instead of %s"
-                            .formatted(state.revision(), cached, stored));
+                            .formatted(state.revision(), describe(cached), describe(stored)));
         }
     }
 
@@ -34,6 +34,14 @@ public record CachesAreExact(World world, Ledger ledger) implements Property {
                     "at revision %d, %s is '%s' instead of '%s'"
                             .formatted(revision, key, value, stored));
         }
+    }
+
+    private static List<String> describe(List<KeyValue> keyValues) {
+        return keyValues.stream()
+                .map(each ->
+                        "%s=%s of revision %d"
+                                .formatted(each.name(), each.text(), each.modRevision()))
+                .toList();
     }
 
     private List<KeyValue> stored(String prefix, long revision) {

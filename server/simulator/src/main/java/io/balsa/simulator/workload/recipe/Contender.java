@@ -8,7 +8,7 @@ import io.balsa.simulator.workload.WorkloadContext;
 
 /// Repeatedly acquires a lock, writes to the resources that it protects, and releases it.
 final class Contender {
-    private static final long PAUSE_MILLIS = 300;
+    private static final long PAUSE_MILLIS = 400;
     private static final long GIVE_UP_MILLIS = 500;
     private static final long WRITE_INTERVAL_MILLIS = 100;
     private static final long LATE_WRITE_MILLIS = 500;

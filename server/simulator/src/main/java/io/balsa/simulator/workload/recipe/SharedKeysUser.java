@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /// those of others.
 final class SharedKeysUser {
     private static final String SERVICE = "web";
-    private static final long PAUSE_MILLIS = 300;
+    private static final long PAUSE_MILLIS = 450;
     private static final long RETRY_MILLIS = 150;
 
     private final WorkloadContext context;
