@@ -25,6 +25,32 @@ final class RequiredSituations {
             a member starts and quarantines corrupt data
             a member cannot start because of its disk
             a member is readmitted by the operator
+            watches: compacted
+            watches: periodic progress
+            watches: requested progress
+            watches: several events of one revision
+            watches: several revisions in one response
+            watches: started ahead of the member
+            recipes: LOCK held
+            recipes: SEVERAL_LOCKS held
+            recipes: LEADERSHIP held
+            recipes: WRITE_LOCK held
+            recipes: READ_LOCK held
+            recipes: PERMIT held
+            recipes: locks lost
+            recipes: waits given up
+            recipes: stale tokens rejected
+            recipes: an addition
+            recipes: a wait at the barrier
+            recipes: a wait for a revision
+            recipes: a change of the settings
+            recipes: a compaction
+            recipes: a configuration
+            recipes: a registration
+            recipes: a discovery
+            recipes: an application is killed
+            recipes: an application is suspended
+            recipes: an application sees its clock jump
             """;
 
     private RequiredSituations() {}

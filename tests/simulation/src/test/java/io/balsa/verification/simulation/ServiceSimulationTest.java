@@ -9,7 +9,6 @@ import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.raft.node.StateView;
 import io.balsa.raft.testkit.simulation.Coverage;
 import io.balsa.raft.testkit.simulation.Seeds;
-import io.balsa.raft.testkit.simulation.SimulatedService;
 import io.balsa.raft.testkit.simulation.SystemUnderTest;
 
 import org.junit.jupiter.api.MethodOrderer;
@@ -26,8 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// Leases and watches on complete members, during faults and after them, with the store's own
-/// snapshots.
+/// Leases on complete members, during faults and after them, with the store's own snapshots.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ServiceSimulationTest {
@@ -35,12 +33,7 @@ class ServiceSimulationTest {
     private static final int SEEDS = 30;
 
     private static final SystemUnderTest<KvResult> BALSA =
-            SystemUnderTest.<KvResult>of(StoreRegisters::new)
-                    .with(world ->
-                            new Both(
-                                    List.of(
-                                            new SimulatedLeases(world),
-                                            new SimulatedWatches(world))));
+            SystemUnderTest.<KvResult>of(StoreRegisters::new).with(SimulatedLeases::new);
     private static final Path TRACES = Path.of("target", "service-simulation");
 
     private final Coverage coverage = new Coverage();
@@ -53,7 +46,7 @@ class ServiceSimulationTest {
 
     @ParameterizedTest(name = "-Dsim.seed={0}")
     @MethodSource("seeds")
-    void leasesAndWatchesKeepTheirGuarantees(long seed) throws IOException {
+    void leasesKeepTheirGuarantees(long seed) throws IOException {
         coverage.add(Seeds.verify(seed, BALSA, TRACES));
     }
 
@@ -67,8 +60,7 @@ class ServiceSimulationTest {
                         "confirmed renewals",
                         "keys with a lease",
                         "leases that expired",
-                        "leases that expired in several steps",
-                        "watched revisions")) {
+                        "leases that expired in several steps")) {
             assertThat(coverage.of(wanted)).as("%s of%n%s", wanted, coverage).isGreaterThan(SEEDS);
         }
     }
@@ -89,25 +81,6 @@ class ServiceSimulationTest {
         @Override
         public void restore(InputStream in) throws IOException {
             store().restore(in);
-        }
-    }
-
-    /// Several services side by side.
-    private record Both(List<SimulatedService<KvResult>> services)
-            implements SimulatedService<KvResult> {
-        @Override
-        public void onStarted(Member<KvResult> member) {
-            services.forEach(service -> service.onStarted(member));
-        }
-
-        @Override
-        public void end() {
-            services.forEach(SimulatedService::end);
-        }
-
-        @Override
-        public void check() {
-            services.forEach(SimulatedService::check);
         }
     }
 }
