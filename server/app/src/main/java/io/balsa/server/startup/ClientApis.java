@@ -75,15 +75,7 @@ public final class ClientApis implements AutoCloseable {
                 new V1Errors(
                         member.store()::state,
                         new MemberAddressLookup(config.cluster().name(), urls::address));
-        this.admin =
-                parts.add(
-                        new AdminService(
-                                member.membership(),
-                                member.requests(),
-                                member.readiness(),
-                                member.login().tokens(),
-                                errors,
-                                urls.peer().toString()));
+        this.admin = parts.add(new AdminService(member, errors, urls.peer().toString()));
         this.etcd = etcd();
     }
 

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
-/// Shows how far a campaign has come: in place on a terminal, otherwise on a new line now and then.
+/// Shows how far a campaign has come: in place on a terminal, otherwise on a new line each time.
 final class ProgressLine {
     private static final String START_OF_LINE = "\r\033[K";
     private static final long IN_PLACE_MILLIS = 500;

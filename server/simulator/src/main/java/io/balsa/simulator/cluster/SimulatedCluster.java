@@ -93,7 +93,7 @@ public final class SimulatedCluster {
         return member;
     }
 
-    /// Stops a member for good.
+    /// Stops a member permanently.
     public void decommission(SimulatedMember member) {
         member.retire();
         members.remove(member);

@@ -10,6 +10,7 @@ import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.auth.UserTokens;
 import io.balsa.server.service.health.Readiness;
+import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
 import io.balsa.server.service.pipeline.MembershipRequests;
@@ -54,18 +55,12 @@ public final class AdminService implements AutoCloseable {
             Collections.synchronizedMap(new LinkedHashMap<>());
 
     /// @param peerAddress the member's peer address
-    public AdminService(
-            MembershipRequests changes,
-            StoreRequests requests,
-            Readiness readiness,
-            UserTokens tokens,
-            V1Errors errors,
-            String peerAddress) {
-        this.admin = changes.admin();
-        this.changes = changes;
-        this.requests = requests;
-        this.readiness = readiness;
-        this.tokens = tokens;
+    public AdminService(Member member, V1Errors errors, String peerAddress) {
+        this.admin = member.membership().admin();
+        this.changes = member.membership();
+        this.requests = member.requests();
+        this.readiness = member.readiness();
+        this.tokens = member.login().tokens();
         this.peerAddress = peerAddress;
         this.errors = errors;
         this.responses = new AdminResponses(errors.addresses());

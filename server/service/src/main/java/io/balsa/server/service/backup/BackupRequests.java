@@ -6,17 +6,14 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.backup.snapshot.KvHash;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.store.ReplicatedStore;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -29,18 +26,13 @@ import java.util.concurrent.atomic.AtomicReference;
 /// Each can take minutes, and pins a point-in-time view in memory. So each runs on a background
 /// thread instead of a worker, and only one of a kind at a time.
 public final class BackupRequests {
-    private final ReplicatedStore store;
-    private final long cluster;
-    private final SortSpace sorting;
+    private final BackupSource source;
     private final AtomicBoolean isDownloading = new AtomicBoolean();
     private final AtomicReference<CompletableFuture<?>> lastChecksum =
             new AtomicReference<>(completedFuture(null));
 
-    /// @param cluster the cluster id, which is recorded in backups
-    public BackupRequests(ReplicatedStore store, long cluster, SortSpace sorting) {
-        this.store = store;
-        this.cluster = cluster;
-        this.sorting = sorting;
+    public BackupRequests(BackupSource source) {
+        this.source = source;
     }
 
     /// Where a backup is sent.
@@ -99,13 +91,11 @@ public final class BackupRequests {
     }
 
     private CompletableFuture<StoreContent> content(Call call, Consistency consistency) {
-        return store.query(call, PermissionCheck.ROOT, KvStore::content, consistency);
+        return source.store().query(call, PermissionCheck.ROOT, KvStore::content, consistency);
     }
 
     private void send(StoreContent content, Download download) {
-        var state = store.state();
-        var last = new EntryId(state.term(), state.appliedIndex());
-        try (var backup = new SnapshotWriter(content, cluster, last, sorting)) {
+        try (var backup = source.writer(content)) {
             download.send(backup);
         } catch (IOException | RuntimeException | Error failure) {
             download.fail(failure);
@@ -137,7 +127,7 @@ public final class BackupRequests {
             throw new CompletionException(RequestFailure.of(Problem.COMPACTED));
         }
         try {
-            var value = KvHash.of(content, revision, sorting);
+            var value = KvHash.of(content, revision, source.sorting());
             return new Checksum(value, revision, content.compactedRevision(), content.revision());
         } catch (IOException failure) {
             throw new CompletionException(failure);

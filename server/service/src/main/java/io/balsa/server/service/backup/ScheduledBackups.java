@@ -4,13 +4,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.service.backup.snapshot.SnapshotWriter;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.runtime.ServiceRuntime;
-import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,9 +31,7 @@ public final class ScheduledBackups {
 
     private final Schedule schedule;
     private final BackupDirectory directory;
-    private final ReplicatedStore store;
-    private final long cluster;
-    private final SortSpace sorting;
+    private final BackupSource source;
     private final ServiceRuntime runtime;
     private volatile @Nullable Instant newest;
 
@@ -51,31 +45,18 @@ public final class ScheduledBackups {
     public record Schedule(Path directory, Duration interval, int keptMax) {}
 
     private ScheduledBackups(
-            Schedule schedule,
-            BackupStorage storage,
-            ReplicatedStore store,
-            long cluster,
-            SortSpace sorting,
-            ServiceRuntime runtime) {
+            Schedule schedule, BackupStorage storage, BackupSource source, ServiceRuntime runtime) {
         this.schedule = schedule;
         this.runtime = runtime;
-        this.directory = new BackupDirectory(storage, store.state().member().value());
-        this.store = store;
-        this.cluster = cluster;
-        this.sorting = sorting;
+        this.directory = new BackupDirectory(storage, source.store().state().member().value());
+        this.source = source;
     }
 
     /// Starts the schedule, which runs until the scheduler shuts down.
-    ///
-    /// @param cluster the cluster id, which is recorded in the files
+
     public static ScheduledBackups start(
-            Schedule schedule,
-            BackupStorage storage,
-            ReplicatedStore store,
-            long cluster,
-            SortSpace sorting,
-            ServiceRuntime runtime) {
-        var backups = new ScheduledBackups(schedule, storage, store, cluster, sorting, runtime);
+            Schedule schedule, BackupStorage storage, BackupSource source, ServiceRuntime runtime) {
+        var backups = new ScheduledBackups(schedule, storage, source, runtime);
         var period = Math.min(POLL_SECONDS, Math.max(1, schedule.interval.toSeconds()));
         runtime.scheduler().schedule(backups::poll, SECONDS.toNanos(1));
         runtime.scheduler().repeat(backups::poll, SECONDS.toNanos(period));
@@ -93,7 +74,8 @@ public final class ScheduledBackups {
         }
         isBusy = true;
         var _ =
-                store.queryAsCluster(KvStore::content, Consistency.LINEARIZABLE)
+                source.store()
+                        .queryAsCluster(KvStore::content, Consistency.LINEARIZABLE)
                         .thenAcceptAsync(this::save, runtime.background())
                         .whenCompleteAsync(
                                 (_, failure) -> {
@@ -118,9 +100,7 @@ public final class ScheduledBackups {
     }
 
     private void save(StoreContent content) {
-        var state = store.state();
-        var last = new EntryId(state.term(), state.appliedIndex());
-        try (var snapshot = new SnapshotWriter(content, cluster, last, sorting)) {
+        try (var snapshot = source.writer(content)) {
             var now = runtime.wallClock().instant();
             var file =
                     directory.save(

@@ -20,6 +20,7 @@ import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.auth.UserTokens;
 import io.balsa.server.service.backup.BackupRequests;
+import io.balsa.server.service.backup.BackupSource;
 import io.balsa.server.service.backup.ScheduledBackups;
 import io.balsa.server.service.compaction.AutomaticCompaction;
 import io.balsa.server.service.health.ApplyProbe;
@@ -119,8 +120,7 @@ public final class Member implements AutoCloseable {
         this.locks = Locks.start(requests, watches, leases, scheduler);
         this.readiness = new Readiness(store, runtime);
         this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
-        this.backupRequests =
-                new BackupRequests(store, environment.cluster(), environment.disks().sorting());
+        this.backupRequests = new BackupRequests(backupSource());
         this.diskProbe = new DiskProbe(environment.disks().probe(), runtime);
         this.applyProbe = new ApplyProbe(store, scheduler);
         this.backups = startBackups();
@@ -184,6 +184,10 @@ public final class Member implements AutoCloseable {
         }
     }
 
+    private BackupSource backupSource() {
+        return new BackupSource(store, environment.cluster(), environment.disks().sorting());
+    }
+
     private @Nullable ScheduledBackups startBackups() {
         var schedule = settings.backups();
         var disks = environment.disks();
@@ -192,9 +196,7 @@ public final class Member implements AutoCloseable {
                 : ScheduledBackups.start(
                         schedule,
                         disks.backups().apply(schedule.directory()),
-                        store,
-                        environment.cluster(),
-                        disks.sorting(),
+                        backupSource(),
                         environment.runtime());
     }
 
