@@ -1,5 +1,6 @@
 package io.balsa.simulator.workload.keys;
 
+import io.balsa.client.AsyncKeys;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Condition;
@@ -14,6 +15,7 @@ import io.balsa.simulator.workload.WorkloadContext;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -115,7 +117,7 @@ public final class IdempotentWritesWorkload implements Workload {
             var key = PREFIX + context.random().nextInt(2);
             var value = "w" + ++writes;
             var put = Operation.put(key, value);
-            var keys = client.asyncKeys();
+            var keys = keys();
             CompletableFuture<? extends KvResponse> response =
                     context.oneIn(3)
                             ? keys.commit(
@@ -126,6 +128,14 @@ public final class IdempotentWritesWorkload implements Workload {
             inFlight++;
             context.world().whenDone(response, (result, failure) -> onEnd(value, result, failure));
             return response;
+        }
+
+        /// Some writes time out early, which leaves their outcome open.
+        private AsyncKeys keys() {
+            return !isFinishing && context.oneIn(5)
+                    ? client.asyncKeys()
+                            .withTimeout(Duration.ofMillis(1).plusNanos(context.drawNanos(30)))
+                    : client.asyncKeys();
         }
 
         private void onEnd(

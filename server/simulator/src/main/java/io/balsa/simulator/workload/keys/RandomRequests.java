@@ -14,7 +14,7 @@ import io.balsa.wire.etcd.TxnRequest;
 
 /// Draws requests for a few keys. Every put has a value of its own.
 final class RandomRequests {
-    static final String PREFIX = "keys/";
+    static final String PREFIX = "kv/";
 
     /// More than the first chunk of a streamed range holds.
     private static final int KEYS = 13;
