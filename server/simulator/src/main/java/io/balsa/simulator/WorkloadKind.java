@@ -11,6 +11,7 @@ import io.balsa.simulator.workload.lease.LeasesWorkload;
 import io.balsa.simulator.workload.lock.ElectionsWorkload;
 import io.balsa.simulator.workload.lock.LocksWorkload;
 import io.balsa.simulator.workload.recipe.RecipesWorkload;
+import io.balsa.simulator.workload.users.UsersWorkload;
 import io.balsa.simulator.workload.watch.WatchesWorkload;
 
 import java.util.function.Function;
@@ -45,7 +46,7 @@ public enum WorkloadKind {
     RECIPES(RecipesWorkload::new),
 
     /// Users and permissions that change, and clients that attempt what they may not do.
-    USERS(KeysWorkload::new),
+    USERS(UsersWorkload::new),
 
     /// An operator who adds, promotes and removes members, and transfers leadership.
     MEMBERSHIP(KeysWorkload::new),
