@@ -51,6 +51,13 @@ final class RequiredSituations {
             recipes: an application is killed
             recipes: an application is suspended
             recipes: an application sees its clock jump
+            users: a login
+            users: a permission is denied
+            users: a permission is revoked
+            users: a command is denied when it is applied
+            users: an open watch loses its permission
+            users: a response under rules that were since replaced
+            users: a call to a member that has not caught up
             """;
 
     private RequiredSituations() {}

@@ -116,7 +116,7 @@ public final class NoResponseWithoutPermission implements Property {
             cluster.world()
                     .fail(
                             NoResponseWithoutPermission.class,
-                            "%s served %s to %s (%s), which none of the auth revisions %d to %d permits"
+                            "%s served %s to %s (%s), against auth revisions %d to %d"
                                     .formatted(
                                             cluster.memberAt(call.address()),
                                             call.method(),

@@ -216,8 +216,7 @@ final class Administrator {
 
     private static boolean isRedundant(Status status) {
         return String.valueOf(status.getDescription())
-                .matches(
-                        "etcdserver: (user|role|permission) .*(already exists|not found|not granted).*");
+                .matches(".*(already exists|name not found|not granted).*");
     }
 
     // ---- Requests ----

@@ -11,6 +11,7 @@ import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.StatusRequest;
 import io.grpc.Metadata;
+import io.grpc.Status;
 
 import org.jspecify.annotations.Nullable;
 
