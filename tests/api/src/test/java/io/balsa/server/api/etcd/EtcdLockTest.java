@@ -162,6 +162,30 @@ class EtcdLockTest {
         assertThat(other.isDone()).isFalse();
     }
 
+    /// The second request wrote the key last, and its member misses the release.
+    @Test
+    void aHolderThatCancelsItsOtherRequestKeepsTheLock() {
+        var servers = members.three();
+        var server = members.leader(servers);
+        var lagging = servers.stream().filter(other -> other != server).findFirst().orElseThrow();
+        grant(server, 1, 100);
+        grant(server, 2, 100);
+        var holder = members.await(lock(server, 1));
+        var first = lock(server, 2);
+        awaitQueue(server, 2);
+        var second = lock(lagging, 2);
+        members.advance(Duration.ofSeconds(1));
+
+        lagging.running().process().control().pause();
+        unlock(server, holder.getKey());
+        var _ = members.await(first);
+        second.cancel(true);
+        lagging.running().process().control().resume();
+        members.advance(Duration.ofSeconds(1));
+
+        assertThat(queue(server)).extracting(KeyValue::getKey).containsExactly(key(2));
+    }
+
     @Test
     void withoutALeaseTheLockLastsForAMinute() {
         var server = members.alone();
