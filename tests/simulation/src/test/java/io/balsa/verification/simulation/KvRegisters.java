@@ -31,33 +31,15 @@ import java.util.List;
 
 /// The real key-value store, used as a set of registers. Its snapshots are the commands that led to
 /// the state: large ones, which need many chunks.
-class KvRegisters implements RegisterStateMachine<KvResult> {
+final class KvRegisters implements RegisterStateMachine<KvResult> {
     private final List<Applied> history = new ArrayList<>();
-    private final KvStore store;
-    private Runnable onApplied = () -> {};
+    private final KvStore store = new KvStore();
 
     /// How many commands the latest snapshot has; 0 if there is none.
     private int stored;
 
-    KvRegisters() {
-        this(new KvStore());
-    }
-
-    KvRegisters(KvStore store) {
-        this.store = store;
-    }
-
     @SuppressWarnings("ArrayRecordComponent") // They are never compared.
     private record Applied(EntryId id, byte[] command) {}
-
-    KvStore store() {
-        return store;
-    }
-
-    /// Calls `listener` after each command.
-    void listen(Runnable listener) {
-        onApplied = listener;
-    }
 
     @Override
     public ByteBuffer command(String name, Action action) {
@@ -120,7 +102,6 @@ class KvRegisters implements RegisterStateMachine<KvResult> {
         command.duplicate().get(bytes);
         history.add(new Applied(id, bytes));
         var result = store.apply(id, command).result();
-        onApplied.run();
         return result;
     }
 
