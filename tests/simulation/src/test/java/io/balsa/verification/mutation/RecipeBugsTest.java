@@ -110,9 +110,11 @@ class RecipeBugsTest {
     void hiddenProgress() throws Exception {
         ServerBugs.assertFound(
                 inClient(
-                        "a cache requests no progress notifications",
-                        "KeyFollower",
-                        new Change("watch.requestProgress();", "")),
+                        "a cache ignores progress notifications",
+                        "recipes/CachedPrefix",
+                        new Change(
+                                "apply(changes);",
+                                "if (!changes.changes().isEmpty()) apply(changes);")),
                 EveryoneIsServed.class);
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.simulator.workload.recipe;
 
+import io.balsa.client.recipes.HeldLock;
 import io.balsa.client.recipes.ServiceInstance;
 import io.balsa.simulator.cluster.SimulatedClient;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -42,7 +43,7 @@ final class Application {
         var recipes = balsa.recipes().withTtl(ttl);
         return new Incarnation(
                 client,
-                new Contender(context, client, recipes, locks),
+                new Contender(context, client, recipes, locks, this::onAcquired),
                 new SharedKeysUser(context, client, balsa.asyncKeys(), recipes, keys));
     }
 
@@ -99,6 +100,15 @@ final class Application {
                     resume();
                     later(FAULT_INTERVAL_MILLIS, this::injectFault);
                 });
+    }
+
+    /// The pause that fencing tokens exist for: it begins with the lock, and outlasts its lease.
+    private void onAcquired(HeldLock lock) {
+        if (!isFinishing && context.oneIn(8)) {
+            narrate("is paused for longer than its lease");
+            running.client.process().control().pause();
+            context.world().time().after(lock.ttl().toNanos() * 3 / 2, this::resume);
+        }
     }
 
     private void resume() {

@@ -1,10 +1,13 @@
 package io.balsa.simulator.workload.recipe;
 
 import io.balsa.client.CallFailure;
+import io.balsa.client.recipes.HeldLock;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.simulator.cluster.SimulatedClient;
 import io.balsa.simulator.property.recipe.Holder;
 import io.balsa.simulator.workload.WorkloadContext;
+
+import java.util.function.Consumer;
 
 /// Repeatedly acquires a lock, writes to the resources that it protects, and releases it.
 final class Contender {
@@ -20,14 +23,21 @@ final class Contender {
     private final SimulatedClient client;
     private final Recipes recipes;
     private final SharedLocks locks;
+    private final Consumer<HeldLock> onAcquired;
     private boolean isFinishing;
     private boolean isDone;
 
-    Contender(WorkloadContext context, SimulatedClient client, Recipes recipes, SharedLocks locks) {
+    Contender(
+            WorkloadContext context,
+            SimulatedClient client,
+            Recipes recipes,
+            SharedLocks locks,
+            Consumer<HeldLock> onAcquired) {
         this.context = context;
         this.client = client;
         this.recipes = recipes;
         this.locks = locks;
+        this.onAcquired = onAcquired;
     }
 
     void start() {
@@ -49,6 +59,7 @@ final class Contender {
                                 var holder = new Holder(client, kind, lock);
                                 isDone = isFinishing;
                                 locks.onAcquired(holder);
+                                onAcquired.accept(lock);
                                 work(holder);
                             } else if (acquisition.isCancelled()) {
                                 context.world().count("recipes: waits given up");
