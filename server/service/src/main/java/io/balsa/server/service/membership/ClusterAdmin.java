@@ -150,12 +150,14 @@ public final class ClusterAdmin {
         return transferred.thenApply(_ -> node.state().effective());
     }
 
+    /// The learner has been added, even if the wait fails.
     private CompletableFuture<MembershipEntry> caughtUp(AddLearner learner, MembershipEntry entry) {
         var timeout = Duration.ofNanos(learner.timeoutNanos());
         return explained(
-                node.membership()
-                        .awaitCaughtUp(learner.member(), 0, timeout, _ -> {})
-                        .thenApply(_ -> entry));
+                        node.membership()
+                                .awaitCaughtUp(learner.member(), 0, timeout, _ -> {})
+                                .thenApply(_ -> entry))
+                .exceptionallyCompose(failure -> failedFuture(RequestFailure.afterWrite(failure)));
     }
 
     /// Takes a snapshot of this member now. Completes with its last entry.
