@@ -4,6 +4,7 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.RaftState;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
 
@@ -27,8 +28,9 @@ public record ClusterVersion(Cluster cluster, Function<MemberId, OptionalInt> ve
         /// The cluster version in the local store.
         CompletableFuture<Integer> version();
 
-        /// All other members, including learners.
-        List<MemberId> peers();
+        /// All other members, including learners, and those that joined before this call but that
+        /// this member had not heard of.
+        CompletableFuture<List<MemberId>> peers();
 
         /// Completes when the command has been applied.
         CompletableFuture<?> propose(RaiseVersion command);
@@ -46,12 +48,12 @@ public record ClusterVersion(Cluster cluster, Function<MemberId, OptionalInt> ve
                 .thenCompose(current ->
                         current >= version
                                 ? CompletableFuture.completedFuture(null)
-                                : raise(version));
+                                : cluster.peers().thenCompose(peers -> raise(version, peers)));
     }
 
-    private CompletableFuture<?> raise(int version) {
+    private CompletableFuture<?> raise(int version, List<MemberId> peers) {
         var outdated =
-                cluster.peers().stream()
+                peers.stream()
                         .filter(member -> versions.apply(member).orElse(-1) < version)
                         .map(MemberId::toString)
                         .collect(Collectors.joining(", "));
@@ -72,11 +74,17 @@ public record ClusterVersion(Cluster cluster, Function<MemberId, OptionalInt> ve
         }
 
         @Override
-        public List<MemberId> peers() {
-            var state = store.state();
-            return state.membership().members().stream()
-                    .filter(member -> !member.equals(state.member()))
-                    .toList();
+        public CompletableFuture<List<MemberId>> peers() {
+            return store.queryAsCluster(_ -> store.state(), Consistency.LINEARIZABLE)
+                    .thenApply(RaftCluster::peers);
+        }
+
+        /// A removal that is not committed may still be rolled back.
+        private static List<MemberId> peers(RaftState state) {
+            var members = state.membership().members();
+            members.addAll(state.committed().membership().members());
+            members.remove(state.member());
+            return List.copyOf(members);
         }
 
         @Override

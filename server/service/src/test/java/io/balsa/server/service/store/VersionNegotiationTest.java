@@ -40,8 +40,8 @@ class VersionNegotiationTest {
         }
 
         @Override
-        public List<MemberId> peers() {
-            return List.of(TWO, THREE);
+        public CompletableFuture<List<MemberId>> peers() {
+            return CompletableFuture.completedFuture(List.of(TWO, THREE));
         }
 
         @Override
