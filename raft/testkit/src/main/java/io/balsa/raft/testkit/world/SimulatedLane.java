@@ -6,14 +6,17 @@ import io.balsa.raft.node.runtime.Lane;
 /// run would end.
 final class SimulatedLane implements Lane {
     private final SimulatedRuntime runtime;
+    private final String name;
     private final Runnable task;
     private boolean woken;
     private boolean running;
     private boolean closed;
     private boolean writes;
     private long timers;
+    private int stalls;
 
-    SimulatedLane(SimulatedRuntime runtime, Runnable task) {
+    SimulatedLane(SimulatedRuntime runtime, String name, Runnable task) {
+        this.name = name;
         this.runtime = runtime;
         this.task = task;
     }
@@ -51,8 +54,22 @@ final class SimulatedLane implements Lane {
         return writes && woken && !closed;
     }
 
+    String name() {
+        return name;
+    }
+
+    void stall() {
+        stalls++;
+    }
+
+    /// Makes up for the runs that were skipped during the stall.
+    void resume() {
+        stalls--;
+        scheduleRun();
+    }
+
     void run() {
-        if (closed || running || (writes && runtime.waitsForDisk(this::run))) {
+        if (closed || running || stalls > 0 || (writes && runtime.waitsForDisk(this::run))) {
             return;
         }
         woken = false;

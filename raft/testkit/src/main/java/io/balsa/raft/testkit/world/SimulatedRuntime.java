@@ -33,7 +33,7 @@ public final class SimulatedRuntime implements NodeRuntime {
 
     @Override
     public Lane lane(String name, Runnable task) {
-        var lane = new SimulatedLane(this, task);
+        var lane = new SimulatedLane(this, name, task);
         lanes.add(lane);
         return lane;
     }
@@ -66,6 +66,16 @@ public final class SimulatedRuntime implements NodeRuntime {
     /// Pauses the process, like SIGSTOP. Its clock continues.
     public void pause() {
         paused = true;
+    }
+
+    /// Keeps the lanes with this name from running for `nanos`, as if their threads were stuck.
+    public void stall(String name, long nanos) {
+        for (var lane : lanes) {
+            if (lane.name().equals(name)) {
+                lane.stall();
+                time.after(nanos, () -> reach(lane::resume));
+            }
+        }
     }
 
     /// Continues the process, like SIGCONT.
