@@ -2,6 +2,7 @@ package io.balsa.simulator;
 
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
+import io.balsa.simulator.workload.backup.BackupsWorkload;
 import io.balsa.simulator.workload.keys.AlarmWorkload;
 import io.balsa.simulator.workload.keys.CompactionWorkload;
 import io.balsa.simulator.workload.keys.IdempotentWritesWorkload;
@@ -10,6 +11,8 @@ import io.balsa.simulator.workload.keys.KeysWorkload;
 import io.balsa.simulator.workload.lease.LeasesWorkload;
 import io.balsa.simulator.workload.lock.ElectionsWorkload;
 import io.balsa.simulator.workload.lock.LocksWorkload;
+import io.balsa.simulator.workload.operator.MembershipWorkload;
+import io.balsa.simulator.workload.operator.UpgradeWorkload;
 import io.balsa.simulator.workload.recipe.RecipesWorkload;
 import io.balsa.simulator.workload.users.UsersWorkload;
 import io.balsa.simulator.workload.watch.WatchesWorkload;
@@ -49,13 +52,13 @@ public enum WorkloadKind {
     USERS(UsersWorkload::new),
 
     /// An operator who adds, promotes and removes members, and transfers leadership.
-    MEMBERSHIP(KeysWorkload::new),
+    MEMBERSHIP(MembershipWorkload::new),
 
     /// An operator who upgrades the members one after the other.
-    UPGRADE(KeysWorkload::new),
+    UPGRADE(UpgradeWorkload::new),
 
     /// Scheduled and downloaded backups, and a restore of one.
-    BACKUPS(KeysWorkload::new);
+    BACKUPS(BackupsWorkload::new);
 
     private final Function<WorkloadContext, Workload> factory;
 

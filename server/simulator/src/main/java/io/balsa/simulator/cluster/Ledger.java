@@ -11,6 +11,7 @@ import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.Entry;
@@ -31,7 +32,7 @@ public final class Ledger {
     private final World world;
     private final List<RevisionChanges> revisions = new ArrayList<>();
     private final List<Consumer<Commit>> listeners = new ArrayList<>();
-    private KvStore store = new KvStore();
+    private KvStore store = KvStore.supporting(SimulatedMember.NEXT_VERSION, SessionLimits.DEFAULT);
     private long lastIndex;
 
     /// An applied command.

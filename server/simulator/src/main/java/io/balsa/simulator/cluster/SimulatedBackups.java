@@ -8,11 +8,31 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A member's backup directory, on a disk that loses power with the member.
-public record SimulatedBackups(SimulatedDisk disk) implements BackupStorage {
+public final class SimulatedBackups implements BackupStorage {
+    private final SimulatedDisk disk;
+    private Runnable onList = () -> {};
+    private Consumer<String> onSaved = _ -> {};
+
+    SimulatedBackups(SimulatedDisk disk) {
+        this.disk = disk;
+    }
+
+    /// Sets the listeners, which see the member list the directory, and save a complete file.
+    public void listen(Runnable onList, Consumer<String> onSaved) {
+        this.onList = onList;
+        this.onSaved = onSaved;
+    }
+
+    public SimulatedDisk disk() {
+        return disk;
+    }
+
     @Override
     public List<String> list() throws IOException {
+        onList.run();
         return disk.list();
     }
 
@@ -26,6 +46,7 @@ public record SimulatedBackups(SimulatedDisk disk) implements BackupStorage {
             file.sync();
         }
         disk.rename(unfinished, name);
+        onSaved.accept(name);
     }
 
     @Override

@@ -34,9 +34,12 @@ public final class SimulatedCluster {
     private final List<SimulatedMember> members = new ArrayList<>();
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final List<Consumer<SimulatedMember>> startListeners = new ArrayList<>();
+    private final Redundancy redundancy = new Redundancy(this);
+    private @Nullable MembershipHistory memberships;
     private @Nullable String adminToken;
     private SessionLimits sessionLimits = SessionLimits.DEFAULT;
     private int clientCount;
+    private int versionOfNewMachines = KvStore.VERSION;
 
     public SimulatedCluster(World world, SplittableRandom random, Conditions conditions) {
         this.world = world;
@@ -89,8 +92,14 @@ public final class SimulatedCluster {
     /// @throws IllegalArgumentException if they are invalid
     public SimulatedMember add(Map<String, String> settings) {
         var member = new SimulatedMember(this, newHost(), random.split(), settings);
+        member.install(versionOfNewMachines);
         members.add(member);
         return member;
+    }
+
+    /// Sets the version that is installed on the machines added from now on.
+    public void setVersionOfNewMachines(int version) {
+        versionOfNewMachines = version;
     }
 
     /// Stops a member permanently.
@@ -201,6 +210,18 @@ public final class SimulatedCluster {
 
     public ClientNetwork clientNetwork() {
         return clientNetwork;
+    }
+
+    /// The committed memberships. The first call must come before the members start.
+    public MembershipHistory memberships() {
+        if (memberships == null) {
+            memberships = new MembershipHistory(this);
+        }
+        return memberships;
+    }
+
+    public Redundancy redundancy() {
+        return redundancy;
     }
 
     public Ledger ledger() {

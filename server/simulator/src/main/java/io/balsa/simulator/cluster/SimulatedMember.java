@@ -49,6 +49,9 @@ import java.util.function.Supplier;
 
 /// One member through all its restarts: the real services and APIs on a simulated machine.
 public final class SimulatedMember {
+    /// The cluster version of a made-up next release.
+    public static final int NEXT_VERSION = KvStore.VERSION + 1;
+
     /// Hashing is not what the simulation tests.
     private static final Passwords.Cost PASSWORD_COST = new Passwords.Cost(8, 1);
 
@@ -72,6 +75,8 @@ public final class SimulatedMember {
     private Supplier<@Nullable ServerMetrics> metrics = () -> null;
     private @Nullable Tracing tracing;
     private @Nullable Incarnation incarnation;
+    private int installedVersion;
+    private int runningVersion;
     private boolean isStopping;
     private boolean hasBadReads;
     private boolean isRetired;
@@ -100,6 +105,11 @@ public final class SimulatedMember {
     /// Replaces the settings from the next start on.
     public void configure(Map<String, String> settings) {
         config = read(settings);
+    }
+
+    /// Installs a release that supports this cluster version. It runs from the next start on.
+    public void install(int version) {
+        installedVersion = version;
     }
 
     /// Lets each start create meters, which seeds do without because they are slow to create.
@@ -149,7 +159,8 @@ public final class SimulatedMember {
 
     private void run(SimulatedProcess process, MemberStores stores) {
         var meters = metrics.get();
-        var replica = new KvStore(cluster.sessionLimits());
+        runningVersion = installedVersion;
+        var replica = KvStore.supporting(runningVersion, cluster.sessionLimits());
         var raft =
                 new RaftSetup.Environment(
                         process.control(),
@@ -219,6 +230,9 @@ public final class SimulatedMember {
         if (hasBadReads
                 && (cause instanceof IOException || cause instanceof UncheckedIOException)) {
             narrate("stops because of its disk");
+            kill();
+        } else if (runningVersion < cluster.ledger().store().version()) {
+            narrate("exits because it is too old");
             kill();
         } else {
             var violation = new Violation("MembersKeepRunning", this + " has failed: " + cause);
@@ -299,6 +313,11 @@ public final class SimulatedMember {
 
     public MemberId id() {
         return config.node().id();
+    }
+
+    /// The highest cluster version that it supports; if it is down, from its next start on.
+    public int version() {
+        return isUp() ? runningVersion : installedVersion;
     }
 
     public ServerConfig config() {

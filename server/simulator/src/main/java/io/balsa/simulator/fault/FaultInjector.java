@@ -225,18 +225,14 @@ public final class FaultInjector {
         };
     }
 
-    /// If a majority lost their disks, data would be lost.
     private boolean canSpareADisk() {
-        var leader = cluster.leader();
-        return leader != null
-                && cluster.isHealthy()
-                && leader.state().membership().voters().size() > 2
-                && cluster.members().stream().allMatch(SimulatedMember::isUp);
+        return cluster.redundancy().canSpareADisk();
     }
 
     private Runnable loseDisk(SimulatedMember member) {
         member.crash();
         member.narrate("loses its disk");
+        cluster.redundancy().onDataLost();
         member.disk().wipe();
         return () -> {
             member.start();
@@ -272,6 +268,7 @@ public final class FaultInjector {
         var corruption = any(List.of(FileCorruption.values()), random);
         member.crash();
         member.narrate("has a corrupt file");
+        cluster.redundancy().onDataLost();
         member.disk().powerOn();
         member.failReads(0);
         try {

@@ -164,8 +164,8 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     /// For tests of upgrades: a store that claims to support cluster versions up to `version`.
-    public static KvStore supporting(int version) {
-        return new KvStore(SessionLimits.DEFAULT, REVOKE_KEYS_MAX, new MemoryStore(), version);
+    public static KvStore supporting(int version, SessionLimits sessionLimits) {
+        return new KvStore(sessionLimits, REVOKE_KEYS_MAX, new MemoryStore(), version);
     }
 
     private KvStore(

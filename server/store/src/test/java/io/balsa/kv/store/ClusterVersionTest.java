@@ -3,6 +3,7 @@ package io.balsa.kv.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.RaiseVersion;
 
@@ -17,7 +18,7 @@ class ClusterVersionTest {
     private static final int NEXT = KvStore.VERSION + 1;
 
     private final LoggedStore current = new LoggedStore();
-    private final LoggedStore upgraded = new LoggedStore(KvStore.supporting(NEXT));
+    private final LoggedStore upgraded = new LoggedStore(KvStore.supporting(NEXT, SessionLimits.DEFAULT));
 
     private static void raise(LoggedStore store, int version) {
         store.apply(CommandFormat.encode(new RaiseVersion(version)));
@@ -53,7 +54,7 @@ class ClusterVersionTest {
     void theVersionIsPartOfTheSnapshotAndTheDigest() throws IOException {
         raise(upgraded, NEXT);
 
-        var restored = KvStore.supporting(NEXT);
+        var restored = KvStore.supporting(NEXT, SessionLimits.DEFAULT);
         restored.restore(snapshot(upgraded));
 
         assertThat(restored.version()).isEqualTo(NEXT);

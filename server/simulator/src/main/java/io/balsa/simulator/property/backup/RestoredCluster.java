@@ -1,0 +1,105 @@
+package io.balsa.simulator.property.backup;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreContent;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile;
+import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.server.startup.StartException;
+import io.balsa.simulator.cluster.Conditions;
+import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.property.EveryoneIsServed;
+import io.balsa.simulator.workload.UnaryCall;
+import io.balsa.simulator.world.World;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/// A new cluster that was restored from a backup, and a client of it. Its methods advance time.
+final class RestoredCluster implements AutoCloseable {
+    private static final String ADMIN_TOKEN = "the-admin-token-of-the-restored-cluster";
+    private static final long TIMEOUT_NANOS = SECONDS.toNanos(5);
+
+    /// Long enough that no lease expires while the cluster is checked.
+    private static final Duration LEASE_GRACE = Duration.ofMinutes(1);
+
+    private final SimulatedCluster cluster;
+    private final SimulatedClient client;
+    private final SplittableRandom random;
+
+    /// @param response null unless the status is OK
+    record Result<A>(@Nullable A response, Status status) {}
+
+    /// Restores all members, starts them, and waits for a leader.
+    RestoredCluster(
+            World world,
+            SplittableRandom random,
+            StoreContent backup,
+            int size,
+            long skippedRevisions)
+            throws IOException, StartException {
+        this.random = random;
+        this.cluster = new SimulatedCluster(world, random.split(), Conditions.IDEAL);
+        this.client = cluster.newClient("client of the restored cluster");
+        cluster.setAdminToken(ADMIN_TOKEN);
+        var voters = new TreeMap<MemberId, String>();
+        for (var id = 1; id <= size; id++) {
+            var settings = SimulatedCluster.settings(id, size);
+            settings.put("limits.store_bytes_max", Integer.toString(1 << 30));
+            voters.put(cluster.add(settings).id(), SimulatedCluster.peerAddress(id));
+        }
+        var options =
+                new SnapshotRestore.Options(
+                        skippedRevisions, LEASE_GRACE, SnapshotFile.Checksum.REQUIRED);
+        var restore = new SnapshotRestore(backup, options, Progress.IGNORED);
+        for (var member : cluster.members()) {
+            try (var stores = member.openStores()) {
+                restore.writeTo(
+                        stores.log(),
+                        stores.snapshots(),
+                        Membership.ofVoters(voters),
+                        new KvStore());
+            }
+            member.narrate("is restored from a backup");
+            member.start();
+        }
+        new EveryoneIsServed(cluster).await(List::of);
+    }
+
+    /// Calls any member as `root`.
+    <Q, A> Result<A> call(MethodDescriptor<Q, A> method, Q request) {
+        return call(ADMIN_TOKEN, method, request);
+    }
+
+    <Q, A> Result<A> call(String token, MethodDescriptor<Q, A> method, Q request) {
+        var members = cluster.members();
+        var address = members.get(random.nextInt(members.size())).address();
+        var result = new CompletableFuture<Result<A>>();
+        new UnaryCall(client, address, SimulatedClient.headers(token), TIMEOUT_NANOS)
+                .send(
+                        method,
+                        request,
+                        (response, status) -> result.complete(new Result<>(response, status)));
+        var _ = cluster.world().runUntil(result::isDone, 2 * TIMEOUT_NANOS);
+        return result.getNow(new Result<>(null, Status.DEADLINE_EXCEEDED));
+    }
+
+    @Override
+    public void close() {
+        client.crash();
+        cluster.members().forEach(cluster::decommission);
+    }
+}

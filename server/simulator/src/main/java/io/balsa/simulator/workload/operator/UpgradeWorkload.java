@@ -1,0 +1,178 @@
+package io.balsa.simulator.workload.operator;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.server.service.store.ClusterVersion;
+import io.balsa.simulator.cluster.MembershipHistory;
+import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.property.operator.HealthChecksAreTruthful;
+import io.balsa.simulator.property.operator.VersionWaitsForAllMembers;
+import io.balsa.simulator.workload.UnaryCall;
+import io.balsa.simulator.workload.Workload;
+import io.balsa.simulator.workload.WorkloadContext;
+import io.balsa.simulator.world.World;
+import io.grpc.Metadata;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.grpc.health.v1.HealthGrpc;
+
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+
+/// An operator who upgrades one member after the other, as docs/operate/operations.md describes,
+/// and a new feature that asks for the new cluster version, also too early.
+public final class UpgradeWorkload implements Workload {
+    private static final int NEW = SimulatedMember.NEXT_VERSION;
+    private static final long POLL_NANOS = MILLISECONDS.toNanos(80);
+
+    /// After this many health checks, the operator assumes that a member is not in the cluster.
+    private static final int POLLS_MAX = 25;
+
+    private final WorkloadContext context;
+    private final SimulatedCluster cluster;
+    private final World world;
+    private final MembershipHistory history;
+    private final HealthChecksAreTruthful health;
+    private final SimulatedClient operator;
+    private boolean isFinishing;
+    private boolean isDone;
+
+    public UpgradeWorkload(WorkloadContext context) {
+        this.context = context;
+        this.cluster = context.cluster();
+        this.world = context.world();
+        this.history = cluster.memberships();
+        this.health = context.checking(new HealthChecksAreTruthful(cluster));
+        this.operator = cluster.newClient("upgrading operator");
+        context.checking(new VersionWaitsForAllMembers(cluster));
+    }
+
+    @Override
+    public void start() {
+        operator.startAfter(context.drawNanos(200), this::next);
+    }
+
+    /// Followers go first, and the leader last.
+    private void next() {
+        var leader = cluster.leader();
+        var old = cluster.members().stream().filter(member -> member.version() < NEW).toList();
+        var followers = old.stream().filter(member -> !member.equals(leader)).toList();
+        if (history.latest().isEmpty()) {
+            operator.startAfter(POLL_NANOS, this::next);
+        } else if (old.isEmpty()) {
+            useNewFeatureUntilItWorks();
+        } else if (isFinishing) {
+            isDone = true;
+        } else {
+            upgrade(context.any(followers.isEmpty() ? old : followers));
+        }
+    }
+
+    private void upgrade(SimulatedMember member) {
+        cluster.setVersionOfNewMachines(NEW);
+        member.narrate("is upgraded");
+        member.configure(context.settings().of(member.id().value(), 1));
+        member.install(NEW);
+        member.stop(true);
+        startWhenDown(member);
+    }
+
+    private void startWhenDown(SimulatedMember member) {
+        if (member.isStopping()) {
+            operator.startAfter(POLL_NANOS / 2, () -> startWhenDown(member));
+        } else {
+            member.start();
+            awaitHealth(member, POLLS_MAX);
+        }
+    }
+
+    private void awaitHealth(SimulatedMember member, int pollsLeft) {
+        new UnaryCall(operator, member.address(), new Metadata(), UnaryCall.TIMEOUT_NANOS)
+                .send(
+                        HealthGrpc.getCheckMethod(),
+                        HealthCheckRequest.getDefaultInstance(),
+                        (response, _) -> {
+                            var isServing =
+                                    response != null
+                                            && response.getStatus()
+                                                    == HealthCheckResponse.ServingStatus.SERVING;
+                            var isGone = history.latest().retired().contains(member.id());
+                            monitor();
+                            if (isServing || isGone || isFinishing || pollsLeft == 0) {
+                                useNewFeature(_ -> {});
+                                next();
+                            } else {
+                                operator.startAfter(
+                                        POLL_NANOS, () -> awaitHealth(member, pollsLeft - 1));
+                            }
+                        });
+    }
+
+    private void monitor() {
+        var member = context.any(cluster.members());
+        if (member.isUp() && !isFinishing && context.oneIn(2)) {
+            health.probeReadiness(member);
+            if (context.oneIn(4)) {
+                health.probeWhileStuck(
+                        member, MILLISECONDS.toNanos(context.random().nextInt(10, 60)));
+            }
+        }
+    }
+
+    /// The member may crash without a response, so this does not wait for one.
+    private void useNewFeatureUntilItWorks() {
+        if (!isDone) {
+            useNewFeature(isReached -> isDone |= isReached);
+            operator.startAfter(3 * POLL_NANOS, this::useNewFeatureUntilItWorks);
+        }
+    }
+
+    /// Only an upgraded member has the feature. An old machine outside of the membership might join
+    /// while the version rises, and would then exit as documented, so the operator rules that out.
+    private void useNewFeature(Consumer<Boolean> onEnd) {
+        var members = cluster.members();
+        var upgraded =
+                members.stream().filter(each -> each.isUp() && each.version() == NEW).toList();
+        var mayOldOneJoin =
+                members.stream()
+                        .anyMatch(each ->
+                                each.version() < NEW && !history.latest().isMember(each.id()));
+        if (upgraded.isEmpty() || mayOldOneJoin) {
+            return;
+        }
+        var running = context.any(upgraded).running();
+        var version = ClusterVersion.of(running.member().store(), this::announcedVersion);
+        running.process()
+                .execute(() ->
+                        world.whenDone(
+                                version.reach(NEW),
+                                (_, failure) -> {
+                                    world.count(
+                                            "upgrade: the new feature was "
+                                                    + (failure == null ? "used" : "rejected"));
+                                    onEnd.accept(failure == null);
+                                }));
+    }
+
+    /// The simulated network has no handshake.
+    private OptionalInt announcedVersion(MemberId id) {
+        var member = cluster.memberAt(SimulatedCluster.clientAddress(id.value()));
+        return member != null && member.isUp()
+                ? OptionalInt.of(member.version())
+                : OptionalInt.empty();
+    }
+
+    @Override
+    public void finish() {
+        isFinishing = true;
+    }
+
+    @Override
+    public List<String> pending() {
+        return isDone ? List.of() : List.of("the upgrade");
+    }
+}
