@@ -25,6 +25,25 @@ final class RequiredSituations {
             a member starts and quarantines corrupt data
             a member cannot start because of its disk
             a member is readmitted by the operator
+            membership: addition
+            membership: promotion
+            membership: demotion
+            membership: removal
+            membership: rejected
+            membership: the leader was removed
+            membership: leadership was transferred
+            membership: a change took effect without an acknowledgement
+            upgrade: the cluster version rose
+            upgrade: the new feature was rejected
+            health: ready
+            health: SERVING
+            a member has a stuck apply thread
+            a member saves a backup
+            backups: an unfinished file
+            backups: a truncated one was rejected
+            backups: of a compacted store
+            backups: restored with users
+            backups: a download ended with CANCELLED
             watches: compacted
             watches: periodic progress
             watches: requested progress

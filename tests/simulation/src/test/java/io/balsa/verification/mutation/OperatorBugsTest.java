@@ -1,0 +1,65 @@
+package io.balsa.verification.mutation;
+
+import io.balsa.simulator.property.operator.HealthChecksAreTruthful;
+import io.balsa.simulator.property.operator.MembershipChangesAsReported;
+import io.balsa.simulator.property.operator.VersionWaitsForAllMembers;
+import io.balsa.verification.mutation.PlantedBug.Change;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The simulation finds bugs in membership changes, upgrades and health checks.
+@Tag("nightly")
+class OperatorBugsTest {
+    @Test
+    void aLearnerThatWasAddedIsReportedAsRejected() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a failed wait for a new learner rejects its addition",
+                        "membership/ClusterAdmin",
+                        new Change("RequestFailure.afterWrite(failure)", "failure")),
+                MembershipChangesAsReported.class);
+    }
+
+    @Test
+    void theRemovalOfALearnerIsOnlyAcknowledged() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a removal skips learners",
+                        "membership/MembershipChanges",
+                        new Change("learners.add(member);", "")),
+                MembershipChangesAsReported.class);
+    }
+
+    @Test
+    void theVersionRisesWithoutAnUnreachableMember() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "an unreachable member counts as upgraded",
+                        "store/ClusterVersion",
+                        new Change("orElse(-1)", "orElse(version)")),
+                VersionWaitsForAllMembers.class);
+    }
+
+    @Test
+    void readinessNeedsNoQuorum() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a local read proves readiness",
+                        "health/Readiness",
+                        new Change("store.confirm(TIMEOUT)", "store.freeCompacted()")),
+                HealthChecksAreTruthful.class);
+    }
+
+    @Test
+    void healthChecksPassWhileTheApplyThreadIsStuck() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "the health check bypasses the apply thread",
+                        "health/ApplyProbe",
+                        new Change(
+                                "store.queryAsCluster(KvStore::revision, Consistency.LOCAL)",
+                                "completedFuture(store.state())")),
+                HealthChecksAreTruthful.class);
+    }
+}
