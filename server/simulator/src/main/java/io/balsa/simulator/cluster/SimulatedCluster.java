@@ -173,7 +173,7 @@ public final class SimulatedCluster {
     /// Changes how many sessions the store keeps. No member may have started yet.
     public void limitSessions(SessionLimits limits) {
         sessionLimits = limits;
-        ledger.use(new KvStore(limits));
+        ledger.use(KvStore.supporting(SimulatedMember.NEXT_VERSION, limits));
     }
 
     SessionLimits sessionLimits() {
