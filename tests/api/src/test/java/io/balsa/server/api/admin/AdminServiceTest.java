@@ -177,6 +177,23 @@ class AdminServiceTest {
         members.await(() -> health.check(request).getStatus() == ServingStatus.NOT_SERVING);
     }
 
+    @Test
+    void doesNotDenyThatItAddedALearnerThatFailedToCatchUp() {
+        var admin = admin(members.alone());
+        var absent = MemberAddress.newBuilder().setId(2).setPeerAddress("10.0.0.2:2380");
+        var request =
+                AddLearnerRequest.newBuilder()
+                        .setMember(absent)
+                        .setBlocking(true)
+                        .setTimeoutMs(100)
+                        .build();
+
+        var timeout = failure(() -> admin.addLearner(request));
+
+        assertThat(status(admin).getMembership().getMembersCount()).isEqualTo(2);
+        assertThat(detail(timeout).getMayHaveHappened()).isTrue();
+    }
+
     private AdminServiceBlockingStub admin(SimulatedMember server) {
         return AdminServiceGrpc.newBlockingStub(members.channel(server));
     }

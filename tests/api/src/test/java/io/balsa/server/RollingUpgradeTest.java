@@ -1,0 +1,48 @@
+package io.balsa.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.server.service.store.ClusterVersion;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.wire.v1.AddLearnerRequest;
+import io.balsa.wire.v1.AdminServiceGrpc;
+import io.balsa.wire.v1.MemberAddress;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.util.OptionalInt;
+
+class RollingUpgradeTest {
+    private static final int NEXT = SimulatedMember.NEXT_VERSION;
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    @Test
+    void aMemberThatMissedAnOldLearnerDoesNotRaiseTheVersion() {
+        members.cluster().setVersionOfNewMachines(NEXT);
+        var upgraded = members.three();
+        var admin = AdminServiceGrpc.newBlockingStub(members.channel(members.leader(upgraded)));
+        var lagging = members.followers(upgraded).getFirst();
+        var old =
+                MemberAddress.newBuilder().setId(4).setPeerAddress(SimulatedCluster.peerAddress(4));
+        members.separate(lagging);
+        members.await(() -> lagging.state().leader() == null);
+        var _ = admin.addLearner(AddLearnerRequest.newBuilder().setMember(old).build());
+
+        var reached =
+                ClusterVersion.of(
+                                lagging.running().member().store(),
+                                id ->
+                                        OptionalInt.of(
+                                                id.value() == old.getId() ? KvStore.VERSION : NEXT))
+                        .reach(NEXT);
+        members.heal();
+        members.await(reached::isDone);
+
+        assertThat(members.cluster().ledger().store().version()).isEqualTo(KvStore.VERSION);
+        assertThat(reached.exceptionNow()).hasMessageContaining("too old for this command: 4");
+    }
+}
