@@ -12,6 +12,7 @@ import java.util.Map;
 /// @param mayHaveBeenApplied whether a write that got this error may have been applied
 record EtcdFailure(FailureReason reason, boolean mayHaveBeenApplied) {
     static final String INVALID_TOKEN = "invalid auth token";
+    static final String NO_TOKEN = "user name is empty";
     static final String OLD_TOKEN = "revision of auth store is old";
 
     private static final String PREFIX = "etcdserver: ";
@@ -29,7 +30,7 @@ record EtcdFailure(FailureReason reason, boolean mayHaveBeenApplied) {
                     Map.entry("member not found", FailureReason.UNKNOWN_MEMBER),
                     Map.entry(INVALID_TOKEN, FailureReason.LOGIN_EXPIRED),
                     Map.entry(OLD_TOKEN, FailureReason.LOGIN_EXPIRED),
-                    Map.entry("user name is empty", FailureReason.UNAUTHENTICATED),
+                    Map.entry(NO_TOKEN, FailureReason.UNAUTHENTICATED),
                     Map.entry(
                             "authentication failed, invalid user ID or password",
                             FailureReason.UNAUTHENTICATED));

@@ -33,6 +33,8 @@ final class LoginInterceptor implements ClientInterceptor {
     /// Members accept a token for five minutes.
     private static final long USED_NANOS_MAX = Duration.ofMinutes(4).toNanos();
 
+    private static final String LOGIN_EXPIRED = "etcdserver: " + EtcdFailure.INVALID_TOKEN;
+
     private final AuthenticateRequest request;
     private final ClientRuntime runtime;
 
@@ -85,6 +87,9 @@ final class LoginInterceptor implements ClientInterceptor {
     }
 
     /// Discards the token when a member rejects it, for example after a password change.
+    ///
+    /// A call that began while authentication was disabled has no token. If authentication is
+    /// enabled meanwhile, its rejection is reported as an expired login, so that it is retried.
     private final class Listening<A> extends SimpleForwardingClientCallListener<A> {
         Listening(ClientCall.Listener<A> listener) {
             super(listener);
@@ -92,20 +97,36 @@ final class LoginInterceptor implements ClientInterceptor {
 
         /// A watch is rejected in a response message, and its stream stays open.
         @Override
+        @SuppressWarnings("unchecked") // A is WatchResponse.
         public void onMessage(A message) {
-            if (message instanceof WatchResponse response
-                    && GrpcFailures.isLoginExpired(response.getCancelReason())) {
-                forget();
+            if (message instanceof WatchResponse response) {
+                if (lacksToken(response.getCancelReason())) {
+                    super.onMessage(
+                            (A) response.toBuilder().setCancelReason(LOGIN_EXPIRED).build());
+                    return;
+                }
+                if (GrpcFailures.isLoginExpired(response.getCancelReason())) {
+                    forget();
+                }
             }
             super.onMessage(message);
         }
 
         @Override
         public void onClose(Status status, Metadata trailers) {
+            if (lacksToken(status.getDescription())) {
+                super.onClose(
+                        Status.UNAUTHENTICATED.withDescription(LOGIN_EXPIRED), new Metadata());
+                return;
+            }
             if (status.getCode() == Status.Code.UNAUTHENTICATED) {
                 forget();
             }
             super.onClose(status, trailers);
+        }
+
+        private static boolean lacksToken(@Nullable String error) {
+            return error != null && error.endsWith(EtcdFailure.NO_TOKEN);
         }
     }
 

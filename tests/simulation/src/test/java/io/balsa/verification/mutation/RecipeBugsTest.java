@@ -117,4 +117,15 @@ class RecipeBugsTest {
                                 "if (!changes.changes().isEmpty()) apply(changes);")),
                 EveryoneIsServed.class);
     }
+
+    @Test
+    void watchThatEndsWhenAuthenticationIsEnabled() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a client does not log in once authentication is enabled",
+                        "call/LoginInterceptor",
+                        new Change(
+                                "error != null && error.endsWith(EtcdFailure.NO_TOKEN)", "false")),
+                EveryoneIsServed.class);
+    }
 }

@@ -5,6 +5,10 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.ClientOptions;
+import io.balsa.client.KeyChanges;
+import io.balsa.client.KeyRange;
+import io.balsa.client.WatchQuery;
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
@@ -52,6 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Map;
 
 /// Users, roles and permissions, as clients see them. `ann` may read and write keys from `a` to
@@ -117,6 +122,28 @@ class EtcdAuthTest {
         var root = asRoot(server, kv(server));
         assertThat(root.range(range("a/root")).getKvsList()).hasSize(1);
         assertThat(root.range(range("a/ann")).getKvsList()).hasSize(1);
+    }
+
+    @Test
+    void aJavaClientWithALoginKeepsWatchingWhenAuthenticationIsEnabled() {
+        var server = members.alone();
+        var options =
+                ClientOptions.of(server.address())
+                        .withLogin(new ClientOptions.Login("ann", "word"));
+        var keys = members.client().javaClient(options).asyncKeys();
+        var seen = new ArrayList<KeyChanges.Change>();
+        var watch =
+                keys.watch(
+                        WatchQuery.of(KeyRange.of("a")).from(1),
+                        next -> seen.addAll(next.changes()));
+        members.await(keys.put("a", "before"));
+        members.await(() -> seen.size() == 1);
+
+        addUsers(server);
+        members.await(keys.put("a", "after"));
+        members.await(() -> seen.size() == 2 || watch.end().isDone());
+
+        assertThat(seen).map(change -> change.current().text()).containsExactly("before", "after");
     }
 
     @Test
