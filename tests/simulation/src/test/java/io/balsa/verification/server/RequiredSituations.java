@@ -44,6 +44,21 @@ final class RequiredSituations {
             backups: of a compacted store
             backups: restored with users
             backups: a download ended with CANCELLED
+            keys: a write is acknowledged
+            keys: a write is reported as not applied
+            keys: a serializable read is stale
+            keys: a range is streamed in several chunks
+            keys: a read at a member without data
+            keys: reads while two members lead
+            idempotent writes: reported as not applied
+            idempotent writes: the outcome stays unknown
+            idempotent writes: a late copy gets the first response
+            idempotent writes: a late copy finds its session evicted
+            compaction: a read of a compacted revision fails
+            compaction: the oldest revision is read
+            alarms: a put is rejected
+            alarms: the store reaches its quota
+            alarms: raised with authentication enabled
             watches: compacted
             watches: periodic progress
             watches: requested progress

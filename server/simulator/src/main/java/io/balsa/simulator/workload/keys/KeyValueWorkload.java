@@ -78,7 +78,7 @@ public final class KeyValueWorkload implements Workload {
 
     private void runRound(KvClient client) {
         // Only among five members can a deposed leader keep a follower.
-        if (context.oneIn(cluster.members().size() < 5 ? 40 : 4)) {
+        if (context.oneIn(cluster.members().size() < 5 ? 40 : 3)) {
             context.faults().deposeLeaderUnnoticed(DEPOSITION_NANOS);
             return;
         }
