@@ -23,7 +23,7 @@
       <artifactId>balsa-simulator</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Fixtures that the tests with real members share. -->
+    <!-- Shares its logging configuration for tests. -->
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-server</artifactId>
