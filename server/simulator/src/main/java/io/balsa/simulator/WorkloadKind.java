@@ -7,7 +7,6 @@ import io.balsa.simulator.workload.keys.AlarmWorkload;
 import io.balsa.simulator.workload.keys.CompactionWorkload;
 import io.balsa.simulator.workload.keys.IdempotentWritesWorkload;
 import io.balsa.simulator.workload.keys.KeyValueWorkload;
-import io.balsa.simulator.workload.keys.KeysWorkload;
 import io.balsa.simulator.workload.lease.LeasesWorkload;
 import io.balsa.simulator.workload.lock.ElectionsWorkload;
 import io.balsa.simulator.workload.lock.LocksWorkload;
