@@ -1,0 +1,127 @@
+package io.balsa.verification.mutation;
+
+import io.balsa.simulator.property.NoInternalErrors;
+import io.balsa.simulator.property.access.NoChangeWithoutPermission;
+import io.balsa.simulator.property.access.NoLoginWithoutPassword;
+import io.balsa.simulator.property.access.NoResponseBeforeCatchUp;
+import io.balsa.simulator.property.access.NoResponseWithoutPermission;
+import io.balsa.verification.mutation.PlantedBug.Change;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The simulation finds bugs that let a client read or change something without permission.
+@Tag("nightly")
+class AccessBugsTest {
+    private static final String STORE = "server/store/src/main/java/io/balsa/kv/store/";
+
+    @Test
+    void authorizationDuringReplay() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a member authorizes requests before it has caught up",
+                        "pipeline/AccessControl",
+                        new Change("return store.hasCaughtUp()", "return true")),
+                NoResponseWithoutPermission.class);
+    }
+
+    @Test
+    void emptyBackup() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "any member without a log serves administrators, also with backups",
+                        "pipeline/AccessControl",
+                        new Change(
+                                "(endpoint.access() == Endpoint.Access.BOOTSTRAP",
+                                "(endpoint.access().compareTo(Endpoint.Access.ADMIN) >= 0")),
+                NoResponseBeforeCatchUp.class);
+    }
+
+    @Test
+    void membershipChangeAtALaggingMember() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a removal is authorized against the member's own state",
+                        "pipeline/Endpoints",
+                        new Change(
+                                "MemberRemove           ADMIN      LATEST",
+                                "MemberRemove           ADMIN      LOCAL")),
+                NoResponseWithoutPermission.class);
+    }
+
+    @Test
+    void streamOutlivesItsPassword() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "an open watch keeps its permissions after a password change",
+                        "pipeline/Pipeline",
+                        new Change(
+                                "checkRead(call.principal(), keys)",
+                                """
+                                checkRead(
+                                    call.principal() instanceof io.balsa.kv.store.auth.Principal.User user
+                                        ? new io.balsa.kv.store.auth.Principal.User(user.name())
+                                        : call.principal(),
+                                    keys)
+                                """)),
+                NoResponseWithoutPermission.class);
+    }
+
+    @Test
+    void oldPasswordAtALaggingMember() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a login is checked against the member's own state",
+                        "pipeline/Endpoints",
+                        new Change(
+                                "Authenticate              LOGIN      LATEST",
+                                "Authenticate              LOGIN      LOCAL")),
+                NoLoginWithoutPassword.class);
+    }
+
+    @Test
+    void forgedToken() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "the signature of a token is not verified",
+                        "auth/UserTokens",
+                        new Change(" || !isSigned(state, token)", ""),
+                        new Change("verification.build(clock).verify(token)", "JWT.decode(token)")),
+                NoResponseWithoutPermission.class);
+    }
+
+    @Test
+    void malformedToken() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a malformed token causes an internal error",
+                        "auth/UserTokens",
+                        new Change(" || !isSigned(state, token)", ""),
+                        new Change(
+                                "catch (RuntimeException _)",
+                                "catch (com.auth0.jwt.exceptions.JWTVerificationException _)")),
+                NoInternalErrors.class);
+    }
+
+    @Test
+    void uncheckedBranch() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inFile(
+                        "the failure branch of a transaction needs no permission",
+                        STORE + "command/Authorization.java",
+                        new Change("&& permitsAll(user, failure)", "")),
+                NoChangeWithoutPermission.class);
+    }
+
+    @Test
+    void noAuthorizationWhenApplied() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inFile(
+                        "only the member that accepts a command authorizes it",
+                        STORE + "KvStore.java",
+                        new Change(
+                                "var problem = authorization().check(principal, wanted);",
+                                "Problem problem = null;")),
+                NoChangeWithoutPermission.class);
+    }
+}
