@@ -57,13 +57,12 @@ class AccessBugsTest {
                         "pipeline/Pipeline",
                         new Change(
                                 "checkRead(call.principal(), keys)",
-                                """
-                                checkRead(
-                                    call.principal() instanceof io.balsa.kv.store.auth.Principal.User user
-                                        ? new io.balsa.kv.store.auth.Principal.User(user.name())
-                                        : call.principal(),
-                                    keys)
-                                """)),
+                                "checkRead(call.principal() instanceof Principal.User user"
+                                        + " ? new Principal.User(user.name())"
+                                        + " : call.principal(), keys)"),
+                        new Change(
+                                "import org.jspecify",
+                                "import io.balsa.kv.store.auth.Principal; import org.jspecify")),
                 NoResponseWithoutPermission.class);
     }
 
