@@ -61,48 +61,68 @@ final class LoginInterceptor implements ClientInterceptor {
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(
             MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-        var credentials =
-                new CallCredentials() {
-                    @Override
-                    public void applyRequestMetadata(
-                            RequestInfo call, Executor executor, MetadataApplier applier) {
-                        Results.ignore(
-                                token(next)
-                                        .whenComplete((token, failure) -> {
-                                            if (failure == null) {
-                                                applier.apply(headers(token));
-                                            } else {
-                                                applier.fail(rejection(failure));
-                                            }
-                                        }));
-                    }
-                };
+        var credentials = new TokenCredentials(next);
         var call = next.newCall(method, options.withCallCredentials(credentials));
         return new SimpleForwardingClientCall<>(call) {
             @Override
             public void start(Listener<A> listener, Metadata headers) {
-                super.start(new Listening<>(listener), headers);
+                super.start(new Listening<>(listener, method, credentials), headers);
             }
         };
     }
 
+    /// The credentials of one call.
+    private final class TokenCredentials extends CallCredentials {
+        private final Channel member;
+
+        /// Null until the login has succeeded; empty if authentication was disabled.
+        private volatile @Nullable String sent;
+
+        TokenCredentials(Channel member) {
+            this.member = member;
+        }
+
+        @Override
+        public void applyRequestMetadata(
+                RequestInfo call, Executor executor, MetadataApplier applier) {
+            Results.ignore(
+                    token(member)
+                            .whenComplete((token, failure) -> {
+                                if (failure == null) {
+                                    sent = token;
+                                    applier.apply(headers(token));
+                                } else {
+                                    applier.fail(rejection(failure));
+                                }
+                            }));
+        }
+    }
+
     /// Discards the token when a member rejects it, for example after a password change.
     ///
-    /// A call that began while authentication was disabled has no token. If authentication is
-    /// enabled meanwhile, its rejection is reported as an expired login, so that it is retried.
+    /// A login also expires when authentication is enabled or disabled after it. The call is then
+    /// rejected for other reasons, which are reported as an invalid token so that it is retried.
     private final class Listening<A> extends SimpleForwardingClientCallListener<A> {
-        Listening(ClientCall.Listener<A> listener) {
+        private final MethodDescriptor<?, A> method;
+        private final TokenCredentials credentials;
+
+        Listening(
+                ClientCall.Listener<A> listener,
+                MethodDescriptor<?, A> method,
+                TokenCredentials credentials) {
             super(listener);
+            this.method = method;
+            this.credentials = credentials;
         }
 
         /// A watch is rejected in a response message, and its stream stays open.
         @Override
-        @SuppressWarnings("unchecked") // A is WatchResponse.
         public void onMessage(A message) {
             if (message instanceof WatchResponse response) {
-                if (lacksToken(response.getCancelReason())) {
-                    super.onMessage(
-                            (A) response.toBuilder().setCancelReason(LOGIN_EXPIRED).build());
+                if (wasEnabledSince(response.getCancelReason())) {
+                    @SuppressWarnings("unchecked") // A is WatchResponse.
+                    var expired = (A) response.toBuilder().setCancelReason(LOGIN_EXPIRED).build();
+                    super.onMessage(expired);
                     return;
                 }
                 if (GrpcFailures.isLoginExpired(response.getCancelReason())) {
@@ -114,19 +134,35 @@ final class LoginInterceptor implements ClientInterceptor {
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-            if (lacksToken(status.getDescription())) {
-                super.onClose(
-                        Status.UNAUTHENTICATED.withDescription(LOGIN_EXPIRED), new Metadata());
-                return;
-            }
             if (status.getCode() == Status.Code.UNAUTHENTICATED) {
                 forget();
             }
-            super.onClose(status, trailers);
+            if (wasEnabledSince(status.getDescription()) || wasDisabledSince(status)) {
+                super.onClose(
+                        Status.UNAUTHENTICATED.withDescription(LOGIN_EXPIRED), new Metadata());
+            } else {
+                super.onClose(status, trailers);
+            }
+        }
+
+        /// The auth service has the same error for an empty name in a request.
+        private boolean wasEnabledSince(@Nullable String error) {
+            return "".equals(credentials.sent)
+                    && lacksToken(error)
+                    && !AuthGrpc.SERVICE_NAME.equals(method.getServiceName());
         }
 
         private static boolean lacksToken(@Nullable String error) {
             return error != null && error.endsWith(EtcdFailure.NO_TOKEN);
+        }
+
+        /// Administration then needs the admin token, which the user's token hides.
+        private boolean wasDisabledSince(Status status) {
+            var token = credentials.sent;
+            return token != null
+                    && !token.isEmpty()
+                    && status.getCode() == Status.Code.UNAUTHENTICATED
+                    && !GrpcFailures.isLoginExpired(String.valueOf(status.getDescription()));
         }
     }
 

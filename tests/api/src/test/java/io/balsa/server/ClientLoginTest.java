@@ -1,0 +1,88 @@
+package io.balsa.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.AdminToken;
+import io.balsa.client.BalsaClient;
+import io.balsa.client.CallFailure;
+import io.balsa.client.ClientOptions;
+import io.balsa.client.ClientOptions.Login;
+import io.balsa.client.FailureReason;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.time.Duration;
+import java.util.ArrayList;
+
+/// A Java client that has a password keeps working while authentication is enabled and disabled.
+class ClientLoginTest {
+    private static final String ADMIN_TOKEN = "the-admin-token-of-this-test";
+    private static final Login ROOT = new Login("root", "secret");
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    private ClientOptions options;
+    private BalsaClient client;
+
+    @BeforeEach
+    void addRoot() {
+        members.cluster().setAdminToken(ADMIN_TOKEN);
+        options = ClientOptions.of(members.alone().address()).withLogin(ROOT);
+        client = members.client().javaClient(options.withAdminToken(new AdminToken(ADMIN_TOKEN)));
+        members.await(client.asyncUsers().add(ROOT));
+        members.await(client.asyncUsers().grantRole("root", "root"));
+    }
+
+    @Test
+    void anEmptyUserNameIsNotMistakenForAMissingToken() {
+        assertThatThrownBy(() -> members.await(client.asyncUsers().addWithoutPassword("")))
+                .isInstanceOf(CallFailure.class)
+                .hasMessageEndingWith("user name is empty");
+    }
+
+    @Test
+    void aWriteIsRetriedWhenAuthenticationIsEnabledAfterItsLogin() {
+        var writer = members.cluster().newClient("the writer");
+        var calls = new ArrayList<String>();
+        members.cluster()
+                .clientNetwork()
+                .observe(call -> {
+                    calls.add(call.method());
+                    return null;
+                });
+        var put = writer.javaClient(options).asyncKeys().put("a", "1");
+        members.runUntil(() -> calls.contains("etcdserverpb.Auth/Authenticate"));
+        writer.process().control().pause();
+        members.advance(Duration.ofMillis(50));
+
+        members.await(client.asyncUsers().enable());
+        writer.process().control().resume();
+
+        assertThat(members.await(put).origin().revision()).isEqualTo(2);
+    }
+
+    @Test
+    void theAdminTokenCountsAgainWhenAuthenticationIsDisabled() {
+        members.await(client.asyncUsers().enable());
+        members.await(client.asyncUsers().disable());
+
+        assertThat(members.await(client.asyncUsers().list())).containsExactly("root");
+    }
+
+    @Test
+    void aMissingAdminTokenIsStillReported() {
+        var withoutToken = members.client().javaClient(options);
+        members.await(client.asyncUsers().enable());
+        members.await(withoutToken.asyncUsers().disable());
+
+        assertThatThrownBy(() -> members.await(withoutToken.asyncUsers().list()))
+                .isInstanceOfSatisfying(
+                        CallFailure.class,
+                        failure ->
+                                assertThat(failure.reason())
+                                        .isEqualTo(FailureReason.UNAUTHENTICATED));
+    }
+}
