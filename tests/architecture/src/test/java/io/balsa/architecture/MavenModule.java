@@ -138,7 +138,12 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                     module(
                             "server/testkit",
                             "io.balsa.testkit..",
-                            List.of("raft/core", "raft/node", "raft/testkit", "server/app"),
+                            List.of(
+                                    "raft/core",
+                                    "raft/node",
+                                    "raft/testkit",
+                                    "server/service",
+                                    "server/app"),
                             with("org.junit.jupiter..")),
                     module(
                             "client",
@@ -163,13 +168,14 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                     module(
                             "server/embedded",
                             "io.balsa.embedded..",
-                            List.of("client", "server/app"),
+                            List.of("client", "server/service", "server/app"),
                             with("io.grpc..")),
                     module(
                             "integrations/junit",
                             "io.balsa.junit..",
                             List.of(
                                     "client",
+                                    "server/service",
                                     "server/app",
                                     "raft/core",
                                     "raft/node",
@@ -212,7 +218,8 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "server/api",
                                     "server/store",
                                     "raft/core",
-                                    "raft/log"),
+                                    "raft/log",
+                                    "raft/testkit"),
                             ANY));
 
     private static MavenModule module(

@@ -59,10 +59,16 @@ class PackagesTest {
     }
 
     /// A test-only package has its own `package-info.java`. Other tests share that of the code
-    /// under test.
+    /// under test, which may be in another module.
     private static String packageInfo(String directory) {
-        return Stream.of(directory, directory.replace("src/test/java", "src/main/java"))
-                .map(path -> SourceTree.ROOT.resolve(path, "package-info.java"))
+        var own = SourceTree.ROOT.resolve(directory, "package-info.java");
+        var source =
+                directory.substring(directory.indexOf("src/")).replace("src/test/", "src/main/");
+        var shared =
+                SourceTree.modules().stream()
+                        .map(module ->
+                                SourceTree.ROOT.resolve(module, source, "package-info.java"));
+        return Stream.concat(Stream.of(own), shared)
                 .filter(Files::exists)
                 .findFirst()
                 .map(SourceTree::read)

@@ -4,6 +4,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.balsa.raft.log.DiskFullException;
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.service.health.DiskProbe;
 
 import java.io.IOException;
@@ -14,7 +16,13 @@ import java.nio.file.Path;
 public record ProbeFile(Path directory) implements DiskProbe.Target {
     @Override
     public void write() throws IOException {
-        Files.write(directory.resolve("PROBE"), new byte[] {1}, CREATE, WRITE, DSYNC);
+        try {
+            Files.write(directory.resolve("PROBE"), new byte[] {1}, CREATE, WRITE, DSYNC);
+        } catch (IOException failure) {
+            throw FileDisk.isFull(failure)
+                    ? new DiskFullException("no space for " + this)
+                    : failure;
+        }
     }
 
     @Override

@@ -2,15 +2,15 @@ package io.balsa.server.service.backup;
 
 import io.balsa.kv.store.StoreContent;
 import io.balsa.raft.core.EntryId;
-/// The store that backups are taken of.
-///
-/// @param cluster the cluster id, which is recorded in backups
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import java.io.IOException;
 
+/// The store that backups are taken of.
+///
+/// @param cluster the cluster id, which is recorded in backups
 public record BackupSource(ReplicatedStore store, long cluster, SortSpace sorting) {
     /// Prepares a backup of a view of the store. It may block on disk I/O.
     SnapshotWriter writer(StoreContent content) throws IOException {

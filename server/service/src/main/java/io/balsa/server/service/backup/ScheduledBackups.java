@@ -53,7 +53,6 @@ public final class ScheduledBackups {
     }
 
     /// Starts the schedule, which runs until the scheduler shuts down.
-
     public static ScheduledBackups start(
             Schedule schedule, BackupStorage storage, BackupSource source, ServiceRuntime runtime) {
         var backups = new ScheduledBackups(schedule, storage, source, runtime);

@@ -2,7 +2,7 @@ package io.balsa.server.service.health;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.DiskFullException;
 import io.balsa.server.service.runtime.ServiceRuntime;
 
 import org.jspecify.annotations.Nullable;
@@ -13,10 +13,12 @@ import java.util.concurrent.CompletableFuture;
 
 /// Checks the data directory's disk by writing one byte durably.
 ///
-/// A full disk counts as healthy, because reads still work and a restart would not free space.
+/// @throws DiskFullException if there is no space, which does not make a member unhealthy
 ///
-/// It writes at most once per second and never concurrently; other callers get the latest result. A
-/// hung disk counts as failed.
+///   A full disk counts as healthy, because reads still work and a restart would not free space.
+///
+///   It writes at most once per second and never concurrently; other callers get the latest result.
+///   A hung disk counts as failed.
 public final class DiskProbe {
 
     private static final long FRESH_NANOS = SECONDS.toNanos(1);
@@ -64,10 +66,10 @@ public final class DiskProbe {
         try {
             file.write();
             return Optional.empty();
+        } catch (DiskFullException _) {
+            return Optional.empty();
         } catch (IOException failure) {
-            return FileDisk.isFull(failure)
-                    ? Optional.empty()
-                    : Optional.of("cannot write " + file + ": " + failure);
+            return Optional.of("cannot write " + file + ": " + failure);
         }
     }
 }
