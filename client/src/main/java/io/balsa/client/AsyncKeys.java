@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
+import io.balsa.client.call.ChangePublisher;
 import io.balsa.client.call.ExactlyOnceWriter;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.wire.etcd.CompactionRequest;

@@ -1,7 +1,9 @@
-package io.balsa.client;
+package io.balsa.client.call;
 
-import io.balsa.client.call.FailureCauses;
-import io.balsa.client.call.Results;
+import io.balsa.client.AsyncKeys;
+import io.balsa.client.KeyChanges;
+import io.balsa.client.KeyWatch;
+import io.balsa.client.WatchQuery;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +12,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Gives each subscriber its own watch, and delivers only as many changes as it has requested.
-record ChangePublisher(AsyncKeys keys, WatchQuery query) implements Flow.Publisher<KeyChanges> {
+public record ChangePublisher(AsyncKeys keys, WatchQuery query)
+        implements Flow.Publisher<KeyChanges> {
     @Override
     public void subscribe(Flow.Subscriber<? super KeyChanges> subscriber) {
         var demand = new Demand();
