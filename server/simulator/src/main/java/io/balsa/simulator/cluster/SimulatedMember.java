@@ -231,7 +231,7 @@ public final class SimulatedMember {
                 && (cause instanceof IOException || cause instanceof UncheckedIOException)) {
             narrate("stops because of its disk");
             kill();
-        } else if (runningVersion < cluster.ledger().store().version()) {
+        } else if (isTooOld(cause)) {
             narrate("exits because it is too old");
             kill();
         } else {
@@ -239,6 +239,11 @@ public final class SimulatedMember {
             violation.initCause(cause);
             world.fail(violation);
         }
+    }
+
+    /// Whether a member has failed because it does not support the cluster version, as it must.
+    public static boolean isTooOld(@Nullable Throwable failure) {
+        return String.valueOf(failure).contains("upgrade Balsa on this member");
     }
 
     /// Begins a graceful shutdown, as on SIGTERM. It is complete once [#isUp] is false.

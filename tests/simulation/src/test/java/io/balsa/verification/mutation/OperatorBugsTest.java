@@ -32,12 +32,12 @@ class OperatorBugsTest {
     }
 
     @Test
-    void theVersionRisesWithoutAnUnreachableMember() throws Exception {
+    void theVersionRisesWhileAMemberIsTooOld() throws Exception {
         ServerBugs.assertFound(
                 PlantedBug.inService(
-                        "an unreachable member counts as upgraded",
+                        "the previous version counts as new enough",
                         "store/ClusterVersion",
-                        new Change("orElse(-1)", "orElse(version)")),
+                        new Change("orElse(-1) < version", "orElse(-1) < version - 1")),
                 VersionWaitsForAllMembers.class);
     }
 

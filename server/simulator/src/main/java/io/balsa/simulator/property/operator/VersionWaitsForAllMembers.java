@@ -1,38 +1,55 @@
 package io.balsa.simulator.property.operator;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.raft.core.Membership;
+import io.balsa.simulator.cluster.MembershipHistory;
 import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.simulator.property.Property;
 
 /// The cluster version does not rise while a member is too old for it. Such a member would have to
 /// stop, or it would diverge.
 public final class VersionWaitsForAllMembers implements Property {
     private final SimulatedCluster cluster;
+    private final MembershipHistory history;
     private int version = KvStore.FIRST_VERSION;
 
     public VersionWaitsForAllMembers(SimulatedCluster cluster) {
-        var history = cluster.memberships();
         this.cluster = cluster;
-        cluster.ledger()
-                .listen(_ -> {
-                    if (cluster.ledger().store().version() > version) {
-                        version = cluster.ledger().store().version();
-                        onRise(history.latest());
-                    }
-                });
+        this.history = cluster.memberships();
+        cluster.ledger().listen(_ -> onCommit());
+        cluster.onStart(this::onStart);
     }
 
-    private void onRise(Membership membership) {
-        cluster.world().count("upgrade: the cluster version rose");
-        for (var member : cluster.members()) {
-            if (membership.isMember(member.id()) && member.version() < version) {
-                cluster.world()
-                        .fail(
-                                getClass(),
-                                "the cluster version rose to %d while %s supports only %d"
-                                        .formatted(version, member, member.version()));
-            }
+    private void onCommit() {
+        if (cluster.ledger().store().version() > version) {
+            version = cluster.ledger().store().version();
+            cluster.world().count("upgrade: the cluster version rose");
+            cluster.members().stream()
+                    .filter(member -> member.version() < version)
+                    .forEach(this::onTooOld);
+        }
+    }
+
+    /// An old leader stops before the ledger sees the new version.
+    private void onStart(SimulatedMember member) {
+        cluster.world()
+                .whenDone(
+                        member.running().member().failure(),
+                        (cause, _) -> {
+                            if (SimulatedMember.isTooOld(cause)) {
+                                onTooOld(member);
+                            }
+                        });
+    }
+
+    /// No one waits for a member that was removed.
+    private void onTooOld(SimulatedMember member) {
+        if (history.latest().isMember(member.id())) {
+            cluster.world()
+                    .fail(
+                            getClass(),
+                            "the cluster version rose while %s is too old for it"
+                                    .formatted(member));
         }
     }
 }
