@@ -164,7 +164,11 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "server/service",
                                     "server/app",
                                     "client"),
-                            with("org.slf4j..", "io.grpc..", "com.google.protobuf..")),
+                            with(
+                                    "org.slf4j..",
+                                    "io.grpc..",
+                                    "com.google.protobuf..",
+                                    "org.bouncycastle.crypto..")),
                     module(
                             "server/embedded",
                             "io.balsa.embedded..",

@@ -3,9 +3,9 @@ package io.balsa.kv.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.kv.store.model.SessionLimits;
 
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,8 @@ class ClusterVersionTest {
     private static final int NEXT = KvStore.VERSION + 1;
 
     private final LoggedStore current = new LoggedStore();
-    private final LoggedStore upgraded = new LoggedStore(KvStore.supporting(NEXT, SessionLimits.DEFAULT));
+    private final LoggedStore upgraded =
+            new LoggedStore(KvStore.supporting(NEXT, SessionLimits.DEFAULT));
 
     private static void raise(LoggedStore store, int version) {
         store.apply(CommandFormat.encode(new RaiseVersion(version)));

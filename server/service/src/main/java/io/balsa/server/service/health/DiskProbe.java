@@ -13,12 +13,10 @@ import java.util.concurrent.CompletableFuture;
 
 /// Checks the data directory's disk by writing one byte durably.
 ///
-/// @throws DiskFullException if there is no space, which does not make a member unhealthy
+/// A full disk counts as healthy, because reads still work and a restart would not free space.
 ///
-///   A full disk counts as healthy, because reads still work and a restart would not free space.
-///
-///   It writes at most once per second and never concurrently; other callers get the latest result.
-///   A hung disk counts as failed.
+/// It writes at most once per second and never concurrently; other callers get the latest result. A
+/// hung disk counts as failed.
 public final class DiskProbe {
 
     private static final long FRESH_NANOS = SECONDS.toNanos(1);
@@ -35,6 +33,8 @@ public final class DiskProbe {
     @FunctionalInterface
     public interface Target {
         /// Writes one byte durably.
+        ///
+        /// @throws DiskFullException if there is no space
         void write() throws IOException;
     }
 
