@@ -46,11 +46,8 @@ public final class RenewedLease {
             SimulatedClient client,
             long ttlMillis,
             Consumer<RenewedLease> onGranted) {
-        Runnable retry =
-                () ->
-                        client.startAfter(
-                                context.drawNanos(RETRY_MILLIS),
-                                () -> grant(context, client, ttlMillis, onGranted));
+        Runnable again = () -> grant(context, client, ttlMillis, onGranted);
+        Runnable retry = () -> client.startAfter(context.drawNanos(RETRY_MILLIS), again);
         if (ttlMillis % 1_000 == 0) {
             var request = LeaseGrantRequest.newBuilder().setTTL(ttlMillis / 1_000).build();
             context.call(
@@ -75,9 +72,8 @@ public final class RenewedLease {
                         if (lease == null) {
                             retry.run();
                         } else {
-                            onGranted.accept(
-                                    new RenewedLease(
-                                            context, client, lease.getId(), lease.getTtlMillis()));
+                            var ttl = lease.getTtlMillis();
+                            onGranted.accept(new RenewedLease(context, client, lease.getId(), ttl));
                         }
                     });
         }
