@@ -8,6 +8,7 @@ import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.RaftOptions;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.MemoryLog;
 import io.balsa.raft.node.metrics.Observer;
 
@@ -19,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /// A group with leases and without threads. All members share a manual clock. The first one is the
@@ -37,7 +39,15 @@ public final class ManualClockGroup implements AutoCloseable {
     private final SortedMap<Integer, RaftNode<Integer>> nodes = new TreeMap<>();
     private final SortedMap<Integer, List<String>> words = new TreeMap<>();
 
+    private final IntFunction<LogStore> logs;
+
     public ManualClockGroup(int voters, int learner) {
+        this(voters, learner, _ -> new MemoryLog());
+    }
+
+    /// @param logs opens the log of a member
+    ManualClockGroup(int voters, int learner, IntFunction<LogStore> logs) {
+        this.logs = logs;
         for (var id = 1; id <= voters; id++) {
             start(id, id == 1 ? LocalGroup.voters(voters) : null);
         }
@@ -54,7 +64,7 @@ public final class ManualClockGroup implements AutoCloseable {
         var environment =
                 new RaftSetup.Environment(
                         runtime,
-                        new MemoryLog(),
+                        logs.apply(id),
                         network.of(MemberId.of(id)),
                         new SplittableRandom(id),
                         Observer.NONE);
@@ -95,6 +105,17 @@ public final class ManualClockGroup implements AutoCloseable {
         for (var member : members) {
             network.cut(MemberId.of(member));
         }
+    }
+
+    /// Needs logs that survive it.
+    void restart(int id) {
+        node(id).close();
+        start(id, null);
+        run();
+    }
+
+    void alter(InProcessTransport.Alteration alteration) {
+        network.alter(alteration);
     }
 
     void reconnect(int... members) {

@@ -15,6 +15,7 @@ import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.ApplyMonitor;
 import io.balsa.raft.node.apply.FutureCompleter;
 import io.balsa.raft.node.monitor.NodeMetrics;
@@ -89,6 +90,12 @@ final class EventLoop<R> {
     private final OperatorLog operatorLog;
     private EntryId addressesEntry = EntryId.NONE;
     private boolean hasLeft;
+
+    /// The first term that this member has led since it started. A forwarded request of an earlier
+    /// term may be a second copy of one that it executed before it restarted. A rejection would
+    /// tell the sender that the request had no effect, so it gets no response.
+    private long firstLedTerm = Long.MAX_VALUE;
+
     private long now;
 
     EventLoop(
@@ -321,6 +328,10 @@ final class EventLoop<R> {
                     log.stage(entries); // Only the leader's entries can be appended.
                 }
             }
+            case PeerMessage.Proposal proposal when proposal.term() < firstLedTerm -> {}
+            case PeerMessage.ChangeRequest request
+                    when request.term() < firstLedTerm
+                            && !(request.what() instanceof PeerMessage.GroupChange.CatchUp) -> {}
             case PeerMessage.Proposal proposal -> proposals.onForwarded(from, proposal, this::step);
             case PeerMessage.ProposalAccepted accepted -> proposals.onAccepted(accepted);
             case PeerMessage.ProposalRejected rejected -> proposals.onRejected(rejected);
@@ -336,11 +347,16 @@ final class EventLoop<R> {
 
     // ---- Effects of the core ----
 
+    private void beginTerm(EntryId blank) {
+        firstLedTerm = Math.min(firstLedTerm, blank.term());
+        log.stage(Entry.blank(blank));
+    }
+
     private void execute(Effect effect) {
         switch (effect) {
             case Effect.Accept(var proposal, var first) ->
                     log.stage(proposals.onAccept(proposal, first));
-            case Effect.Blank(var id) -> log.stage(Entry.blank(id));
+            case Effect.Blank(var id) -> beginTerm(id);
             case Effect.Configure(var id, var membership) ->
                     log.stage(
                             new Entry(
