@@ -29,6 +29,7 @@ public final class FaultInjector {
     private final World world;
     private final List<Runnable> repairs = new ArrayList<>();
     private final Partitions partitions;
+    private boolean hasDeposedALeader;
     private boolean hasEnded;
 
     public FaultInjector(SimulatedCluster cluster) {
@@ -78,6 +79,8 @@ public final class FaultInjector {
                                 .toList());
         repairs.add(repair);
         world.time().after(nanos, () -> end(repair));
+        hasDeposedALeader = true;
+        world.count("fault UNNOTICED_DEPOSAL");
         leader.narrate("is deposed without noticing it");
         var running = leader.running();
         running.process()
@@ -88,6 +91,11 @@ public final class FaultInjector {
                                     .membership()
                                     .transferLeadership(majority.getFirst());
                 });
+    }
+
+    /// Whether [#deposeLeaderUnnoticed] has struck.
+    public boolean hasDeposedALeader() {
+        return hasDeposedALeader;
     }
 
     private void end(Runnable repair) {

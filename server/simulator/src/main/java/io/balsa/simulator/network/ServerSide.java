@@ -126,13 +126,10 @@ final class ServerSide<Q, A> extends ServerCall<Q, A> {
         isClosed = true;
         var onTheWire = status.getCode().toStatus().withDescription(status.getDescription());
         connection.toClient(() -> client.onTrailers(onTheWire, trailers));
-        connection
-                .eventLoop()
-                .execute(() -> {
-                    if (connection.serverSides().remove(this)) {
-                        listener.onComplete();
-                    }
-                });
+        // Once the trailers are written, the call is complete, whatever happens to the connection.
+        if (!connection.isReset() && connection.serverSides().remove(this)) {
+            connection.eventLoop().execute(() -> listener.onComplete());
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.fault.FaultInjector;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
@@ -36,6 +37,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
     private static final int LATE_SAMPLES_MAX = 4;
 
     private final SimulatedCluster cluster;
+    private final FaultInjector faults;
     private final World world;
     private final Map<Long, Renewal> leases = new LinkedHashMap<>();
     private long term;
@@ -61,7 +63,8 @@ public final class NoLeaseOutlivesItsTtl implements Property {
     }
 
     /// Observes the leases of all workloads.
-    public NoLeaseOutlivesItsTtl(SimulatedCluster cluster) {
+    public NoLeaseOutlivesItsTtl(SimulatedCluster cluster, FaultInjector faults) {
+        this.faults = faults;
         this.cluster = cluster;
         this.world = cluster.world();
         cluster.ledger().listen(this::onCommit);
@@ -131,11 +134,11 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         }
         // As a double, because a TTL may be centuries.
         var ttl = (double) MILLISECONDS.toNanos(renewal.lease.ttlMillis());
-        var deadline = Math.max(appliedAt + ttl, leaderSince + ttl / 2);
+        var deadline = Math.max(appliedAt + ttl, stableSince + ttl / 2);
         if (renewal.committedAt + ttl < stableSince + 2 * SAMPLE_NANOS) {
             deadline = Math.max(deadline, stableSince + RETRY_NANOS);
         }
-        if (isTransferRequested) {
+        if (isTransferRequested || faults.hasDeposedALeader()) {
             deadline += RETRY_NANOS + MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MAX);
         }
         renewal.lateSamples = world.now() > deadline ? renewal.lateSamples + 1 : 0;

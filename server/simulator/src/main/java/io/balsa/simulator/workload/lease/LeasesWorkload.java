@@ -31,7 +31,7 @@ public final class LeasesWorkload implements Workload {
     public LeasesWorkload(WorkloadContext context) {
         this.context = context;
         context.checking(new NoLeaseExpiresEarly(context.cluster()));
-        context.checking(new NoLeaseOutlivesItsTtl(context.cluster()));
+        context.checking(new NoLeaseOutlivesItsTtl(context.cluster(), context.faults()));
         context.checking(new KeysVanishWithTheirLease(context.cluster()));
     }
 
