@@ -120,6 +120,7 @@ final class LoginInterceptor implements ClientInterceptor {
         public void onMessage(A message) {
             if (message instanceof WatchResponse response) {
                 if (wasEnabledSince(response.getCancelReason())) {
+                    forget();
                     @SuppressWarnings("unchecked") // A is WatchResponse.
                     var expired = (A) response.toBuilder().setCancelReason(LOGIN_EXPIRED).build();
                     super.onMessage(expired);
@@ -134,10 +135,11 @@ final class LoginInterceptor implements ClientInterceptor {
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-            if (status.getCode() == Status.Code.UNAUTHENTICATED) {
+            var isEnabled = wasEnabledSince(status.getDescription());
+            if (isEnabled || status.getCode() == Status.Code.UNAUTHENTICATED) {
                 forget();
             }
-            if (wasEnabledSince(status.getDescription()) || wasDisabledSince(status)) {
+            if (isEnabled || wasDisabledSince(status)) {
                 super.onClose(
                         Status.UNAUTHENTICATED.withDescription(LOGIN_EXPIRED), new Metadata());
             } else {
@@ -145,9 +147,10 @@ final class LoginInterceptor implements ClientInterceptor {
             }
         }
 
-        /// The auth service has the same error for an empty name in a request.
+        /// While authentication is disabled, a call with an invalid token is anonymous too. The
+        /// auth service has the same error for an empty name in a request.
         private boolean wasEnabledSince(@Nullable String error) {
-            return "".equals(credentials.sent)
+            return credentials.sent != null
                     && lacksToken(error)
                     && !AuthGrpc.SERVICE_NAME.equals(method.getServiceName());
         }

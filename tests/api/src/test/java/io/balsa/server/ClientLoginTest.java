@@ -9,6 +9,9 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.FailureReason;
+import io.balsa.client.KeyChanges;
+import io.balsa.client.KeyRange;
+import io.balsa.client.WatchQuery;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,24 @@ class ClientLoginTest {
         writer.process().control().resume();
 
         assertThat(members.await(put).origin().revision()).isEqualTo(2);
+    }
+
+    @Test
+    void aWatchWithAnObsoleteTokenContinuesWhenAuthenticationIsEnabledAgain() {
+        var watcher = members.client().javaClient(options).asyncKeys();
+        members.await(client.asyncUsers().enable());
+        members.await(watcher.get("a"));
+        members.await(client.asyncUsers().rotateTokenKey());
+        members.await(client.asyncUsers().disable());
+        var seen = new ArrayList<KeyChanges>();
+        var _ = watcher.watch(WatchQuery.of(KeyRange.of("a")), seen::add);
+        members.advance(Duration.ofSeconds(1));
+
+        members.await(client.asyncUsers().enable());
+        members.await(client.asyncKeys().put("a", "1"));
+        members.advance(Duration.ofSeconds(1));
+
+        assertThat(seen).anySatisfy(changes -> assertThat(changes.changes()).hasSize(1));
     }
 
     @Test
