@@ -95,8 +95,7 @@ public final class HealthChecksAreTruthful implements Property {
                                     if (requireNonNull(problem).isEmpty() && world.now() < end) {
                                         world.fail(
                                                 getClass(),
-                                                member
-                                                        + " is healthy, but cannot apply");
+                                                member + " is healthy, but cannot apply");
                                     }
                                 }));
     }
