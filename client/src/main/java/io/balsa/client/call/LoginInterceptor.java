@@ -33,6 +33,10 @@ final class LoginInterceptor implements ClientInterceptor {
     /// Members accept a token for five minutes.
     private static final long USED_NANOS_MAX = Duration.ofMinutes(4).toNanos();
 
+    /// All calls to a member wait for the same login, so it must end even if its request is lost.
+    /// It outlasts their attempts, because a member may queue a login for seconds.
+    private static final long TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
+
     private static final String LOGIN_EXPIRED = "etcdserver: " + EtcdFailure.INVALID_TOKEN;
 
     private final AuthenticateRequest request;
@@ -198,8 +202,9 @@ final class LoginInterceptor implements ClientInterceptor {
 
     private CompletableFuture<String> logIn(Channel member) {
         var token = new CompletableFuture<String>();
+        var options = CallOptions.DEFAULT.withDeadline(runtime.deadlineAfter(TIMEOUT_NANOS));
         ClientCalls.asyncUnaryCall(
-                member.newCall(AuthGrpc.getAuthenticateMethod(), CallOptions.DEFAULT),
+                member.newCall(AuthGrpc.getAuthenticateMethod(), options),
                 request,
                 new StreamObserver<AuthenticateResponse>() {
                     @Override

@@ -26,6 +26,10 @@ public final class Registration implements AutoCloseable {
     private final ServiceInstance instance;
     private final BooleanSupplier isHealthy;
 
+    /// The lease of the last put that failed; 0 if there is none, or once it is known to have
+    /// ended.
+    private volatile long abandonedLease;
+
     // The fields below are guarded by this.
     private @Nullable KeptLease lease;
     private boolean isClosed;
@@ -92,11 +96,26 @@ public final class Registration implements AutoCloseable {
         if (!isHealthy()) {
             revoke(takeLease());
         } else if (!isRegistered()) {
-            return recipes.leases()
-                    .keepAlive(recipes.ttl(), state -> {})
+            return endAbandonedLease()
+                    .thenCompose(ended -> recipes.leases().keepAlive(recipes.ttl(), state -> {}))
                     .thenCompose(this::register);
         }
         return CompletableFuture.completedFuture(null);
+    }
+
+    /// A put that failed may still arrive. If its lease were alive, it would take the key from the
+    /// next lease, and the instance would vanish when its own expires.
+    private CompletableFuture<Void> endAbandonedLease() {
+        if (abandonedLease == 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return recipes.leases()
+                .revoke(abandonedLease)
+                .exceptionallyCompose(thrown ->
+                        FailureCauses.isCall(thrown, FailureReason.NOT_FOUND)
+                                ? CompletableFuture.completedFuture(null)
+                                : CompletableFuture.failedFuture(thrown))
+                .thenRun(() -> abandonedLease = 0);
     }
 
     private CompletableFuture<Void> register(KeptLease fresh) {
@@ -105,6 +124,9 @@ public final class Registration implements AutoCloseable {
                 .put(key, value, fresh.id())
                 .thenAccept(Results::ignore)
                 .whenComplete((nothing, thrown) -> {
+                    if (thrown != null) {
+                        abandonedLease = fresh.id();
+                    }
                     if (thrown != null || !adopt(fresh)) {
                         revoke(fresh);
                     }
