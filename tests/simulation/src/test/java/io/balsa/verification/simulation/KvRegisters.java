@@ -101,8 +101,7 @@ final class KvRegisters implements RegisterStateMachine<KvResult> {
         var bytes = new byte[command.remaining()];
         command.duplicate().get(bytes);
         history.add(new Applied(id, bytes));
-        var result = store.apply(id, command).result();
-        return result;
+        return store.apply(id, command).result();
     }
 
     @Override

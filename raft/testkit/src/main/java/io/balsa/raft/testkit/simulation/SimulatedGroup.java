@@ -31,7 +31,6 @@ final class SimulatedGroup<R> {
     private final MemberSetup<R> memberSetup;
     private final SplittableRandom random;
     private final SimulatedNetwork network;
-    private final SimulatedService<R> service;
     private final List<SimulatedMember<R>> members = new ArrayList<>();
     private int lastNumber;
 
@@ -43,11 +42,9 @@ final class SimulatedGroup<R> {
             Environment environment,
             Scenario scenario,
             SystemUnderTest<R> systemUnderTest,
-            SimulatedService<R> service,
             SplittableRandom random) {
         this.environment = environment;
         this.memberSetup = new MemberSetup<>(scenario, systemUnderTest);
-        this.service = service;
         this.random = random;
         this.network =
                 new SimulatedNetwork(
@@ -158,10 +155,6 @@ final class SimulatedGroup<R> {
 
     SimulatedNetwork network() {
         return network;
-    }
-
-    SimulatedService<R> service() {
-        return service;
     }
 
     PropertyChecker checker() {

@@ -150,7 +150,6 @@ final class SimulatedMember<R> {
             return;
         }
         incarnation = new Incarnation<>(process, node, registers);
-        group.service().onStarted(new SimulatedService.Member<>(id, process, node, registers));
         var _ = node.termination().whenComplete((_, reason) -> onTerminated(process, reason));
     }
 

@@ -54,7 +54,6 @@ public final class Simulation<R> {
     private final Coverage coverage = new Coverage();
     private final History<Action, Result> history = new History<>();
     private final DurabilityOfAcknowledgedWrites durability;
-    private final SimulatedService<R> service;
     private final SimulatedGroup<R> group;
     private final FaultInjector faultInjector;
     private final SimulatedOperator<R> operator;
@@ -72,10 +71,7 @@ public final class Simulation<R> {
         var localReads = new LocalReadsAreMonotonic(groupLogs);
         var checker = checker(groupLogs, reads, localReads);
         var environment = new SimulatedGroup.Environment(time, trace, coverage, checker);
-        service = systemUnderTest.services().create(world(checker));
-        group =
-                new SimulatedGroup<>(
-                        environment, scenario, systemUnderTest, service, random.split());
+        group = new SimulatedGroup<>(environment, scenario, systemUnderTest, random.split());
         faultInjector = new FaultInjector(scenario, group, time, random.split());
         operator = new SimulatedOperator<>(scenario, group, time, random.split());
         this.random = random;
@@ -83,18 +79,6 @@ public final class Simulation<R> {
         for (var number = 1; number <= scenario.clients(); number++) {
             clients.add(new SimulatedClient<>(number, group, shared, scenario, random.split()));
         }
-    }
-
-    /// The service has its own random numbers, so the rest of a run is the same without it.
-    private SimulatedService.World world(PropertyChecker checker) {
-        var hasBadClocks = scenario.faults().containsKey(Fault.BAD_CLOCK);
-        return new SimulatedService.World(
-                time,
-                new SplittableRandom(~seed),
-                hasBadClocks ? Double.POSITIVE_INFINITY : scenario.clockDrift(),
-                scenario.timing().electionMaxNanos(),
-                coverage,
-                checker::fail);
     }
 
     private PropertyChecker checker(
@@ -175,13 +159,11 @@ public final class Simulation<R> {
         trace.note(0, () -> "the faults stop");
         clients.forEach(SimulatedClient::end);
         operator.end();
-        service.end();
         faultInjector.end();
         var livenessCheck = new LivenessCheck<>(group, time, scenario);
         livenessCheck.run(clients.getFirst());
         livenessCheck.runWithFaultyDisks(clients.getFirst(), random);
         durability.checkEveryoneHasAll();
-        service.check();
         checkLinearizability();
         if (livenessCheck.recoverCorruptLogs()) {
             durability.checkEveryoneHasAll();

@@ -12,13 +12,9 @@ import java.util.function.Supplier;
 ///
 /// @param stores opens the log on a member's disk at each start
 /// @param machines creates an empty state machine at each start
-/// @param services creates what runs on top of the members
 /// @param corruptsFiles see [#withFileCorruption]
 public record SystemUnderTest<R>(
-        Stores stores,
-        Supplier<RegisterStateMachine<R>> machines,
-        SimulatedService.Factory<R> services,
-        boolean corruptsFiles) {
+        Stores stores, Supplier<RegisterStateMachine<R>> machines, boolean corruptsFiles) {
     /// Opens the stores on a disk, or creates them.
     @FunctionalInterface
     public interface Stores {
@@ -28,31 +24,16 @@ public record SystemUnderTest<R>(
 
     static final int SEGMENT_BYTES = 4_096;
 
-    /// Without random corruption.
-    public SystemUnderTest(
-            Stores stores,
-            Supplier<RegisterStateMachine<R>> machines,
-            SimulatedService.Factory<R> services) {
-        this(stores, machines, services, false);
-    }
-
     /// Balsa with its segmented log. The segments are so small that they are often full.
     public static <R> SystemUnderTest<R> of(Supplier<RegisterStateMachine<R>> machines) {
         return new SystemUnderTest<>(
-                disk -> SegmentedLog.open(disk, SEGMENT_BYTES),
-                machines,
-                _ -> SimulatedService.none());
-    }
-
-    /// The same with a service on top of the members.
-    public SystemUnderTest<R> with(SimulatedService.Factory<R> services) {
-        return new SystemUnderTest<>(stores, machines, services, corruptsFiles);
+                disk -> SegmentedLog.open(disk, SEGMENT_BYTES), machines, false);
     }
 
     /// The same on disks with bit rot and with lost and misdirected writes, in addition to all
     /// other faults. Only for the segmented log of [#of].
     public SystemUnderTest<R> withFileCorruption() {
-        return new SystemUnderTest<>(stores, machines, services, true);
+        return new SystemUnderTest<>(stores, machines, true);
     }
 
     /// Balsa with a map of registers as the state machine.
