@@ -11,7 +11,6 @@ import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.RevisionChanges;
-import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.Entry;
@@ -32,7 +31,7 @@ public final class Ledger {
     private final World world;
     private final List<RevisionChanges> revisions = new ArrayList<>();
     private final List<Consumer<Commit>> listeners = new ArrayList<>();
-    private KvStore store = KvStore.supporting(SimulatedMember.NEXT_VERSION, SessionLimits.DEFAULT);
+    private KvStore store = KvStore.supporting(SimulatedMember.NEXT_VERSION);
     private long lastIndex;
 
     /// An applied command.
@@ -102,6 +101,13 @@ public final class Ledger {
     /// The latest state. Do not change it.
     public KvStore store() {
         return store;
+    }
+
+    /// Whether a lease exists and has not ended. One that has ended stays in the store until its
+    /// last key is deleted.
+    public boolean isAlive(long lease) {
+        var stored = store.lease(lease);
+        return stored != null && !stored.isRevoked();
     }
 
     /// The index of the last command.

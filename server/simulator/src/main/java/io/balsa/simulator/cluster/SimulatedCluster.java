@@ -38,6 +38,7 @@ public final class SimulatedCluster {
     private @Nullable MembershipHistory memberships;
     private @Nullable String adminToken;
     private SessionLimits sessionLimits = SessionLimits.DEFAULT;
+    private int revokeKeysMax = KvStore.REVOKE_KEYS_MAX;
     private int clientCount;
     private int versionOfNewMachines = KvStore.VERSION;
 
@@ -173,11 +174,18 @@ public final class SimulatedCluster {
     /// Changes how many sessions the store keeps. No member may have started yet.
     public void limitSessions(SessionLimits limits) {
         sessionLimits = limits;
-        ledger.use(KvStore.supporting(SimulatedMember.NEXT_VERSION, limits));
+        ledger.use(newStore(SimulatedMember.NEXT_VERSION));
     }
 
-    SessionLimits sessionLimits() {
-        return sessionLimits;
+    /// Changes how many keys of ended leases one command deletes. No member may have started yet.
+    public void limitRevocations(int keysMax) {
+        revokeKeysMax = keysMax;
+        ledger.use(newStore(SimulatedMember.NEXT_VERSION));
+    }
+
+    /// An empty store with the limits of this cluster.
+    KvStore newStore(int version) {
+        return KvStore.supporting(version, sessionLimits, revokeKeysMax);
     }
 
     /// Configures an admin token for the members that start from now on.

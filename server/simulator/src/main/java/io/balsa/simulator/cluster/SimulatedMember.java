@@ -160,7 +160,7 @@ public final class SimulatedMember {
     private void run(SimulatedProcess process, MemberStores stores) {
         var meters = metrics.get();
         runningVersion = installedVersion;
-        var replica = KvStore.supporting(runningVersion, cluster.sessionLimits());
+        var replica = cluster.newStore(runningVersion);
         var raft =
                 new RaftSetup.Environment(
                         process.control(),

@@ -164,8 +164,13 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     /// For tests of upgrades: a store that claims to support cluster versions up to `version`.
-    public static KvStore supporting(int version, SessionLimits sessionLimits) {
-        return new KvStore(sessionLimits, REVOKE_KEYS_MAX, new MemoryStore(), version);
+    public static KvStore supporting(int version) {
+        return supporting(version, SessionLimits.DEFAULT, REVOKE_KEYS_MAX);
+    }
+
+    /// The same with other limits.
+    public static KvStore supporting(int version, SessionLimits sessionLimits, int revokeKeysMax) {
+        return new KvStore(sessionLimits, revokeKeysMax, new MemoryStore(), version);
     }
 
     private KvStore(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.kv.store.model.SessionLimits;
 
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +17,7 @@ class ClusterVersionTest {
     private static final int NEXT = KvStore.VERSION + 1;
 
     private final LoggedStore current = new LoggedStore();
-    private final LoggedStore upgraded =
-            new LoggedStore(KvStore.supporting(NEXT, SessionLimits.DEFAULT));
+    private final LoggedStore upgraded = new LoggedStore(KvStore.supporting(NEXT));
 
     private static void raise(LoggedStore store, int version) {
         store.apply(CommandFormat.encode(new RaiseVersion(version)));
@@ -55,7 +53,7 @@ class ClusterVersionTest {
     void theVersionIsPartOfTheSnapshotAndTheDigest() throws IOException {
         raise(upgraded, NEXT);
 
-        var restored = KvStore.supporting(NEXT, SessionLimits.DEFAULT);
+        var restored = KvStore.supporting(NEXT);
         restored.restore(snapshot(upgraded));
 
         assertThat(restored.version()).isEqualTo(NEXT);

@@ -42,6 +42,16 @@ class LeaseBugsTest {
                 KeysVanishWithTheirLease.class);
     }
 
+    @Test
+    void findsALeaseThatEndsBeforeItsLastKey() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "a lease with too many keys is removed in the first step",
+                        "LeaseCommands",
+                        new Change("leases.nextKey(lease.id(), Bytes.EMPTY) == null", "true")),
+                KeysVanishWithTheirLease.class);
+    }
+
     private static PlantedBug inStore(String name, String type, Change change) {
         var file = "server/store/src/main/java/io/balsa/kv/store/lease/" + type + ".java";
         return PlantedBug.inFile(name, file, change);

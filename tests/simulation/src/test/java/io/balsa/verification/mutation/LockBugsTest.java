@@ -58,6 +58,16 @@ class LockBugsTest {
     }
 
     @Test
+    void findsWaitersThatLoseTheirPlaceInAnOverload() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a waiter leaves the queue if its member is too busy to read it",
+                        "lock/Locks",
+                        new Change("known.category() == FailureCategory.OVERLOADED", "false")),
+                WaitersKeepTheirPlace.class);
+    }
+
+    @Test
     void findsATokenThatARetryRaises() throws Exception {
         ServerBugs.assertFound(
                 PlantedBug.inService(

@@ -16,6 +16,7 @@ final class RequiredSituations {
             leases: a renewal overtakes an expiry
             leases: due under a new leader
             leases: a key vanishes
+            leases: a key is left for the next step
             locks: granted after waiting
             locks: a waiter gives up
             locks: a waiter sends a second request

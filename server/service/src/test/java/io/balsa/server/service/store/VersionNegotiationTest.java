@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.RaiseVersion;
@@ -26,7 +25,7 @@ class VersionNegotiationTest {
     private static final MemberId TWO = new MemberId(2);
     private static final MemberId THREE = new MemberId(3);
 
-    private final KvStore store = KvStore.supporting(NEXT, SessionLimits.DEFAULT);
+    private final KvStore store = KvStore.supporting(NEXT);
     private final Map<MemberId, OptionalInt> announced = new HashMap<>();
     private final ClusterVersion version =
             new ClusterVersion(

@@ -11,8 +11,9 @@ import io.balsa.simulator.world.World;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The command that ends a lease deletes all keys that are attached to it, and no others. A key is
-/// attached to the lease of its last put.
+/// The end of a lease deletes all keys that are attached to it, and no others. If that takes
+/// several commands, the lease stays in the store until the last one. A key is attached to the
+/// lease of its last put.
 public final class KeysVanishWithTheirLease implements Property {
     private final World world;
     private final Ledger ledger;
@@ -36,7 +37,7 @@ public final class KeysVanishWithTheirLease implements Property {
             }
             if (endsLeases) {
                 world.count("leases: a key vanishes");
-                if (before == null || ledger.store().lease(before) != null) {
+                if (before == null || ledger.isAlive(before)) {
                     world.fail(
                             getClass(),
                             change.key() + " has vanished with a lease that is not its own");
@@ -46,6 +47,8 @@ public final class KeysVanishWithTheirLease implements Property {
         attached.forEach((key, lease) -> {
             if (ledger.store().lease(lease) == null) {
                 world.fail(getClass(), "%s has survived its lease %x".formatted(key, lease));
+            } else if (endsLeases && !ledger.isAlive(lease)) {
+                world.count("leases: a key is left for the next step");
             }
         });
     }

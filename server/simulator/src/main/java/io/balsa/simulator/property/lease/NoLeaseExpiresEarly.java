@@ -76,7 +76,7 @@ public final class NoLeaseExpiresEarly implements Property {
 
     private void onCheckpoint(long id) {
         var lease = leases.get(id);
-        if (cluster.ledger().store().lease(id) != null) {
+        if (cluster.ledger().isAlive(id)) {
             world.count("leases: a renewal overtakes an expiry");
         } else if (lease != null && lease.expiredAt == Long.MAX_VALUE) {
             world.count("leases: expired");

@@ -96,7 +96,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
 
     private void sample() {
         world.time().after(SAMPLE_NANOS, this::sample);
-        leases.keySet().removeIf(id -> cluster.ledger().store().lease(id) == null);
+        leases.keySet().removeIf(id -> !cluster.ledger().isAlive(id));
         cluster.members().stream().filter(SimulatedMember::isUp).forEach(this::recordApplied);
         var leader = cluster.leader();
         if (leader != null && leader.state().term() != term) {

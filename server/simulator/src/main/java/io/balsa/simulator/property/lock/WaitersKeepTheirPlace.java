@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 
 /// While its lease is alive, a client leaves the queue only if it releases the lock, or if one of
 /// its requests is cancelled, disconnected or fails. A member that shuts down is no such failure:
-/// its waiters keep their places, and can retry on another member.
+/// its waiters keep their places, and can retry on another member. Nor is a member that has too
+/// many pending reads.
 ///
 /// Each release and each request accounts for at most one deletion of the client's key. A request
 /// stops doing so when it ends in a way that must not cost the place.
@@ -31,10 +32,11 @@ public final class WaitersKeepTheirPlace implements Property, LockHistory.Listen
             var isShutdown = "etcdserver: server stopped".equals(status.getDescription());
             var isConsequence = "mutex: session is expired".equals(status.getDescription());
             var isUnsent = status.getCause() instanceof ConnectException;
+            var isOverload = "etcdserver: too many requests".equals(status.getDescription());
             if (isShutdown) {
                 world.count("locks: a waiter's member shuts down");
             }
-            if (status.isOk() || isShutdown || isConsequence || isUnsent) {
+            if (status.isOk() || isShutdown || isConsequence || isUnsent || isOverload) {
                 allow(lease, -1);
             }
         };

@@ -33,6 +33,9 @@ public final class LeasesWorkload implements Workload {
         context.checking(new NoLeaseExpiresEarly(context.cluster()));
         context.checking(new NoLeaseOutlivesItsTtl(context.cluster(), context.faults()));
         context.checking(new KeysVanishWithTheirLease(context.cluster()));
+        if (context.oneIn(3)) {
+            context.cluster().limitRevocations(1); // So leases end in several steps.
+        }
     }
 
     @Override

@@ -26,6 +26,11 @@ public final class LocksWorkload implements Workload {
     public LocksWorkload(WorkloadContext context) {
         this.context = context;
         this.contenders = new Contenders<>(context, new Api(), NAME, "contender");
+        if (context.oneIn(4)) {
+            // Members then reject reads of waiters. With 1 they would never serve a request that
+            // starts one read while it completes another.
+            context.settings().overrides().put("limits.reads_max", "2");
+        }
     }
 
     private final class Api implements LockApi<LockResponse> {
