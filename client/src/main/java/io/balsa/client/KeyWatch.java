@@ -182,6 +182,10 @@ public final class KeyWatch implements AutoCloseable {
         private final Endpoint endpoint;
         private volatile boolean hasResponded;
 
+        /// The member has cancelled the watch. What follows on the stream, such as its progress, is
+        /// not about the watch.
+        private boolean isCancelled;
+
         Responses(Endpoint endpoint) {
             this.endpoint = endpoint;
         }
@@ -189,9 +193,10 @@ public final class KeyWatch implements AutoCloseable {
         @Override
         public void onNext(WatchResponse response) {
             hasResponded = true;
-            if (end.isDone()) {
+            if (end.isDone() || isCancelled) {
                 return;
             }
+            isCancelled = response.getCanceled();
             if (response.getCreated() && response.getCancelReason().startsWith("balsa: ")) {
                 cancel(response.getCancelReason()); // The member is at capacity, so onError tries
                 // the next one.
