@@ -64,6 +64,17 @@ public final class GrpcFailures {
                 .at(endpoint);
     }
 
+    /// The trailers of the same failure with another message. They still say whether the request
+    /// may have been applied.
+    static Metadata withMessage(Metadata trailers, String message) {
+        var changed = new Metadata();
+        var detail = trailers.get(DETAIL);
+        if (detail != null) {
+            changed.put(DETAIL, detail.toBuilder().setMessage(message).build());
+        }
+        return changed;
+    }
+
     /// Whether this error message means that the client's token is no longer valid.
     public static boolean isLoginExpired(String message) {
         return message.endsWith(EtcdFailure.INVALID_TOKEN)

@@ -145,7 +145,8 @@ final class LoginInterceptor implements ClientInterceptor {
             }
             if (isEnabled || wasDisabledSince(status)) {
                 super.onClose(
-                        Status.UNAUTHENTICATED.withDescription(LOGIN_EXPIRED), new Metadata());
+                        Status.UNAUTHENTICATED.withDescription(LOGIN_EXPIRED),
+                        GrpcFailures.withMessage(trailers, LOGIN_EXPIRED));
             } else {
                 super.onClose(status, trailers);
             }

@@ -11,6 +11,8 @@ import java.util.random.RandomGenerator;
 
 /// The clock, the threads and the log of this process.
 public final class ProcessRuntime implements ClientRuntime {
+    private final SecureRandom random = new SecureRandom();
+
     @Override
     public long nanoTime() {
         return System.nanoTime();
@@ -28,7 +30,7 @@ public final class ProcessRuntime implements ClientRuntime {
 
     @Override
     public RandomGenerator random() {
-        return new SecureRandom();
+        return random;
     }
 
     /// A blocked log must not delay lease renewals. The logger is looked up lazily, so a client

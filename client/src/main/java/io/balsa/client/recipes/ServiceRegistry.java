@@ -69,8 +69,9 @@ public final class ServiceRegistry {
                     "a service name must not contain a slash: " + service);
         }
         checkLength(metadata);
-        var random = recipes.runtime().random();
-        var id = new UUID(random.nextLong(), random.nextLong());
+        var bytes = new byte[2 * Long.BYTES];
+        recipes.runtime().random().nextBytes(bytes);
+        var id = UUID.nameUUIDFromBytes(bytes);
         var instance = new ServiceInstance(service, id.toString(), address, metadata);
         return Registration.begin(recipes, prefix(service) + instance.id(), instance, isHealthy);
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
+import io.balsa.wire.v1.ErrorDetail;
+import io.grpc.Metadata;
 import io.grpc.Status;
 
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,21 @@ class GrpcFailuresTest {
         assertThat(failure.reason()).isEqualTo(FailureReason.UNREACHABLE);
         assertThat(failure.mayHaveBeenApplied()).isTrue();
         assertThat(GrpcFailures.of(closed, MEMBER, false).mayHaveBeenApplied()).isFalse();
+    }
+
+    @Test
+    void aWriteThatIsReportedAsAnExpiredLoginMayStillHaveBeenApplied() {
+        var trailers = new Metadata();
+        trailers.put(
+                Metadata.Key.of("balsa-error-bin", Metadata.BINARY_BYTE_MARSHALLER),
+                ErrorDetail.newBuilder().setMayHaveHappened(true).build().toByteArray());
+        var expired = GrpcFailures.withMessage(trailers, EtcdFailure.INVALID_TOKEN);
+
+        var failure =
+                GrpcFailures.of(Status.UNAUTHENTICATED.asRuntimeException(expired), MEMBER, true);
+
+        assertThat(failure.reason()).isEqualTo(FailureReason.LOGIN_EXPIRED);
+        assertThat(failure.mayHaveBeenApplied()).isTrue();
     }
 
     @Test
