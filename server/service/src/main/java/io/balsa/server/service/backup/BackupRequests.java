@@ -12,6 +12,7 @@ import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
 
@@ -81,11 +82,12 @@ public final class BackupRequests {
     }
 
     /// Without a quorum, falls back to this member's local state. The pipeline has ensured that the
-    /// member is not still catching up.
+    /// member is not still catching up. A removed member does not: its cluster has moved on.
     private CompletableFuture<StoreContent> content(Call call) {
         return content(call, Consistency.LINEARIZABLE)
                 .exceptionallyCompose(failure ->
                         RequestFailure.problem(failure) == null
+                                        && !NotAMember.isRemoved(source.store().state())
                                 ? content(call, Consistency.LOCAL)
                                 : failedFuture(failure));
     }

@@ -12,6 +12,7 @@ import io.balsa.wire.etcd.AlarmMember;
 import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
 import io.balsa.wire.etcd.AlarmType;
+import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.DowngradeRequest;
@@ -25,9 +26,11 @@ import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc.MaintenanceBlockingStub;
+import io.balsa.wire.etcd.MemberRemoveRequest;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RequestOp;
+import io.balsa.wire.etcd.SnapshotRequest;
 import io.balsa.wire.etcd.StatusRequest;
 import io.balsa.wire.etcd.StatusResponse;
 import io.balsa.wire.etcd.TxnRequest;
@@ -281,5 +284,25 @@ class EtcdMaintenanceTest {
         assertThatThrownBy(() ->
                         maintenance.downgrade(request.setAction(DowngradeAction.CANCEL).build()))
                 .hasMessage("FAILED_PRECONDITION: etcdserver: no inflight downgrade job");
+    }
+
+    @Test
+    void aRemovedMemberSendsNoBackupOfItsObsoleteState() {
+        var removed = members.followers(members.three()).getFirst();
+        var leader = members.leader(members.cluster().members());
+        var _ =
+                MaintenanceGrpc.newBlockingStub(members.channel(removed))
+                        .status(StatusRequest.getDefaultInstance());
+        var _ =
+                ClusterGrpc.newBlockingStub(members.channel(leader))
+                        .memberRemove(
+                                MemberRemoveRequest.newBuilder()
+                                        .setID(removed.id().value())
+                                        .build());
+        members.advance(Duration.ofSeconds(1));
+        var maintenance = MaintenanceGrpc.newBlockingStub(members.channel(removed));
+
+        assertThatThrownBy(() -> maintenance.snapshot(SnapshotRequest.getDefaultInstance()).next())
+                .hasMessageStartingWith("UNAVAILABLE");
     }
 }
