@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RequestValidation;
+import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.Consistency;
@@ -89,19 +90,26 @@ public final class Member implements AutoCloseable {
     private final ApplyProbe applyProbe;
     private final @Nullable ScheduledBackups backups;
 
-    private Member(
-            RaftSetup<LazyResult> raft,
+    /// The Raft node that the services are built on.
+    private record Core(
+            RaftSetup<LazyResult> setup,
+            RaftNode<LazyResult> node,
             KvStore replica,
+            LeaseClock leaseClock) {}
+
+    private Member(
+            Core core,
             WatchEvent.EventEncoder events,
             MemberSettings settings,
             MemberEnvironment environment) {
+        var raft = core.setup;
+        var replica = core.replica;
         var runtime = environment.runtime();
         var electionNanos = raft.timing().electionMinNanos();
         this.settings = settings;
         this.environment = environment;
         this.scheduler = runtime.scheduler();
-        var leaseClock = replica.newLeaseClock(() -> NANOSECONDS.toMillis(scheduler.nanoTime()));
-        this.node = RaftNode.start(raft);
+        this.node = core.node;
         this.deadlines = new RequestDeadlines(scheduler, BASE_TIMEOUT_NANOS + 2 * electionNanos);
         this.store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, replica));
         var validation = new RequestValidation(settings.requests());
@@ -116,7 +124,7 @@ public final class Member implements AutoCloseable {
         this.watches = WatchHub.start(replica.changes(), events, settings.watches(), runtime);
         this.removal = node.watchGroup(this::closeWatchesIfRemoved);
         var leaseLimits = Leases.Limits.of(electionNanos, settings.leasesMax());
-        this.leases = Leases.start(requests, leaseClock, leaseLimits, runtime);
+        this.leases = Leases.start(requests, core.leaseClock, leaseLimits, runtime);
         this.locks = Locks.start(requests, watches, leases, scheduler);
         this.readiness = new Readiness(store, runtime);
         this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
@@ -138,10 +146,23 @@ public final class Member implements AutoCloseable {
             WatchEvent.EventEncoder events,
             MemberSettings settings,
             MemberEnvironment environment) {
-        var member = new Member(raft, replica, events, settings, environment);
-        AutomaticCompaction.start(member.store, settings.history(), member.scheduler);
-        StoreQuota.start(member.store, settings.quotaBytes(), member.scheduler);
-        return member;
+        var clock = environment.runtime().scheduler();
+        var leaseClock = replica.newLeaseClock(() -> NANOSECONDS.toMillis(clock.nanoTime()));
+        var node = RaftNode.start(raft);
+        try {
+            var member =
+                    new Member(
+                            new Core(raft, node, replica, leaseClock),
+                            events,
+                            settings,
+                            environment);
+            AutomaticCompaction.start(member.store, settings.history(), clock);
+            StoreQuota.start(member.store, settings.quotaBytes(), clock);
+            return member;
+        } catch (RuntimeException | Error failure) {
+            node.close();
+            throw failure;
+        }
     }
 
     private ReplicatedStore.Options storeOptions(RaftSetup<LazyResult> raft, KvStore replica) {
