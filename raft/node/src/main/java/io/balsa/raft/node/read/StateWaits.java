@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
@@ -48,8 +49,12 @@ public final class StateWaits {
             }
             var late =
                     new RaftException.TimedOut(
-                            "timed out after %,.3f s waiting for %s; the last state was %s"
-                                    .formatted(timeoutNanos / 1e9, what, state));
+                            String.format(
+                                    Locale.ROOT,
+                                    "timed out after %,.3f s waiting for %s; the last state was %s",
+                                    timeoutNanos / 1e9,
+                                    what,
+                                    state));
             replies.complete(() -> fail(late));
             return true;
         }
