@@ -85,7 +85,7 @@ public final class Simulation {
                     simulation.narrateCallsAndLeaders();
                 }
                 simulation.runAllPhases();
-            } catch (RuntimeException | AssertionError failure) {
+            } catch (RuntimeException | Error failure) {
                 world.fail(failure);
             }
             world.coverage().add("simulated milliseconds", NANOSECONDS.toMillis(world.now()));

@@ -141,7 +141,9 @@ public final class SimulateCommand implements Callable<Integer> {
         if (cause != null) {
             cause.printStackTrace(out);
         }
-        out.printf("%nTo reproduce it: balsa simulate --seed %d [--story]%n", failed);
+        out.printf(
+                "%nTo reproduce it: balsa simulate --seed %d; add --story for the whole run.%n",
+                failed);
         out.flush();
     }
 }

@@ -19,7 +19,7 @@ record Summary(long firstSeed, long passed, Coverage coverage, Duration elapsed)
         var faults = section(coverage, FAULT).values().stream().mapToLong(Long::longValue).sum();
         return String.format(
                 Locale.ROOT,
-                "%,d seeds passed, %,d faults, %,d calls, %,d s of virtual time in %,d s",
+                "seeds passed: %,d; faults: %,d; calls: %,d; %,d s of virtual time in %,d s",
                 passed,
                 faults,
                 coverage.of("calls"),
@@ -33,7 +33,7 @@ record Summary(long firstSeed, long passed, Coverage coverage, Duration elapsed)
                 table("fault", "injected", FAULT),
                 table("workload", "seeds", "workload "),
                 table("property", "seeds checked", "property "),
-                "From seed %d: %s.\n".formatted(firstSeed, progress(passed, coverage, elapsed)));
+                "First seed: %d; %s.\n".formatted(firstSeed, progress(passed, coverage, elapsed)));
     }
 
     private String table(String name, String unit, String prefix) {

@@ -16,7 +16,7 @@ class SimulateCommandTest {
 
         assertThat(outcome.exitCode()).isZero();
         assertThat(outcome.out())
-                .contains("FAULT", "WORKLOAD", "From seed 1: 3 seeds passed")
+                .contains("FAULT", "WORKLOAD", "First seed: 1; seeds passed: 3;")
                 .containsPattern("BudgetsReturnToZero +3\n");
     }
 

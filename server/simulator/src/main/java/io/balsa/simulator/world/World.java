@@ -1,5 +1,7 @@
 package io.balsa.simulator.world;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.simulation.Coverage;
 import io.balsa.raft.testkit.world.SimulatedTime;
@@ -17,10 +19,16 @@ import java.util.function.Supplier;
 ///
 /// Everything in a world runs on one logical thread, in an order that depends only on the seed.
 public final class World implements AutoCloseable {
+    /// Far more than any run needs. Beyond it, tasks keep scheduling each other without time
+    /// passing.
+    private static final int EVENTS_PER_SECOND_MAX = 5_000_000;
+
     private final SimulatedTime time = new SimulatedTime();
     private final Coverage coverage = new Coverage();
     private final Coroutines coroutines = new Coroutines(this::fail);
     private final Trace story;
+    private long second;
+    private int eventsInSecond;
     private Runnable afterEachEvent = () -> {};
     private @Nullable Violation violation;
 
@@ -118,9 +126,19 @@ public final class World implements AutoCloseable {
                 time.runUntil(deadline);
                 return condition.getAsBoolean();
             }
+            countEvent();
             afterEachEvent.run();
         }
         throw violation;
+    }
+
+    private void countEvent() {
+        var now = NANOSECONDS.toSeconds(time.now());
+        eventsInSecond = now == second ? eventsInSecond + 1 : 1;
+        second = now;
+        if (eventsInSecond > EVENTS_PER_SECOND_MAX) {
+            fail(new Violation("NoLivelock", "tasks keep running, but time hardly passes"));
+        }
     }
 
     /// The first violation; null if there was none.
