@@ -14,10 +14,11 @@ import io.balsa.server.service.member.MemberSettings;
 
 /// Starts a [Member] as its configuration says, on real or simulated hardware.
 public record MemberStarter(ServerConfig config) {
+    /// Starts the member, without its ports.
+    ///
     /// @param replica an empty store
     /// @throws java.io.UncheckedIOException if the log or the snapshot cannot be used
     public Member start(KvStore replica, RaftSetup.Environment raft, MemberEnvironment services) {
-
         return Member.start(
                 raftSetup(replica, raft), replica, WatchResponses::encode, settings(), services);
     }

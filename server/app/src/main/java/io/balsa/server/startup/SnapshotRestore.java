@@ -218,11 +218,10 @@ public final class SnapshotRestore {
         public List<Lease> leases() throws IOException {
             return content.leases().stream()
                     .map(lease ->
-                            new Lease(
-                                    lease.id(),
-                                    lease.ttlMillis(),
-                                    Math.max(lease.remainingMillis(), leaseGraceMillis),
-                                    lease.renewals()))
+                            lease.isRevoked()
+                                    ? lease
+                                    : lease.withRemaining(
+                                            Math.max(lease.remainingMillis(), leaseGraceMillis)))
                     .toList();
         }
 

@@ -213,7 +213,8 @@ public final class SnapshotFile implements StoreContent, Closeable {
         return UserRows.read(database);
     }
 
-    /// A lease restarts with its full TTL, because it could not be renewed in the meantime.
+    /// A lease restarts with its full TTL, because it could not be renewed in the meantime. One
+    /// with a TTL of 0 stays revoked.
     private static Lease lease(byte[] value) throws IOException {
         var in = CodedInputStream.newInstance(value);
         var id = 0L;
@@ -230,7 +231,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
         }
         checkRange("the TTL of a lease", seconds, 0, TTL_SECONDS_MAX);
         var ttlMillis = SECONDS.toMillis(Math.max(1, seconds));
-        return new Lease(id, ttlMillis, ttlMillis, 1);
+        return new Lease(id, ttlMillis, SECONDS.toMillis(seconds), 1);
     }
 
     /// Only the latest version of each key, because etcd may have been stopped in the middle of a

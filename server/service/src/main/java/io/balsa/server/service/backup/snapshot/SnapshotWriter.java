@@ -112,9 +112,9 @@ public final class SnapshotWriter implements Closeable {
         }
     }
 
-    /// etcd's lease TTLs are in seconds.
+    /// etcd's lease TTLs are in seconds. A revoked lease that still has keys has a TTL of 0.
     private static byte[] encoded(Lease lease) throws IOException {
-        var seconds = (lease.ttlMillis() + SECONDS.toMillis(1) - 1) / SECONDS.toMillis(1);
+        var seconds = lease.isRevoked() ? 0 : Math.ceilDiv(lease.ttlMillis(), SECONDS.toMillis(1));
         var bytes =
                 new byte
                         [CodedOutputStream.computeInt64Size(1, lease.id())

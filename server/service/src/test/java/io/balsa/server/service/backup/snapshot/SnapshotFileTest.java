@@ -86,6 +86,23 @@ class SnapshotFileTest {
     }
 
     @Test
+    void keepsALeaseRevokedWhoseKeysAreStillBeingDeleted() throws Exception {
+        apply(new GrantLease(LEASE, 60_000));
+        for (var key = 0; key <= KvStore.REVOKE_KEYS_MAX; key++) {
+            apply(CommandFormat.encode(new Put(key(key), Bytes.EMPTY, LEASE, false)));
+        }
+        apply(new Command.RevokeLease(LEASE));
+        var restored = new KvStore();
+
+        try (var snapshot = open(save())) {
+            restored.restore(snapshot);
+        }
+
+        assertThat(restored.content().leases()).singleElement().matches(Lease::isRevoked);
+        assertThat(restored.leaseKeys(LEASE, Bytes.EMPTY, 100)).hasSize(1);
+    }
+
+    @Test
     void isIdenticalWhenSortedOnDisk() throws Exception {
         write(300);
         for (var i = 0; i < KEYS; i++) {
