@@ -3,9 +3,12 @@ package io.balsa.server.service.lease;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.command.Command.CheckpointLeases;
+import io.balsa.kv.store.command.Command.Remaining;
 import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
+
+import java.util.List;
 
 /// On the leader, proposes the lease checkpoints that are due, which revokes expired leases.
 final class LeaseExpiryTask {
@@ -44,15 +47,20 @@ final class LeaseExpiryTask {
                 return;
             }
             entries++;
-            // If this fails, the same leases are due again later.
+
             var _ =
                     store.executeInTerm(new CheckpointLeases(due), state.term())
-                            .whenCompleteAsync((_, _) -> onRecorded(), tasks);
+                            .whenCompleteAsync((_, failure) -> onEnd(due, failure == null), tasks);
         }
     }
 
-    private void onRecorded() {
+    /// A failed proposal is retried by the next periodic poll.
+    private void onEnd(List<Remaining> due, boolean isRecorded) {
         entries--;
-        poll();
+        if (isRecorded) {
+            poll();
+        } else {
+            leases.onFailed(due);
+        }
     }
 }

@@ -25,7 +25,7 @@ import java.util.Map;
 /// was the leader then. So elections do not renew leases. A restart does, on that member.
 ///
 /// Two delays are allowed. A new leader grants a grace period of half the TTL. And if the lease may
-/// have been due while the leader could not propose, the leader retries two seconds later.
+/// have been due while the leader could not propose, the leader retries within two seconds.
 ///
 /// Lateness counts only while the leader is running and has applied its whole log, because it then
 /// cannot have proposed the expiry. A leader whose clock has been skewed is not judged.

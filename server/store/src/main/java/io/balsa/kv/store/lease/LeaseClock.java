@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
 ///
 /// Thread-safe.
 public final class LeaseClock implements LeaseListener {
-    /// Delay before an expired lease is reported again.
+    /// Delay before an expired lease is reported again, if its proposal has no result.
     private static final long RETRY_MILLIS = 2_000;
 
     /// Interval between checkpoints of the remaining TTL of longer-lived leases. Without them, a
@@ -152,6 +152,17 @@ public final class LeaseClock implements LeaseListener {
             due.add(checkpoint.remove());
         }
         return due;
+    }
+
+    /// The proposal of what was [#due] has failed. Its expired leases are due again at once.
+    public synchronized void onFailed(List<Remaining> proposed) {
+        var now = clock.getAsLong();
+        for (var remaining : proposed) {
+            var expiry = leases.get(remaining.id());
+            if (expiry != null && expiry.checkAt > now) {
+                checkAt(expiry, now);
+            }
+        }
     }
 
     private List<Remaining> expired(long now, int max) {

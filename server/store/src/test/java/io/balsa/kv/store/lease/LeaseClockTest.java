@@ -49,6 +49,18 @@ class LeaseClockTest {
     }
 
     @Test
+    void aLeaseWhoseExpiryHasFailedIsDueAgainAtOnce() {
+        clock.onUpdated(lease(1, 1_000));
+        now = 1_000;
+        var due = expired();
+
+        clock.onFailed(due);
+
+        assertThat(expired()).hasSize(1).isEqualTo(due);
+        assertThat(expired()).isEmpty();
+    }
+
+    @Test
     void reportsALeaseAgainUntilItIsGone() {
         clock.onUpdated(lease(1, 1_000));
         now = 1_000;
