@@ -59,6 +59,7 @@ public enum WorkloadKind {
     /// Scheduled and downloaded backups, and a restore of one.
     BACKUPS(BackupsWorkload::new);
 
+    @SuppressWarnings("ImmutableEnumChecker") // A constructor reference has no state.
     private final Function<WorkloadContext, Workload> factory;
 
     WorkloadKind(Function<WorkloadContext, Workload> factory) {

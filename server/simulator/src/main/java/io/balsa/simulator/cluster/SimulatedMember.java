@@ -356,6 +356,8 @@ public final class SimulatedMember {
         return incarnation != null;
     }
 
+    /// Its current process and services.
+    ///
     /// @throws IllegalStateException if it is down
     public Incarnation running() {
         if (incarnation == null) {
@@ -364,6 +366,8 @@ public final class SimulatedMember {
         return incarnation;
     }
 
+    /// The state of its Raft node.
+    ///
     /// @throws IllegalStateException if it is down
     public RaftState state() {
         return running().member().node().state();

@@ -20,6 +20,8 @@ public record UnaryCall(
     /// Receives the end of a call, in the client's process.
     @FunctionalInterface
     public interface Outcome<A> {
+        /// The call has ended.
+        ///
         /// @param response null unless the status is OK
         void onEnd(@Nullable A response, Status status);
     }

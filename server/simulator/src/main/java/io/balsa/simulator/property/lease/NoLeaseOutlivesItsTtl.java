@@ -136,7 +136,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         var ttl = (double) MILLISECONDS.toNanos(renewal.lease.ttlMillis());
         var deadline = Math.max(appliedAt + ttl, stableSince + ttl / 2);
         if (renewal.committedAt + ttl < stableSince + 2 * SAMPLE_NANOS) {
-            deadline = Math.max(deadline, stableSince + RETRY_NANOS);
+            deadline = Math.max(deadline, (double) (stableSince + RETRY_NANOS));
         }
         if (isTransferRequested || faults.hasDeposedALeader()) {
             deadline += RETRY_NANOS + MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MAX);

@@ -25,6 +25,8 @@ public final class BarriersHold implements Property {
         return setSince != Long.MAX_VALUE;
     }
 
+    /// A client has passed the barrier.
+    ///
     /// @param revision that of the cluster when the wait began
     public void onPassed(SimulatedClient client, long revision) {
         if (setSince <= revision) {

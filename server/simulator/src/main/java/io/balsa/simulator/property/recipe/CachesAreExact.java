@@ -25,6 +25,8 @@ public record CachesAreExact(World world, Ledger ledger) implements Property {
         }
     }
 
+    /// An application has read a setting.
+    ///
     /// @param value what the settings of `revision` say; empty if they lack the key
     public void onSetting(String key, long revision, String value) {
         var stored = stored(key, revision).stream().map(KeyValue::text).findAny().orElse("");
