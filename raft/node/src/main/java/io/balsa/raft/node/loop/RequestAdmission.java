@@ -146,14 +146,12 @@ public final class RequestAdmission<R> {
 
     public <T> CompletableFuture<T> read(
             Consistency consistency, Supplier<T> query, RequestOptions options) {
-        var future = new CompletableFuture<T>();
-        var read = new PendingRequest.Read<>(query, future, expiry(options), options.reader());
         var limit = reads.add(1, 0);
         if (limit != null) {
-            read.fail(rejected(limit.exceeded(), 1));
-            return future;
+            return CompletableFuture.failedFuture(rejected(limit.exceeded(), 1));
         }
-        var _ = future.whenComplete((_, _) -> reads.remove(1, 0));
+        var future = new BudgetedRead<T>(reads);
+        var read = new PendingRequest.Read<>(query, future, expiry(options), options.reader());
         switch (consistency) {
             case LOCAL -> {
                 counterRecorder.count(RaftCounter.READS_LOCAL);

@@ -27,8 +27,7 @@ public final class LocksWorkload implements Workload {
         this.context = context;
         this.contenders = new Contenders<>(context, new Api(), NAME, "contender");
         if (context.oneIn(4)) {
-            // Members then reject reads of waiters. With 1 they would never serve a request that
-            // starts one read while it completes another.
+            // Members then reject reads of waiters.
             context.settings().overrides().put("limits.reads_max", "2");
         }
     }

@@ -281,4 +281,15 @@ class EtcdLeaseTest {
     private LeaseBlockingStub leases(SimulatedMember server) {
         return LeaseGrpc.newBlockingStub(channel(server));
     }
+
+    /// The rejection is confirmed by a second read, which begins when the first one completes.
+    @Test
+    void aCompletedReadLeavesItsPlaceToTheNextOne() {
+        var member = members.alone(Map.of("limits.reads_max", "1"));
+        var unknown = LeaseRevokeRequest.newBuilder().setID(7).build();
+
+        assertThatThrownBy(() ->
+                        LeaseGrpc.newBlockingStub(members.channel(member)).leaseRevoke(unknown))
+                .hasMessageStartingWith("NOT_FOUND");
+    }
 }
