@@ -39,6 +39,10 @@ public final class ProcessRuntime implements ServiceRuntime, Scheduler, AutoClos
     private final SecureRandom random = new SecureRandom();
     private final ProcessCpus cpus = new ProcessCpus();
 
+    public ProcessRuntime() {
+        timers.setRemoveOnCancelPolicy(true);
+    }
+
     @Override
     public Scheduler scheduler() {
         return this;
@@ -50,8 +54,18 @@ public final class ProcessRuntime implements ServiceRuntime, Scheduler, AutoClos
     }
 
     @Override
-    public void schedule(Runnable task, long delayNanos) {
-        var _ = timers.schedule(() -> runLogged(task), delayNanos, NANOSECONDS);
+    public Timer schedule(Runnable task, long delayNanos) {
+        var timer = timers.schedule(() -> runLogged(task), delayNanos, NANOSECONDS);
+        return () -> timer.cancel(false);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        timers.execute(() -> runLogged(task));
+    }
+
+    int pendingTimers() {
+        return timers.getQueue().size();
     }
 
     /// The executor would keep the exception in a future that is never read.

@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
 /// A process on a [Host]. Its tasks run after random delays, not while it is paused, and never
@@ -72,8 +73,10 @@ public final class SimulatedProcess implements ServiceRuntime, Scheduler {
     }
 
     @Override
-    public void schedule(Runnable task, long delayNanos) {
-        runAt(nanoTime() + Math.max(0, delayNanos), task);
+    public Timer schedule(Runnable task, long delayNanos) {
+        var pending = new AtomicReference<>(task);
+        runAt(nanoTime() + Math.max(0, delayNanos), () -> pending.get().run());
+        return () -> pending.set(() -> {});
     }
 
     /// The clock may have slowed down when the timer fires.

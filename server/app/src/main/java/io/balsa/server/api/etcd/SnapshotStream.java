@@ -26,9 +26,6 @@ final class SnapshotStream extends OutputStream implements BackupRequests.Downlo
     /// How far a client may fall behind [#SLOWEST_BYTES_PER_SECOND].
     private static final long GRACE_NANOS = SECONDS.toNanos(60);
 
-    /// The longest wait, which bounds how many timers a fast client leaves behind.
-    private static final long CHECK_NANOS = SECONDS.toNanos(1);
-
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 18;
 
     private final ServerStream<SnapshotResponse> client;
@@ -105,9 +102,7 @@ final class SnapshotStream extends OutputStream implements BackupRequests.Downlo
             if (client.isCancelled() || left <= 0) {
                 throw new IOException("balsa: the client is reading the snapshot too slowly");
             }
-            runtime.await(
-                    runtime.scheduler()
-                            .completeOnTimeout(next, false, Math.min(left, CHECK_NANOS)));
+            runtime.await(runtime.scheduler().completeOnTimeout(next, false, left));
         }
     }
 }

@@ -11,8 +11,15 @@ public interface Scheduler extends Executor {
     /// Nanoseconds from an arbitrary origin. The clock keeps running while the process is paused.
     long nanoTime();
 
+    /// A task that is waiting for its time.
+    @FunctionalInterface
+    interface Timer {
+        /// Discards the task and releases what it refers to, unless it has started.
+        void cancel();
+    }
+
     /// Runs a task once, after a delay.
-    void schedule(Runnable task, long delayNanos);
+    Timer schedule(Runnable task, long delayNanos);
 
     /// Runs a task as soon as possible.
     @Override
@@ -34,10 +41,11 @@ public interface Scheduler extends Executor {
     }
 
     /// Completes `future` with `fallback` unless it has completed within the timeout, and returns
-    /// it. The future is retained until the timeout.
+    /// it.
     default <T> CompletableFuture<T> completeOnTimeout(
             CompletableFuture<T> future, T fallback, long timeoutNanos) {
-        schedule(() -> future.complete(fallback), timeoutNanos);
+        var timer = schedule(() -> future.complete(fallback), timeoutNanos);
+        var _ = future.whenComplete((_, _) -> timer.cancel());
         return future;
     }
 }

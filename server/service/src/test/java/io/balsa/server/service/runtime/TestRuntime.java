@@ -38,8 +38,9 @@ public final class TestRuntime
     }
 
     @Override
-    public void schedule(Runnable task, long delayNanos) {
-        var _ = timers.schedule(task, delayNanos, NANOSECONDS);
+    public Timer schedule(Runnable task, long delayNanos) {
+        var timer = timers.schedule(task, delayNanos, NANOSECONDS);
+        return () -> timer.cancel(false);
     }
 
     @Override
