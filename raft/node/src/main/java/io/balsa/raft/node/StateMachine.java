@@ -60,6 +60,12 @@ public interface StateMachine<R> {
         return null;
     }
 
+    /// The files that this state machine's snapshots refer to. Null if its snapshots are
+    /// self-contained.
+    default @Nullable StateFiles files() {
+        return null;
+    }
+
     /// Replaces the whole state with one that a [StateView] wrote, possibly on another member, and
     /// then applies the deltas that follow it in the stream.
     ///

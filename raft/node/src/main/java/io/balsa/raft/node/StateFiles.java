@@ -1,0 +1,65 @@
+package io.balsa.raft.node;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/// The files of a state machine that keeps most of its state on disk. Its snapshots refer to these
+/// files instead of containing their bytes, and a member that needs a snapshot is sent only the
+/// files that it lacks, before the snapshot itself.
+///
+/// The state machine must fsync the files in [StateView#writeTo], and keep whatever its latest
+/// snapshot refers to until [StateView#onStored] reports a newer one.
+///
+/// Implementations must be thread-safe: transfers run concurrently with commands and snapshots.
+public interface StateFiles {
+    /// An immutable file. On all members of a group, the same name means the same content.
+    ///
+    /// @param name at most 255 bytes of UTF-8. It comes from another member, so validate it before
+    ///   using it as a path
+    /// @param bytes the size of the file
+    record File(String name, long bytes) {}
+
+    /// Names the files that the latest stored or restored snapshot needs, and keeps them readable
+    /// until the result is closed. They may also hold later state.
+    Outgoing open() throws IOException;
+
+    /// Starts or resumes receiving the files that another member has offered. Only one transfer is
+    /// open at a time, so partial files of any other can be deleted.
+    ///
+    /// @throws IOException if the offer is invalid or the disk fails
+    Incoming receive(List<File> offered) throws IOException;
+
+    /// Files that are being sent. Used by one thread at a time.
+    interface Outgoing extends AutoCloseable {
+        /// The files, in the order in which they are sent.
+        List<File> files();
+
+        /// Fills `target` from `position` on, until it is full or the file ends.
+        void read(File file, long position, ByteBuffer target) throws IOException;
+
+        @Override
+        void close();
+    }
+
+    /// Files that are being received. Used by one thread at a time.
+    interface Incoming extends AutoCloseable {
+        /// How many leading bytes of `file` need not be sent: all of them if this member has the
+        /// file or does not need it.
+        long received(File file) throws IOException;
+
+        /// Appends the remaining bytes of `bytes` to `file`, at [#received].
+        ///
+        /// @throws IOException if the disk fails or the completed file is corrupt. The transfer is
+        ///   then closed and started again
+        void write(File file, ByteBuffer bytes) throws IOException;
+
+        /// Makes all files durable. From then on, even after a crash, [StateMachine#restore] must
+        /// succeed both with the sender's snapshot and with this member's latest one.
+        void finish() throws IOException;
+
+        /// Ends the transfer. Unfinished files are kept so that it can resume.
+        @Override
+        void close();
+    }
+}
