@@ -78,6 +78,11 @@ public final class CheckedStateMachine<R> implements StateMachine<R> {
         return machine.merger();
     }
 
+    @Override
+    public @Nullable StateFiles files() {
+        return machine.files();
+    }
+
     private @Nullable StateView checked(Supplier<@Nullable StateView> taken) {
         lane.enter();
         try {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /// A message between two members: a Raft protocol message, or one for forwarded proposals and
-/// changes, snapshots or digests.
+/// changes, transfers of snapshots and files, or digests.
 public sealed interface PeerMessage {
     /// The approximate memory of its entries and commands.
     default long bytes() {
@@ -35,11 +35,15 @@ public sealed interface PeerMessage {
             case Proposal proposal ->
                     NodeLimits.ENTRY_BYTES * proposal.count() + proposal.commandBytes();
             case SnapshotChunk chunk -> chunk.contentBytes();
+            case FileChunk chunk -> chunk.content.remaining();
             case ProposalAccepted _,
                     ProposalRejected _,
                     ChangeRequest _,
                     ChangeResponse _,
                     SnapshotAck _,
+                    FileAck _,
+                    FileRequest _,
+                    FilesUnavailable _,
                     AppliedDigest _ ->
                     0;
         };
@@ -153,6 +157,9 @@ public sealed interface PeerMessage {
         record Rejected(ChangeRejection reason) implements ChangeOutcome {}
     }
 
+    /// A message of a transfer of a snapshot or of files. These bypass the event loop.
+    sealed interface Transfer extends PeerMessage {}
+
     /// A chunk of a snapshot from the leader of `term`. Every chunk identifies the snapshot,
     /// because the receiver may have restarted since the previous one. An empty chunk probes for
     /// the receiver's position.
@@ -167,7 +174,7 @@ public sealed interface PeerMessage {
             long position,
             ByteBuffer content,
             int checksum)
-            implements PeerMessage {
+            implements Transfer {
         public SnapshotChunk {
             if (position < 0 || position + content.remaining() > id.bytes()) {
                 throw new IllegalArgumentException(
@@ -199,17 +206,11 @@ public sealed interface PeerMessage {
                 SnapshotMetadata metadata,
                 long position,
                 ByteBuffer content) {
-            return new SnapshotChunk(term, id, metadata, position, content, checksum(content));
-        }
-
-        private static int checksum(ByteBuffer content) {
-            var sum = new CRC32C();
-            sum.update(content.duplicate());
-            return (int) sum.getValue();
+            return new SnapshotChunk(term, id, metadata, position, content, crc32c(content));
         }
 
         public boolean isIntact() {
-            return checksum == checksum(content);
+            return checksum == crc32c(content);
         }
     }
 
@@ -220,18 +221,109 @@ public sealed interface PeerMessage {
     /// @param latestIndex the last index in the receiver's latest complete snapshot; 0 if it has
     ///   none. It needs only the deltas after that index
     record SnapshotAck(long term, SnapshotId id, long received, Outcome outcome, long latestIndex)
-            implements PeerMessage {
+            implements Transfer {
         /// What happened to a chunk.
         public enum Outcome {
             /// The receiver has everything up to `received`.
             RECEIVED,
             /// There is a gap before the chunk.
             MISSING,
+            /// The receiver needs the snapshot's files first. Never the response to a [FileChunk].
+            FILES_MISSING,
             /// The receiver has the whole snapshot, or a newer one.
             COMPLETE,
             /// The receiver is out of disk space or does not accept snapshots.
             REJECTED
         }
+    }
+
+    /// Identifies files that a member offers ([StateFiles]). They are sent as one stream: their
+    /// list, then the content of each.
+    ///
+    /// @param term the term of the leader that sends `snapshot`; 0 for a repair
+    /// @param snapshot the snapshot that needs the files; null for a repair
+    /// @param listBytes the size of the list
+    /// @param bytes the size of the stream
+    /// @param listChecksum the CRC32C of the list
+    record FileOffer(
+            long term, @Nullable SnapshotId snapshot, int listBytes, long bytes, int listChecksum) {
+        /// The receiver holds the list in memory. This is enough for 100,000 of the longest names.
+        public static final int LIST_BYTES_MAX = 32 << 20;
+
+        public FileOffer {
+            if (listBytes < 0 || listBytes > Math.min(bytes, LIST_BYTES_MAX)) {
+                throw new IllegalArgumentException(
+                        "invalid offer: a list of %,d in %,d bytes".formatted(listBytes, bytes));
+            }
+        }
+    }
+
+    /// A chunk of the stream of offered files. An empty chunk probes for the receiver's position.
+    ///
+    /// @param content must not be modified afterwards
+    /// @param checksum the CRC32C of `content`
+    record FileChunk(FileOffer offer, long position, ByteBuffer content, int checksum)
+            implements Transfer {
+        public FileChunk {
+            if (position < 0 || position > offer.bytes() - content.remaining()) {
+                throw new IllegalArgumentException(
+                        "%,d bytes at offset %,d are outside %s"
+                                .formatted(content.remaining(), position, offer));
+            }
+            content = content.slice().asReadOnlyBuffer();
+        }
+
+        /// A chunk with the checksum of its content.
+        public static FileChunk of(FileOffer offer, long position, ByteBuffer content) {
+            return new FileChunk(offer, position, content, crc32c(content));
+        }
+
+        /// An independent read-only view.
+        @Override
+        public ByteBuffer content() {
+            return content.duplicate();
+        }
+
+        /// The position after its content.
+        public long end() {
+            return position + content.remaining();
+        }
+
+        public boolean isIntact() {
+            return checksum == crc32c(content);
+        }
+    }
+
+    /// The response to a [FileChunk].
+    ///
+    /// @param received the first position in the stream that the receiver lacks
+    /// @param lackingBytes how many consecutive bytes it lacks from there on
+    record FileAck(FileOffer offer, long received, SnapshotAck.Outcome outcome, long lackingBytes)
+            implements Transfer {
+        public FileAck {
+            if (received < 0 || lackingBytes < 0 || received > offer.bytes() - lackingBytes) {
+                throw new IllegalArgumentException(
+                        "%,d bytes at offset %,d are outside %s"
+                                .formatted(lackingBytes, received, offer));
+            }
+        }
+
+        /// The receiver does not want the files, or cannot write them.
+        public static FileAck rejecting(FileOffer offer) {
+            return new FileAck(offer, 0, SnapshotAck.Outcome.REJECTED, 0);
+        }
+    }
+
+    /// Requests an offer of files, for a repair. Repeated whenever no chunk arrives for a while.
+    record FileRequest() implements Transfer {}
+
+    /// The sender cannot serve a [FileRequest], or cannot continue to.
+    record FilesUnavailable() implements Transfer {}
+
+    private static int crc32c(ByteBuffer content) {
+        var sum = new CRC32C();
+        sum.update(content.duplicate());
+        return (int) sum.getValue();
     }
 
     /// A digest of what the sender has applied, up to `lastIndex`. Members compare it with their

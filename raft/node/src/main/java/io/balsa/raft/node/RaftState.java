@@ -154,11 +154,14 @@ public record RaftState(
 
     /// The progress of a snapshot that is being sent to another member.
     ///
-    /// @param arrivedBytes how much of [#bytes] the other member has
-    public record SnapshotTransfer(SnapshotId id, long arrivedBytes) {
-        /// The size of the snapshot.
+    /// @param fileBytes the size of the files that the snapshot refers to ([StateFiles]), with
+    ///   their list
+    /// @param arrivedBytes how much of [#bytes] the other member has, including files that it
+    ///   already had
+    public record SnapshotTransfer(long fileBytes, SnapshotId id, long arrivedBytes) {
+        /// The size of the snapshot and its files.
         public long bytes() {
-            return id.bytes();
+            return fileBytes + id.bytes();
         }
     }
 }

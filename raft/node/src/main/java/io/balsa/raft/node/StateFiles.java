@@ -20,12 +20,20 @@ public interface StateFiles {
     /// @param bytes the size of the file
     record File(String name, long bytes) {}
 
-    /// Names the files that the latest stored or restored snapshot needs, and keeps them readable
-    /// until the result is closed. They may also hold later state.
+    /// Names the files that this member's latest snapshot needs, and keeps them readable until the
+    /// result is closed. They may also hold later state. Several results may be open at once.
+    ///
+    /// The state machine has reached that snapshot: it has stored or restored it or, if it was
+    /// received while the log still had its entries, applied those. This is also called before the
+    /// first snapshot, if another member is repairing its files ([Trigger#fetchFiles]).
     Outgoing open() throws IOException;
 
     /// Starts or resumes receiving the files that another member has offered. Only one transfer is
-    /// open at a time, so partial files of any other can be deleted.
+    /// open at a time, so partial files of any other can be deleted. An abandoned transfer stays
+    /// open until the next one begins or the member stops.
+    ///
+    /// The offer belongs to a snapshot that is newer than this member's latest one, or to a repair.
+    /// For a repair no snapshot follows, and the sender may be behind or ahead of this member.
     ///
     /// @throws IOException if the offer is invalid or the disk fails
     Incoming receive(List<File> offered) throws IOException;
@@ -45,10 +53,11 @@ public interface StateFiles {
     /// Files that are being received. Used by one thread at a time.
     interface Incoming extends AutoCloseable {
         /// How many leading bytes of `file` need not be sent: all of them if this member has the
-        /// file or does not need it.
+        /// file or does not need it. Called repeatedly; only [#write] may change the result.
         long received(File file) throws IOException;
 
-        /// Appends the remaining bytes of `bytes` to `file`, at [#received].
+        /// Appends the remaining bytes of `bytes` to `file`, at [#received]. Files are written in
+        /// the order of the offer; never an empty one.
         ///
         /// @throws IOException if the disk fails or the completed file is corrupt. The transfer is
         ///   then closed and started again

@@ -2,6 +2,7 @@ package io.balsa.raft.node;
 
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Event;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.loop.OperatorRequest;
 import io.balsa.raft.node.loop.RunningMember;
 
@@ -58,6 +59,20 @@ public final class Trigger {
     /// does not support snapshots or the disk is full.
     public CompletableFuture<EntryId> snapshot() {
         return runningMember.takeSnapshot();
+    }
+
+    /// Repairs the state machine's files: gets an offer from another member and receives what
+    /// [StateFiles.Incoming#received] reports as lacking. Works on any member, and needs no leader.
+    /// A call during a repair joins it.
+    ///
+    /// Completes with the member that sent the files, once [StateFiles.Incoming#finish] has
+    /// succeeded. That member may not have had every file, so check, and call again: each repair
+    /// begins with the next member.
+    ///
+    /// Fails with an [java.io.IOException] if no member could send its files, or if this member is
+    /// installing a snapshot, which takes precedence. Callbacks must not block.
+    public CompletableFuture<MemberId> fetchFiles() {
+        return runningMember.fetchFiles();
     }
 
     /// Purges the log up to `through`, inclusive, as far as a durable snapshot covers it. Ignores

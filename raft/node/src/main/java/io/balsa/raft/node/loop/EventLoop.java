@@ -339,9 +339,7 @@ final class EventLoop<R> {
                     forwardedChanges.onRequest(from, request, this::step);
             case PeerMessage.ChangeResponse response ->
                     forwardedChanges.onResponse(from, response, now);
-            case PeerMessage.SnapshotChunk _,
-                    PeerMessage.SnapshotAck _,
-                    PeerMessage.AppliedDigest _ -> {} // Routed to other lanes.
+            case PeerMessage.Transfer _, PeerMessage.AppliedDigest _ -> {} // Routed to other lanes.
         }
     }
 

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 
 /// The lanes that work for the event loop, and their shutdown.
@@ -44,6 +45,14 @@ record Lanes<R>(
                 : snapshots.take();
     }
 
+    /// Fetches the files that the state machine lacks from one of `others`.
+    CompletableFuture<MemberId> fetchFiles(SortedSet<MemberId> others) {
+        return snapshots == null
+                ? CompletableFuture.failedFuture(
+                        new IllegalStateException("this member has no snapshot store"))
+                : snapshots.traffic().fetchFiles(others);
+    }
+
     void sendSnapshot(MemberId to, long term) {
         if (snapshots != null) {
             snapshots.traffic().send(to, term);
@@ -61,8 +70,8 @@ record Lanes<R>(
         return snapshots == null ? null : snapshots.traffic().progress(to);
     }
 
-    /// Handles a snapshot message. Called on transport threads.
-    void onSnapshotMessage(MemberId from, PeerMessage message) {
+    /// Handles a message of a transfer. Called on transport threads.
+    void onTransfer(MemberId from, PeerMessage.Transfer message) {
         if (snapshots != null) {
             snapshots.traffic().receive(from, message);
         } else if (message instanceof PeerMessage.SnapshotChunk(var term, var id, _, _, _, _)) {

@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -76,21 +77,12 @@ public final class RunningMember<R> {
                 new DivergenceCheck(setup.member(), link, applier, metrics.counterRecorder());
         var writer = new DiskWriter(environment, link, inbox, metrics, this::fail);
         var reader = new LogReader(environment, link, this::fail);
-        lanes =
-                new Lanes<>(
-                        link,
-                        applier,
-                        divergence,
-                        writer,
-                        reader,
-                        snapshots == null
-                                ? null
-                                : new SnapshotLanes(
-                                        setup,
-                                        snapshots,
-                                        link,
-                                        this::report,
-                                        applier::considerSnapshot));
+        var apply = new SnapshotLanes.ApplyLane(applier::considerSnapshot, applier::appliedIndex);
+        var snapshotLanes =
+                snapshots == null
+                        ? null
+                        : new SnapshotLanes(setup, snapshots, link, this::report, apply);
+        lanes = new Lanes<>(link, applier, divergence, writer, reader, snapshotLanes);
         loop = new EventLoop<>(setup, restoredState, inbox, lanes, metrics);
         loopLane = environment.runtime().nonBlockingLane("loop", this::runIteration);
         applier.onRun(this::onApplied);
@@ -163,6 +155,12 @@ public final class RunningMember<R> {
 
     public CompletableFuture<EntryId> takeSnapshot() {
         return lanes.takeSnapshot();
+    }
+
+    public CompletableFuture<MemberId> fetchFiles() {
+        var others = new TreeSet<>(state().membership().members());
+        others.remove(setup.member());
+        return lanes.fetchFiles(others);
     }
 
     /// Completes `future` with the first state that meets `condition`, or fails it on timeout.
@@ -358,12 +356,11 @@ public final class RunningMember<R> {
             if (!isListening) {
                 return;
             }
-            if (message instanceof PeerMessage.SnapshotChunk chunk && !isOfLeader(from, chunk)) {
+            if (isSnapshotOfOtherLeader(from, message)) {
                 metrics.counterRecorder()
                         .count(RaftCounter.MESSAGES_DROPPED); // The leader retries.
-            } else if (message instanceof PeerMessage.SnapshotChunk
-                    || message instanceof PeerMessage.SnapshotAck) {
-                lanes.onSnapshotMessage(from, message);
+            } else if (message instanceof PeerMessage.Transfer transfer) {
+                lanes.onTransfer(from, transfer);
             } else if (message instanceof PeerMessage.AppliedDigest digest) {
                 lanes.onDigest(from, digest);
             } else if (inbox.offerMessage(from, message)) {
@@ -374,9 +371,18 @@ public final class RunningMember<R> {
         }
 
         /// A chunk of a later term would make the receiver ignore all leaders before that term.
-        private boolean isOfLeader(MemberId from, PeerMessage.SnapshotChunk chunk) {
+        private boolean isSnapshotOfOtherLeader(MemberId from, PeerMessage message) {
+            return switch (message) {
+                case PeerMessage.SnapshotChunk chunk -> !isLeader(from, chunk.term());
+                case PeerMessage.FileChunk(var offer, _, _, _) ->
+                        offer.snapshot() != null && !isLeader(from, offer.term());
+                default -> false;
+            };
+        }
+
+        private boolean isLeader(MemberId from, long term) {
             var current = state();
-            return from.equals(current.leader()) && chunk.term() <= current.term();
+            return from.equals(current.leader()) && term <= current.term();
         }
 
         @Override

@@ -3,44 +3,48 @@ package io.balsa.raft.node.snapshot;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.snapshot.SnapshotFile;
 import io.balsa.raft.log.snapshot.SnapshotId;
+import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.PeerMessage.FileAck;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
+import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
 import io.balsa.raft.node.PeerMessage.SnapshotChunk;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 import io.balsa.raft.node.SnapshotTransferLimits;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// A snapshot transfer to one member. Chunks are pipelined up to a window, and resent from the
-/// receiver's position after a timeout. An unresponsive receiver only gets repeated probes for its
-/// position. Runs on the transfer lane only.
+/// A snapshot transfer to one member. Runs on the transfer lane only.
+///
+/// It begins with a probe. Whenever the receiver responds that it lacks the snapshot's files, at
+/// first or after a restart, it offers those, and then continues with the snapshot.
 final class OutgoingSnapshot implements AutoCloseable {
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
-
     private final MemberId to;
     private final long term;
     private final SnapshotFile file;
-    private final SnapshotTransferLimits limits;
+    private final @Nullable OutgoingFiles files;
+    private final SendWindow window;
 
-    /// Whether the receiver has reported its position.
-    private boolean isKnown;
+    /// The files while it is their turn.
+    private @Nullable OutgoingFiles offered;
 
-    private boolean isProbed;
-    private boolean isUnresponsive;
-    private long arrived;
-    private long next;
+    /// How much of the files the receiver has, while it is not their turn.
+    private long finishedFileBytes;
 
-    /// The position of the last retransmission, because every later chunk reports the same gap.
-    private long resentAt = -1;
-
-    private long progressAt;
-    private int attempts;
-
-    OutgoingSnapshot(MemberId to, long term, SnapshotFile file, SnapshotTransferLimits limits) {
+    /// @param files null if the snapshot is self-contained
+    OutgoingSnapshot(
+            MemberId to,
+            long term,
+            SnapshotFile file,
+            @Nullable OutgoingFiles files,
+            SnapshotTransferLimits limits) {
         this.to = to;
         this.term = term;
         this.file = file;
-        this.limits = limits;
+        this.files = files;
+        window = new SendWindow(limits);
     }
 
     MemberId to() {
@@ -51,113 +55,85 @@ final class OutgoingSnapshot implements AutoCloseable {
         return term;
     }
 
+    SnapshotId id() {
+        return file.id();
+    }
+
     /// The last entry in the snapshot.
     long lastIndex() {
         return file.id().last().index();
     }
 
+    /// The window of what is being sent: the files or the snapshot.
+    SendWindow window() {
+        return offered == null ? window : offered.window();
+    }
+
     SnapshotTransfer progress() {
-        return new SnapshotTransfer(file.id(), arrived);
+        var fileBytes = files == null ? 0 : files.offer().bytes();
+        var arrived = offered == null ? finishedFileBytes : offered.window().arrived();
+        return new SnapshotTransfer(fileBytes, file.id(), arrived + window.arrived());
     }
 
-    /// Whether the last attempt timed out.
-    boolean isUnresponsive() {
-        return isUnresponsive;
+    boolean hasFiles() {
+        return files != null;
     }
 
-    SnapshotId id() {
-        return file.id();
+    boolean isSendingFiles() {
+        return offered != null;
     }
 
     /// Whether `ack` is the first position report of a receiver that may need only deltas.
     boolean isFirst(SnapshotAck ack) {
-        return !isKnown && !file.id().isDelta() && ack.latestIndex() > 0;
+        return !window.isKnown() && !file.id().isDelta() && ack.latestIndex() > 0;
     }
 
     boolean isAbout(SnapshotAck ack) {
         return ack.term() == term && ack.id().equals(file.id());
     }
 
-    /// The receiver has reported its position. It may have gone back after a restart.
+    boolean isAbout(FileAck ack) {
+        return offered != null && offered.offer().equals(ack.offer());
+    }
+
     void onAck(SnapshotAck ack, long now) {
-        var isBack = ack.received() < arrived;
-        var isGap = ack.outcome() == SnapshotAck.Outcome.MISSING && ack.received() != resentAt;
-        if (!isKnown || isBack || isGap) {
-            next = ack.received();
-            resentAt = isGap ? ack.received() : resentAt;
+        if (ack.outcome() == Outcome.FILES_MISSING) {
+            offered = files;
+            window().restart();
+        } else {
+            var lacking = new SendWindow.Range(ack.received(), file.id().bytes());
+            window.onAck(lacking, ack.outcome() == Outcome.MISSING, now);
         }
-        if (!isKnown || ack.received() != arrived) {
-            progressAt = now;
-            attempts = 0;
+    }
+
+    void onAck(FileAck ack, long now) {
+        if (ack.outcome() == Outcome.COMPLETE) {
+            finishedFileBytes = ack.offer().bytes();
+            offered = null;
+            window.restart();
+        } else if (offered != null) {
+            offered.onAck(ack, now);
         }
-        isKnown = true;
-        isUnresponsive = false;
-        arrived = ack.received();
-        next = Math.max(next, arrived);
     }
 
-    /// The receiver is responsive again, but all transfer slots are taken. It is probed again
-    /// later.
-    void defer(long now) {
-        progressAt = now;
-        attempts = 0;
-    }
-
-    /// After a timeout, resends from the receiver's position. Returns false after too many
-    /// consecutive timeouts.
-    boolean retryIfTimedOut(long now) {
-        if (isWaiting() && now - progressAt >= limits.chunkTimeoutNanos()) {
-            attempts++;
-            progressAt = now;
-            next = arrived;
-            resentAt = -1;
-            isProbed = false;
-            isKnown = false;
-            isUnresponsive = true;
+    /// The next chunk or probe.
+    PeerMessage next(long now) throws IOException {
+        if (offered != null) {
+            return offered.next(now);
         }
-        return attempts < limits.attemptsMax();
-    }
-
-    private boolean isWaiting() {
-        return isProbed && (!isKnown || next > arrived);
-    }
-
-    /// When the current attempt times out.
-    long deadline() {
-        return isWaiting() ? progressAt + limits.chunkTimeoutNanos() : Long.MAX_VALUE;
-    }
-
-    /// Whether a chunk or a probe can be sent now.
-    boolean isReady() {
-        return !isProbed
-                || (isKnown
-                        && next < file.id().bytes()
-                        && next + limits.chunkBytes() - arrived <= limits.windowBytes());
-    }
-
-    /// The next message.
-    SnapshotChunk next(long now) throws IOException {
-        if (!isProbed) {
-            isProbed = true;
-            progressAt = now;
-            return chunk(arrived, NOTHING);
+        var range = window.next(now);
+        var content = ByteBuffer.allocate((int) range.bytes());
+        if (content.hasRemaining()) {
+            file.read(range.position(), content);
         }
-        if (next == arrived) {
-            progressAt = now;
-        }
-        var content = ByteBuffer.allocate(limits.chunkBytes());
-        file.read(next, content);
-        var chunk = chunk(next, content.flip().asReadOnlyBuffer());
-        next += chunk.content().remaining();
-        return chunk;
-    }
-
-    private SnapshotChunk chunk(long position, ByteBuffer content) {
-        return SnapshotChunk.of(term, file.id(), file.metadata(), position, content);
+        return SnapshotChunk.of(term, file.id(), file.metadata(), range.position(), content.flip());
     }
 
     @Override
     public void close() throws IOException {
+        if (files != null) {
+            files.close();
+        }
         file.close();
     }
 }

@@ -7,6 +7,7 @@ import io.balsa.raft.core.Event;
 import io.balsa.raft.core.PersistedState;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.EntrySizeTable;
+import io.balsa.raft.log.snapshot.SnapshotDraft;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.RaftException;
@@ -42,6 +43,7 @@ public final class SnapshotBuilder {
     private final Queue<CompletableFuture<EntryId>> requested = new ConcurrentLinkedQueue<>();
     private final AtomicReference<@Nullable PendingView> next = new AtomicReference<>();
     private volatile boolean isBuilding;
+    private volatile boolean isStoring;
     private volatile boolean isPeriodElapsed;
     private volatile boolean isStopping;
     private volatile boolean isClosed;
@@ -191,8 +193,7 @@ public final class SnapshotBuilder {
             var out = new StoppableOutput(draft.stream(), () -> isStopping);
             view.writeTo(out);
             out.checkNotStopping();
-            draft.finish();
-            view.onStored();
+            store(draft, view);
             LOG.info(
                     "took a snapshot up to entry {} in {} ms: {}",
                     metadata.last(),
@@ -221,6 +222,22 @@ public final class SnapshotBuilder {
         } finally {
             isBuilding = false;
         }
+    }
+
+    private void store(SnapshotDraft draft, StateView view) throws IOException {
+        isStoring = true;
+        try {
+            draft.finish();
+            view.onStored();
+        } finally {
+            isStoring = false;
+        }
+    }
+
+    /// Whether the latest snapshot may be one whose view has not been told yet. Can be called on
+    /// any thread.
+    boolean isStoring() {
+        return isStoring;
     }
 
     private static void complete(List<CompletableFuture<EntryId>> callers, EntryId last) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// A member's snapshot lanes: one takes snapshots, the other sends and receives them.
 public final class SnapshotLanes {
@@ -21,23 +22,31 @@ public final class SnapshotLanes {
     private final Runnable consider;
     private final Lane lane;
 
+    /// What these lanes need of the apply lane.
+    ///
+    /// @param considerSnapshot makes it check whether a snapshot is due
+    public record ApplyLane(Runnable considerSnapshot, LongSupplier appliedIndex) {}
+
     /// @param link the link to other members
     /// @param report receives events for the core
-    /// @param consider makes the apply lane check whether a snapshot is due
     public SnapshotLanes(
             RaftSetup<?> setup,
             SnapshotBuilder builder,
             Transport.Link link,
             Consumer<Event> report,
-            Runnable consider) {
+            ApplyLane apply) {
         this.builder = builder;
-        this.consider = consider;
+        consider = apply.considerSnapshot();
         runtime = setup.environment().runtime();
         merge = merge(setup);
         lane = runtime.lane("snapshot", this::run);
-        traffic =
-                new SnapshotTransferLane(
-                        builder.store(), link, setup.snapshots().transfer(), report, runtime);
+        var source =
+                new FileSource(
+                        setup.machine().files(),
+                        builder.store(),
+                        index -> apply.appliedIndex().getAsLong() >= index && !builder.isStoring(),
+                        setup.snapshots().transfer());
+        traffic = new SnapshotTransferLane(source, link, report, runtime);
     }
 
     private @Nullable BackgroundMerge merge(RaftSetup<?> setup) {

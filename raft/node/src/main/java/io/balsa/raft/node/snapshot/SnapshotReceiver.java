@@ -3,7 +3,10 @@ package io.balsa.raft.node.snapshot;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.snapshot.IncomingSnapshot;
+import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.node.PeerMessage.FileAck;
+import io.balsa.raft.node.PeerMessage.FileChunk;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
 import io.balsa.raft.node.PeerMessage.SnapshotChunk;
@@ -22,10 +25,14 @@ import java.util.function.Consumer;
 /// The snapshot becomes the latest one before the core has decided to install it. This does no
 /// harm, because a snapshot contains only committed entries. If the member restarts in between, it
 /// installs the snapshot then.
+///
+/// So the files that a snapshot refers to must be durable before that. No chunk of it is accepted
+/// until they are, whatever the sender believes.
 final class SnapshotReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
     private final SnapshotStore store;
+    private final FileReceiver files;
     private final Transport.Link link;
     private final Consumer<Event> report;
     private @Nullable IncomingSnapshot incoming;
@@ -34,8 +41,10 @@ final class SnapshotReceiver {
     /// leader's transfer.
     private long term;
 
-    SnapshotReceiver(SnapshotStore store, Transport.Link link, Consumer<Event> report) {
+    SnapshotReceiver(
+            SnapshotStore store, FileReceiver files, Transport.Link link, Consumer<Event> report) {
         this.store = store;
+        this.files = files;
         this.link = link;
         this.report = report;
     }
@@ -51,12 +60,39 @@ final class SnapshotReceiver {
             report.accept(new Event.SnapshotReceived(from, chunk.term(), latest));
             return;
         }
+        if (!files.hasFilesOf(chunk.term(), chunk.id())) {
+            acknowledge(from, chunk, 0, Outcome.FILES_MISSING);
+            return;
+        }
         try {
             receive(from, chunk);
         } catch (IOException e) {
             logFailure(from, chunk, e);
             drop();
             acknowledge(from, chunk, 0, Outcome.REJECTED);
+        }
+    }
+
+    /// A chunk of the files that `snapshot` refers to.
+    void onChunk(MemberId from, SnapshotId snapshot, FileChunk chunk) {
+        var offer = chunk.offer();
+        if (offer.term() < term) {
+            return;
+        }
+        term = offer.term();
+        if (latestIndex() >= snapshot.last().index()) {
+            link.send(from, new FileAck(offer, offer.bytes(), Outcome.COMPLETE, 0));
+            return;
+        }
+        try {
+            link.send(from, files.write(chunk));
+        } catch (IOException e) {
+            LOG.warn(
+                    "cannot receive the files of snapshot {} from member {}: {}",
+                    snapshot,
+                    from,
+                    e.getMessage());
+            link.send(from, FileAck.rejecting(offer));
         }
     }
 

@@ -3,8 +3,11 @@ package io.balsa.raft.node.snapshot;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.log.snapshot.SnapshotFile;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.node.PeerMessage.FileAck;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
+import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.raft.node.Transport;
@@ -24,8 +27,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Sends the latest snapshot to members that need it, a few at a time and within the rate limit.
-/// Runs on the transfer lane only.
+/// Sends the latest snapshot and its files to members that need it, a few at a time and within the
+/// rate limit. Runs on the transfer lane only.
 ///
 /// A transfer runs to completion even if a newer snapshot appears, unless the receiver is
 /// unresponsive for too long: part of one snapshot is useless for another. The log after it is
@@ -33,6 +36,7 @@ import java.util.function.Consumer;
 final class SnapshotSender {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
 
+    private final FileSource source;
     private final SnapshotStore store;
     private final Transport.Link link;
     private final SnapshotTransferLimits limits;
@@ -52,15 +56,16 @@ final class SnapshotSender {
     private volatile Map<MemberId, SnapshotTransfer> progress = Map.of();
 
     SnapshotSender(
-            SnapshotStore store,
+            FileSource source,
             Transport.Link link,
-            SnapshotTransferLimits limits,
+            RateLimiter rateLimiter,
             Consumer<Event> report) {
-        this.store = store;
+        this.source = source;
         this.link = link;
-        this.limits = limits;
+        this.rateLimiter = rateLimiter;
         this.report = report;
-        rateLimiter = new RateLimiter(limits.bytesPerSecondMax(), limits.windowBytes());
+        store = source.store();
+        limits = source.limits();
     }
 
     /// The transfers in progress. Can be called on any thread.
@@ -103,13 +108,7 @@ final class SnapshotSender {
             return;
         }
         switch (ack.outcome()) {
-            case RECEIVED, MISSING -> {
-                if (transfer.isUnresponsive() && !hasFreeSlot()) {
-                    transfer.defer(now);
-                } else if (!transfer.isFirst(ack) || !sendDeltas(transfer, ack)) {
-                    transfer.onAck(ack, now);
-                }
-            }
+            case RECEIVED, MISSING, FILES_MISSING -> onPosition(transfer, ack, now);
             case COMPLETE -> {
                 LOG.info("member {} has snapshot {}", from, ack.id());
                 withCorruptDeltas.remove(from);
@@ -120,6 +119,37 @@ final class SnapshotSender {
                             transfer,
                             "the receiver is out of disk space or does not accept snapshots");
         }
+    }
+
+    private void onPosition(OutgoingSnapshot transfer, SnapshotAck ack, long now) {
+        if (transfer.isSendingFiles()) {
+            return; // It responds to a chunk from before that.
+        }
+        if (ack.outcome() == Outcome.FILES_MISSING && !transfer.hasFiles()) {
+            fail(transfer, "its state machine expects files, but this member's has none");
+        } else if (mustWaitForSlot(transfer)) {
+            transfer.window().defer(now);
+        } else if (!transfer.isFirst(ack) || !sendDeltas(transfer, ack)) {
+            transfer.onAck(ack, now);
+        }
+    }
+
+    void onAck(MemberId from, FileAck ack, long now) {
+        var transfer = active.get(from);
+        if (transfer == null || !transfer.isAbout(ack)) {
+            return;
+        }
+        if (ack.outcome() == Outcome.REJECTED) {
+            fail(transfer, "the receiver cannot write its files");
+        } else if (mustWaitForSlot(transfer)) {
+            transfer.window().defer(now);
+        } else {
+            transfer.onAck(ack, now);
+        }
+    }
+
+    private boolean mustWaitForSlot(OutgoingSnapshot transfer) {
+        return transfer.window().isUnresponsive() && !hasFreeSlot();
     }
 
     /// Switches to sending only the deltas that the receiver lacks, if they exist and are smaller
@@ -137,9 +167,10 @@ final class SnapshotSender {
                 deltas.close();
                 return false;
             }
+            var transfer = withFiles(whole.to(), whole.term(), deltas);
             LOG.info("member {} needs only {} of the snapshot", whole.to(), deltas.id());
             end(whole);
-            active.put(whole.to(), new OutgoingSnapshot(whole.to(), whole.term(), deltas, limits));
+            active.put(whole.to(), transfer);
             return true;
         } catch (IOException e) {
             LOG.warn("cannot send deltas to member {}: {}", whole.to(), e.getMessage());
@@ -154,7 +185,7 @@ final class SnapshotSender {
         var deadline = Long.MAX_VALUE;
         for (var transfer : new ArrayList<>(active.values())) {
             sendAll(transfer, now);
-            deadline = Math.min(deadline, transfer.deadline());
+            deadline = Math.min(deadline, transfer.window().deadline());
         }
         publishProgress();
         return Math.min(deadline, isThrottled() ? rateLimiter.freeAt(now) : Long.MAX_VALUE);
@@ -162,10 +193,10 @@ final class SnapshotSender {
 
     private void retryTimedOut(long now) {
         for (var transfer : new ArrayList<>(active.values())) {
-            var wasUnresponsive = transfer.isUnresponsive();
-            if (!transfer.retryIfTimedOut(now)) {
+            var wasUnresponsive = transfer.window().isUnresponsive();
+            if (!transfer.window().retryIfTimedOut(now)) {
                 fail(transfer, "the receiver is not responding");
-            } else if (transfer.isUnresponsive() && !wasUnresponsive) {
+            } else if (transfer.window().isUnresponsive() && !wasUnresponsive) {
                 LOG.info(
                         "member {} is not responding: its snapshot transfer will resume later",
                         transfer.to());
@@ -174,11 +205,14 @@ final class SnapshotSender {
     }
 
     private boolean isThrottled() {
-        return active.values().stream().anyMatch(OutgoingSnapshot::isReady);
+        return active.values().stream().anyMatch(transfer -> transfer.window().isReady());
     }
 
     private boolean hasFreeSlot() {
-        var used = active.values().stream().filter(transfer -> !transfer.isUnresponsive()).count();
+        var used =
+                active.values().stream()
+                        .filter(transfer -> !transfer.window().isUnresponsive())
+                        .count();
         return used < limits.transfersMax();
     }
 
@@ -197,19 +231,32 @@ final class SnapshotSender {
                 report.accept(new Event.SnapshotFailed(to));
                 return;
             }
+            active.put(to, withFiles(to, term, file));
             LOG.info("sending snapshot {} to member {}", file.id(), to);
-            active.put(to, new OutgoingSnapshot(to, term, file, limits));
+        } catch (FileSource.SnapshotChangingException _) {
+            report.accept(new Event.SnapshotFailed(to)); // The core retries after a pause.
         } catch (IOException e) {
             LOG.error("cannot send the latest snapshot to member {}: {}", to, e.getMessage());
             report.accept(new Event.SnapshotFailed(to));
         }
     }
 
+    /// Closes `file` if it fails.
+    private OutgoingSnapshot withFiles(MemberId to, long term, SnapshotFile file)
+            throws IOException {
+        try {
+            return new OutgoingSnapshot(to, term, file, source.openFor(term, file.id()), limits);
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
     private void sendAll(OutgoingSnapshot transfer, long now) {
         try {
-            while (transfer.isReady() && rateLimiter.isFree(now)) {
+            while (transfer.window().isReady() && rateLimiter.isFree(now)) {
                 var chunk = transfer.next(now);
-                rateLimiter.take(chunk.content().remaining());
+                rateLimiter.take(chunk.bytes());
                 link.send(transfer.to(), chunk);
             }
         } catch (IOException e) {

@@ -2,13 +2,16 @@ package io.balsa.raft.node.snapshot;
 
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.PeerMessage.FileAck;
+import io.balsa.raft.node.PeerMessage.FileChunk;
+import io.balsa.raft.node.PeerMessage.FileRequest;
+import io.balsa.raft.node.PeerMessage.FilesUnavailable;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.PeerMessage.SnapshotChunk;
+import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
-import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
@@ -16,11 +19,13 @@ import io.balsa.raft.node.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Queue;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/// The transfer lane. It sends and receives snapshots, so that the other lanes stay fast.
+/// The transfer lane. It sends and receives snapshots and files, so that the other lanes stay fast.
 public final class SnapshotTransferLane {
     /// At most this many windows of chunks may wait for the disk. Further chunks are dropped and
     /// retransmitted.
@@ -28,21 +33,31 @@ public final class SnapshotTransferLane {
 
     private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
+    private final Queue<RepairCall> repairCalls = new ConcurrentLinkedQueue<>();
+    private final FileSource source;
+    private final FileReceiver files;
+    private final RepairSender repairSender;
+    private final FileRepair repair;
     private final SnapshotSender sender;
     private final SnapshotReceiver receiver;
     private final Lane lane;
     private final NodeRuntime runtime;
     private final long waitingBytesMax;
     private boolean hasFailed;
+    private volatile boolean isClosed;
+
+    private record RepairCall(SortedSet<MemberId> others, CompletableFuture<MemberId> future) {}
 
     SnapshotTransferLane(
-            SnapshotStore store,
-            Transport.Link link,
-            SnapshotTransferLimits limits,
-            Consumer<Event> report,
-            NodeRuntime runtime) {
-        sender = new SnapshotSender(store, link, limits, report);
-        receiver = new SnapshotReceiver(store, link, report);
+            FileSource source, Transport.Link link, Consumer<Event> report, NodeRuntime runtime) {
+        this.source = source;
+        var limits = source.limits();
+        var rateLimiter = new RateLimiter(limits.bytesPerSecondMax(), limits.windowBytes());
+        sender = new SnapshotSender(source, link, rateLimiter, report);
+        repairSender = new RepairSender(source, link, rateLimiter);
+        files = new FileReceiver(source.files());
+        receiver = new SnapshotReceiver(source.store(), files, link, report);
+        repair = new FileRepair(files, link, source::isChanging, limits.chunkTimeoutNanos());
         this.runtime = runtime;
         var chunks = 1 + limits.windowBytes() / limits.chunkBytes();
         waitingBytesMax = WINDOWS_MAX * (limits.windowBytes() + chunks * NodeLimits.ENTRY_BYTES);
@@ -62,29 +77,60 @@ public final class SnapshotTransferLane {
         add(() -> sender.onPurged(index));
     }
 
-    /// Handles a snapshot message. Called on transport threads.
-    public void receive(MemberId from, PeerMessage message) {
-        if (message instanceof SnapshotChunk chunk) {
-            onChunk(from, chunk);
-        } else if (message instanceof SnapshotAck ack) {
-            onAck(from, ack);
+    /// Fetches the files that the state machine lacks from one of `others`.
+    public CompletableFuture<MemberId> fetchFiles(SortedSet<MemberId> others) {
+        if (source.files() == null) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("the state machine has no files"));
+        }
+        var future = new CompletableFuture<MemberId>();
+        repairCalls.add(new RepairCall(others, future));
+        lane.wake();
+        if (isClosed) {
+            failRepairCalls();
+        }
+        return future;
+    }
+
+    /// Called on transport threads.
+    public void receive(MemberId from, PeerMessage.Transfer message) {
+        switch (message) {
+            case SnapshotChunk chunk -> addChunk(chunk, () -> onChunk(from, chunk));
+            case FileChunk chunk -> addChunk(chunk, () -> onChunk(from, chunk));
+            case SnapshotAck ack -> add(() -> sender.onAck(from, ack, runtime.now()));
+            case FileAck ack when ack.offer().snapshot() != null ->
+                    add(() -> sender.onAck(from, ack, runtime.now()));
+            case FileAck ack -> add(() -> repairSender.onAck(from, ack, runtime.now()));
+            case FileRequest _ -> add(() -> repairSender.onRequest(from));
+            case FilesUnavailable _ -> add(() -> repair.onUnavailable(from, runtime.now()));
         }
     }
 
-    private void onAck(MemberId from, SnapshotAck ack) {
-        add(() -> sender.onAck(from, ack, runtime.now()));
+    private void onChunk(MemberId from, SnapshotChunk chunk) {
+        repair.yieldToSnapshot(runtime.now());
+        receiver.onChunk(from, chunk);
+    }
+
+    private void onChunk(MemberId from, FileChunk chunk) {
+        var snapshot = chunk.offer().snapshot();
+        if (snapshot == null) {
+            repair.onChunk(from, chunk, runtime.now());
+        } else {
+            repair.yieldToSnapshot(runtime.now());
+            receiver.onChunk(from, snapshot, chunk);
+        }
     }
 
     /// Queues a chunk for writing, or drops it if the queue is full.
-    private void onChunk(MemberId from, SnapshotChunk chunk) {
-        var bytes = NodeLimits.ENTRY_BYTES + chunk.content().remaining();
+    private void addChunk(PeerMessage chunk, Runnable write) {
+        var bytes = NodeLimits.ENTRY_BYTES + chunk.bytes();
         if (waitingBytes.addAndGet(bytes) > waitingBytesMax) {
             waitingBytes.addAndGet(-bytes);
             return;
         }
         add(() -> {
             waitingBytes.addAndGet(-bytes);
-            receiver.onChunk(from, chunk);
+            write.run();
         });
     }
 
@@ -107,16 +153,41 @@ public final class SnapshotTransferLane {
                 task.run();
                 task = work.poll();
             }
-            lane.wakeAt(hasFailed ? Long.MAX_VALUE : sender.run(runtime.now()));
+            lane.wakeAt(hasFailed ? Long.MAX_VALUE : sendDue(runtime.now()));
         } catch (RuntimeException | Error e) {
             hasFailed = true;
             throw e; // Stops the member.
         }
     }
 
+    /// Sends what is due. Returns the time of the next run.
+    private long sendDue(long now) {
+        for (var call = repairCalls.poll(); call != null; call = repairCalls.poll()) {
+            repair.begin(call.others(), call.future(), now);
+        }
+        var next = sender.run(now);
+        next = Math.min(next, repairSender.run(now));
+        return Math.min(next, repair.run(now));
+    }
+
+    private void failRepairCalls() {
+        for (var call = repairCalls.poll(); call != null; call = repairCalls.poll()) {
+            call.future().completeExceptionally(stopped());
+        }
+    }
+
+    private static RaftException.Stopped stopped() {
+        return new RaftException.Stopped("the member has stopped", false);
+    }
+
     public void close() {
         lane.close();
         sender.close();
         receiver.close();
+        repairSender.close();
+        files.close();
+        isClosed = true;
+        repair.fail(stopped());
+        failRepairCalls();
     }
 }

@@ -49,7 +49,9 @@ final class LoneSender {
 
     LoneSender(SnapshotTransferLimits limits, SnapshotStore store) {
         this.store = store;
-        sender = new SnapshotSender(store, new RecordingLink(), limits, reports::add);
+        var rateLimiter = new RateLimiter(limits.bytesPerSecondMax(), limits.windowBytes());
+        var source = new FileSource(null, store, _ -> true, limits);
+        sender = new SnapshotSender(source, new RecordingLink(), rateLimiter, reports::add);
         takeSnapshot(new EntryId(2, 9));
     }
 

@@ -73,7 +73,8 @@ class SnapshotOutageTest {
         sender.begin(TWO);
         sender.run();
 
-        assertThat(sender.progress()).containsEntry(TWO, new SnapshotTransfer(sender.latest(), 0));
+        assertThat(sender.progress())
+                .containsEntry(TWO, new SnapshotTransfer(0, sender.latest(), 0));
     }
 
     /// The entries after the old snapshot are gone, so its receiver would need the latest one next
@@ -88,10 +89,11 @@ class SnapshotOutageTest {
         sender.takeSnapshot(LATER);
 
         sender.purge(old.last().index());
-        assertThat(sender.progress()).containsEntry(TWO, new SnapshotTransfer(old, 4_000));
+        assertThat(sender.progress()).containsEntry(TWO, new SnapshotTransfer(0, old, 4_000));
         sender.purge(old.last().index() + 1);
 
-        assertThat(sender.progress()).containsEntry(TWO, new SnapshotTransfer(sender.latest(), 0));
+        assertThat(sender.progress())
+                .containsEntry(TWO, new SnapshotTransfer(0, sender.latest(), 0));
         assertThat(sender.reports()).isEmpty();
     }
 

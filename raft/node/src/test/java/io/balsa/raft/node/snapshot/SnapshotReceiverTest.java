@@ -48,7 +48,7 @@ class SnapshotReceiverTest {
     private final List<SnapshotAck> responses = new ArrayList<>();
     private final List<Event> reports = new ArrayList<>();
     private final SnapshotReceiver receiver =
-            new SnapshotReceiver(store, new RecordingLink(), reports::add);
+            new SnapshotReceiver(store, new FileReceiver(null), new RecordingLink(), reports::add);
 
     SnapshotReceiverTest() {
         new SplittableRandom(1).nextBytes(content);

@@ -50,7 +50,7 @@ class SnapshotSenderTest {
 
         assertThat(sender.positions(TWO)).containsExactly(4_000L, 5_000L, 6_000L);
         assertThat(sender.progress())
-                .containsEntry(TWO, new SnapshotTransfer(sender.latest(), 4_000));
+                .containsEntry(TWO, new SnapshotTransfer(0, sender.latest(), 4_000));
     }
 
     @Test

@@ -87,7 +87,7 @@ public final class ExampleMessages {
 
     /// One message of every kind.
     public static List<PeerMessage> all() {
-        return Stream.of(ofTheProtocol(), ofTheShell(), ChangeExamples.all())
+        return Stream.of(ofTheProtocol(), ofTheShell(), ofFiles(), ChangeExamples.all())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -143,6 +143,19 @@ public final class ExampleMessages {
                 new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.MISSING, 1L << 40),
                 new PeerMessage.SnapshotAck(6, snapshot(), 1L << 40, Outcome.COMPLETE, 70),
                 new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.REJECTED, 0));
+    }
+
+    private static List<PeerMessage> ofFiles() {
+        var ofSnapshot = new PeerMessage.FileOffer(6, snapshot(), 300, 1L << 41, 0xcafebabe);
+        var ofRepair = new PeerMessage.FileOffer(0, null, 0, 0, 0);
+        return List.of(
+                new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.FILES_MISSING, 70),
+                PeerMessage.FileChunk.of(ofSnapshot, 1L << 40, bytes("a chunk of a file")),
+                PeerMessage.FileChunk.of(ofRepair, 0, bytes("")),
+                new PeerMessage.FileAck(ofSnapshot, 1L << 39, Outcome.MISSING, 1L << 40),
+                PeerMessage.FileAck.rejecting(ofRepair),
+                new PeerMessage.FileRequest(),
+                new PeerMessage.FilesUnavailable());
     }
 
     private static SnapshotId snapshot() {

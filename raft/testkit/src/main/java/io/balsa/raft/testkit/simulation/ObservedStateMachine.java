@@ -4,6 +4,7 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.StateDigest;
+import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.StateView;
 import io.balsa.raft.testkit.world.Fingerprint;
@@ -44,6 +45,11 @@ record ObservedStateMachine<R>(
     @Override
     public @Nullable SnapshotMerger merger() {
         return machine.merger();
+    }
+
+    @Override
+    public @Nullable StateFiles files() {
+        return machine.files();
     }
 
     @Override

@@ -58,8 +58,13 @@ public final class Fingerprint {
                     PeerMessage.ChangeRequest _,
                     PeerMessage.ChangeResponse _,
                     PeerMessage.SnapshotChunk _,
+                    PeerMessage.FileChunk _,
+                    PeerMessage.FileRequest _,
+                    PeerMessage.FilesUnavailable _,
                     PeerMessage.AppliedDigest _ ->
                     of((Record) message);
+            case PeerMessage.FileAck(var offer, var received, var outcome, var lacking) ->
+                    mix(mix(mix(of(offer), received), lacking), outcome.name().hashCode());
             case PeerMessage.SnapshotAck(var term, var id, var received, var outcome, _) ->
                     mix(mix(mix(term, of(id)), received), outcome.name().hashCode());
         };

@@ -74,6 +74,10 @@ public final class MessageDecoder {
             case CHANGE_RESPONSE -> ChangeDecoder.response(envelope.getChangeResponse());
             case SNAPSHOT_CHUNK -> snapshotChunk(envelope.getSnapshotChunk());
             case SNAPSHOT_ACK -> snapshotAck(envelope.getSnapshotAck());
+            case FILE_CHUNK -> fileChunk(envelope.getFileChunk());
+            case FILE_ACK -> fileAck(envelope.getFileAck());
+            case FILE_REQUEST -> new PeerMessage.FileRequest();
+            case FILES_UNAVAILABLE -> new PeerMessage.FilesUnavailable();
             case APPLIED_DIGEST -> digest(envelope.getAppliedDigest());
             default -> new PeerMessage.Protocol(protocolMessage(envelope), List.of());
         };
@@ -272,21 +276,48 @@ public final class MessageDecoder {
     }
 
     private static PeerMessage snapshotAck(Wire.SnapshotAck ack) throws MalformedFrame {
-        var outcome =
-                switch (ack.getOutcome()) {
-                    case RECEIVED -> Outcome.RECEIVED;
-                    case MISSING -> Outcome.MISSING;
-                    case COMPLETE -> Outcome.COMPLETE;
-                    case REJECTED -> Outcome.REJECTED;
-                    case OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
-                            throw new MalformedFrame("unknown outcome of a snapshot chunk");
-                };
         return new SnapshotAck(
                 term(ack.getTerm()),
                 snapshotId(ack.getId()),
                 nonNegative(ack.getReceived(), "received"),
-                outcome,
+                ack.getFilesMissing() ? Outcome.FILES_MISSING : outcome(ack.getOutcome()),
                 nonNegative(ack.getNewestIndex(), "newest_index"));
+    }
+
+    private static Outcome outcome(Wire.SnapshotAck.Outcome outcome) throws MalformedFrame {
+        return switch (outcome) {
+            case RECEIVED -> Outcome.RECEIVED;
+            case MISSING -> Outcome.MISSING;
+            case COMPLETE -> Outcome.COMPLETE;
+            case REJECTED -> Outcome.REJECTED;
+            case OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
+                    throw new MalformedFrame("unknown outcome of a snapshot chunk");
+        };
+    }
+
+    private PeerMessage fileChunk(Wire.FileChunk chunk) throws MalformedFrame {
+        return new PeerMessage.FileChunk(
+                offer(chunk.getOffer()),
+                chunk.getPosition(),
+                payloads.take(chunk.getContentBytes()),
+                chunk.getContentChecksum());
+    }
+
+    private static PeerMessage fileAck(Wire.FileAck ack) throws MalformedFrame {
+        return new PeerMessage.FileAck(
+                offer(ack.getOffer()),
+                ack.getReceived(),
+                outcome(ack.getOutcome()),
+                ack.getLackingBytes());
+    }
+
+    private static PeerMessage.FileOffer offer(Wire.FileOffer offer) throws MalformedFrame {
+        return new PeerMessage.FileOffer(
+                term(offer.getTerm()),
+                offer.hasSnapshot() ? snapshotId(offer.getSnapshot()) : null,
+                offer.getListBytes(),
+                nonNegative(offer.getBytes(), "bytes"),
+                offer.getListChecksum());
     }
 
     private static SnapshotId snapshotId(Wire.SnapshotId id) throws MalformedFrame {

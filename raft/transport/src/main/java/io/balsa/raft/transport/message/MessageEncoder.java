@@ -56,14 +56,29 @@ public final class MessageEncoder {
                     envelope.setChangeRequest(ChangeEncoder.wire(request));
             case PeerMessage.ChangeResponse response ->
                     envelope.setChangeResponse(ChangeEncoder.wire(response));
+            case PeerMessage.Transfer transfer -> add(envelope, transfer);
+            case PeerMessage.AppliedDigest digest -> envelope.setAppliedDigest(wire(digest));
+        }
+        frame.addEnvelopes(envelope);
+    }
+
+    private void add(Envelope.Builder envelope, PeerMessage.Transfer transfer) {
+        switch (transfer) {
             case SnapshotChunk chunk -> {
                 envelope.setSnapshotChunk(wire(chunk));
                 payloads.add(chunk.content());
             }
             case SnapshotAck ack -> envelope.setSnapshotAck(wire(ack));
-            case PeerMessage.AppliedDigest digest -> envelope.setAppliedDigest(wire(digest));
+            case PeerMessage.FileChunk chunk -> {
+                envelope.setFileChunk(wire(chunk));
+                payloads.add(chunk.content());
+            }
+            case PeerMessage.FileAck ack -> envelope.setFileAck(wire(ack));
+            case PeerMessage.FileRequest _ ->
+                    envelope.setFileRequest(Wire.FileRequest.getDefaultInstance());
+            case PeerMessage.FilesUnavailable _ ->
+                    envelope.setFilesUnavailable(Wire.FilesUnavailable.getDefaultInstance());
         }
-        frame.addEnvelopes(envelope);
     }
 
     private static Wire.AppliedDigest.Builder wire(PeerMessage.AppliedDigest digest) {
@@ -248,13 +263,44 @@ public final class MessageEncoder {
                 .setId(wire(ack.id()))
                 .setReceived(ack.received())
                 .setNewestIndex(ack.latestIndex())
-                .setOutcome(
-                        switch (ack.outcome()) {
-                            case RECEIVED -> Wire.SnapshotAck.Outcome.RECEIVED;
-                            case MISSING -> Wire.SnapshotAck.Outcome.MISSING;
-                            case COMPLETE -> Wire.SnapshotAck.Outcome.COMPLETE;
-                            case REJECTED -> Wire.SnapshotAck.Outcome.REJECTED;
-                        });
+                .setOutcome(wire(ack.outcome()))
+                .setFilesMissing(ack.outcome() == SnapshotAck.Outcome.FILES_MISSING);
+    }
+
+    private static Wire.SnapshotAck.Outcome wire(SnapshotAck.Outcome outcome) {
+        return switch (outcome) {
+            case RECEIVED -> Wire.SnapshotAck.Outcome.RECEIVED;
+            case MISSING, FILES_MISSING -> Wire.SnapshotAck.Outcome.MISSING;
+            case COMPLETE -> Wire.SnapshotAck.Outcome.COMPLETE;
+            case REJECTED -> Wire.SnapshotAck.Outcome.REJECTED;
+        };
+    }
+
+    private static Wire.FileChunk.Builder wire(PeerMessage.FileChunk chunk) {
+        return Wire.FileChunk.newBuilder()
+                .setOffer(wire(chunk.offer()))
+                .setPosition(chunk.position())
+                .setContentBytes(chunk.content().remaining())
+                .setContentChecksum(chunk.checksum());
+    }
+
+    private static Wire.FileAck.Builder wire(PeerMessage.FileAck ack) {
+        return Wire.FileAck.newBuilder()
+                .setOffer(wire(ack.offer()))
+                .setReceived(ack.received())
+                .setOutcome(wire(ack.outcome()))
+                .setLackingBytes(ack.lackingBytes());
+    }
+
+    private static Wire.FileOffer.Builder wire(PeerMessage.FileOffer offer) {
+        var wire =
+                Wire.FileOffer.newBuilder()
+                        .setTerm(offer.term())
+                        .setListBytes(offer.listBytes())
+                        .setBytes(offer.bytes())
+                        .setListChecksum(offer.listChecksum());
+        var snapshot = offer.snapshot();
+        return snapshot == null ? wire : wire.setSnapshot(wire(snapshot));
     }
 
     private static Wire.SnapshotId.Builder wire(SnapshotId id) {

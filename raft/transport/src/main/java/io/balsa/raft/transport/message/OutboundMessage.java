@@ -30,12 +30,11 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
             }
             case PeerMessage.Proposal proposal ->
                     bytes += PAYLOAD_BYTES * proposal.count() + proposal.commandBytes();
-            case PeerMessage.SnapshotChunk chunk -> bytes += PAYLOAD_BYTES + chunk.contentBytes();
+            case PeerMessage.Transfer transfer -> bytes += PAYLOAD_BYTES + transfer.bytes();
             case PeerMessage.ProposalAccepted _,
                     PeerMessage.ProposalRejected _,
                     PeerMessage.ChangeRequest _,
                     PeerMessage.ChangeResponse _,
-                    PeerMessage.SnapshotAck _,
                     PeerMessage.AppliedDigest _ -> {}
         }
         return new OutboundMessage(group, message, bytes);

@@ -13,7 +13,7 @@ public enum TrafficKind {
     /// Entries, proposals and everything else for the log.
     REPLICATION(Wire.Traffic.REPLICATION),
 
-    /// Snapshots. Large and not urgent.
+    /// Snapshots and files. Large and not urgent.
     SNAPSHOT(Wire.Traffic.SNAPSHOT);
 
     private final Wire.Traffic wire;
@@ -45,7 +45,7 @@ public enum TrafficKind {
                     PeerMessage.ChangeResponse _,
                     PeerMessage.AppliedDigest _ ->
                     REPLICATION;
-            case PeerMessage.SnapshotChunk _, PeerMessage.SnapshotAck _ -> SNAPSHOT;
+            case PeerMessage.Transfer _ -> SNAPSHOT;
         };
     }
 
