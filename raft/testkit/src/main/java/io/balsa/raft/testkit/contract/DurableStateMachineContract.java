@@ -2,8 +2,6 @@ package io.balsa.raft.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.node.StateMachine;
@@ -11,8 +9,6 @@ import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.Test;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -21,10 +17,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// The contract of a [StateMachine] with files of its own, in addition to [StateMachineContract].
-/// The effect of a command and [StateMachine#applied] must reach the disk together, and a restore
-/// must replace both or neither, even if the power fails. To test yours, extend this class and
-/// implement how to open it on a [Disk].
+/// The contract of a [StateMachine] that persists its own state, in addition to
+/// [StateMachineContract]. The effect of a command and [StateMachine#applied] must reach the disk
+/// together, and a restore must replace both or neither, even if the power fails. To test yours,
+/// extend this class and implement how to open it on a [Disk].
 ///
 /// @param <R> the result of a command
 /// @param <M> the state machine
@@ -76,8 +72,10 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
         for (var seed = 1; seed <= SEEDS; seed++) {
             var source = open(new SimulatedDisk(new SplittableRandom(seed)));
             apply(source, commands(seed));
-            var snapshot = snapshot(source);
-            var before = commands(seed + SEEDS).subList(0, COMMANDS / 2);
+            var snapshot = WrittenSnapshot.of(source);
+            // Files are only exchanged within one history.
+            var before =
+                    commands(source.files() == null ? seed + SEEDS : seed).subList(0, COMMANDS / 2);
             var possible = List.of(checkpoints(before).getLast(), checkpoint(source));
             var isDone = false;
             for (var operations = 0; !isDone; operations++) {
@@ -85,7 +83,7 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
                 var machine = open(disk);
                 apply(machine, before);
                 disk.losePowerAfter(operations);
-                isDone = isDone(disk, _ -> machine.restore(new ByteArrayInputStream(snapshot)));
+                isDone = isDone(disk, _ -> snapshot.install(machine));
                 disk.powerOn();
 
                 assertThat(checkpoint(open(disk))).isIn(possible);
@@ -137,13 +135,5 @@ public abstract class DurableStateMachineContract<R, M extends StateMachine<R>> 
             commands.add(command(random));
         }
         return commands;
-    }
-
-    private static byte[] snapshot(StateMachine<?> machine) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        try (var view = requireNonNull(machine.view(), "a machine that takes snapshots")) {
-            view.writeTo(bytes);
-        }
-        return bytes.toByteArray();
     }
 }

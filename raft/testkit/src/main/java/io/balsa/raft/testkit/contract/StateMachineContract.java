@@ -14,7 +14,6 @@ import io.balsa.raft.node.StateView;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -29,7 +28,8 @@ import java.util.random.RandomGenerator;
 /// The contract of every [StateMachine]. To test yours, extend this class and implement how to
 /// create it, a random command, and access to its state.
 ///
-/// Tests of snapshots are skipped if your state machine takes none.
+/// Tests of snapshots are skipped if your state machine takes none. If they refer to files, those
+/// are copied before each restore; [StateFilesContract] tests them further.
 ///
 /// @param <R> the result of a command; compared with `equals`
 /// @param <M> the state machine
@@ -120,7 +120,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         var machine = machine();
         apply(machine, 1, commands(4, COMMANDS));
         var copy = machine();
-        copy.checked.restore(new ByteArrayInputStream(snapshot(machine)));
+        snapshot(machine).install(copy.checked);
         assertThat(state(copy.bare)).isEqualTo(state(machine.bare));
         var more = commands(5, COMMANDS);
         assertThat(apply(copy, COMMANDS + 1, more)).isEqualTo(apply(machine, COMMANDS + 1, more));
@@ -129,18 +129,34 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
 
     @Test
     void forgetsEverythingThatASnapshotReplaces() throws IOException {
+        assumeTrue(create().files() == null, "files are only exchanged within one history");
         var empty = snapshot(machine());
         var machine = machine();
         apply(machine, 1, commands(6, COMMANDS));
         var other = machine();
         apply(other, 1, commands(7, COMMANDS / 3));
 
-        other.checked.restore(new ByteArrayInputStream(snapshot(machine)));
+        snapshot(machine).install(other.checked);
         assertThat(state(other.bare)).isEqualTo(state(machine.bare));
-        other.checked.restore(new ByteArrayInputStream(empty));
+        empty.install(other.checked);
         assertThat(state(other.bare)).isEqualTo(state(create()));
         var commands = commands(8, 100);
         assertThat(apply(other, 1, commands)).isEqualTo(apply(machine(), 1, commands));
+    }
+
+    @Test
+    void catchesUpFromASnapshot() throws IOException {
+        var machine = machine();
+        apply(machine, 1, commands(23, COMMANDS));
+        var behind = machine();
+        apply(behind, 1, commands(23, COMMANDS / 3));
+        snapshot(behind);
+
+        snapshot(machine).install(behind.checked);
+
+        assertThat(state(behind.bare)).isEqualTo(state(machine.bare));
+        var more = commands(24, COMMANDS);
+        assertThat(apply(behind, COMMANDS + 1, more)).isEqualTo(apply(machine, COMMANDS + 1, more));
     }
 
     @Test
@@ -148,9 +164,9 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         var machine = machine();
         apply(machine, 1, commands(9, COMMANDS));
         var second = machine();
-        second.checked.restore(new ByteArrayInputStream(snapshot(machine)));
+        snapshot(machine).install(second.checked);
         var third = machine();
-        third.checked.restore(new ByteArrayInputStream(snapshot(second)));
+        snapshot(second).install(third.checked);
         assertThat(state(third.bare)).isEqualTo(state(machine.bare));
     }
 
@@ -159,13 +175,11 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         var machine = machine();
         apply(machine, 1, commands(10, COMMANDS));
         var then = state(machine.bare);
-        var bytes = new ByteArrayOutputStream();
+        var copy = machine();
         try (var view = view(machine)) {
             apply(machine, COMMANDS + 1, commands(11, COMMANDS));
-            view.writeTo(bytes);
+            WrittenSnapshot.of(machine.checked, view).install(copy.checked);
         }
-        var copy = machine();
-        copy.checked.restore(new ByteArrayInputStream(bytes.toByteArray()));
         assertThat(state(copy.bare)).isEqualTo(then);
         assertThat(state(machine.bare)).isNotEqualTo(then);
     }
@@ -179,15 +193,15 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         var next = COMMANDS + 1;
         for (var round = 0; round < 5; round++) {
             var then = state(machine.bare);
-            var written = new CompletableFuture<byte[]>();
+            var written = new CompletableFuture<WrittenSnapshot>();
             var view = view(machine);
-            var writer = Thread.ofPlatform().unstarted(() -> write(view, written));
+            var writer = Thread.ofPlatform().unstarted(() -> write(machine, view, written));
             writer.start();
             var commands = commands(13 + round, COMMANDS);
             assertThat(apply(machine, next, commands)).isEqualTo(apply(expected, next, commands));
             next += COMMANDS;
             var copy = machine();
-            copy.checked.restore(new ByteArrayInputStream(written.get()));
+            written.get().install(copy.checked);
             assertThat(state(copy.bare)).isEqualTo(then);
             writer.join();
             view.close();
@@ -195,11 +209,10 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         assertThat(state(machine.bare)).isEqualTo(state(expected.bare));
     }
 
-    private static void write(StateView view, CompletableFuture<byte[]> written) {
+    private void write(
+            Machine<R, M> machine, StateView view, CompletableFuture<WrittenSnapshot> written) {
         try {
-            var bytes = new ByteArrayOutputStream();
-            view.writeTo(bytes);
-            written.complete(bytes.toByteArray());
+            written.complete(WrittenSnapshot.of(machine.checked, view));
         } catch (IOException | RuntimeException | Error failure) {
             written.completeExceptionally(failure);
         }
@@ -210,7 +223,9 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         var machine = machine();
         apply(machine, 1, commands(20, COMMANDS));
         var copy = machine();
-        copy.checked.restore(new ShortReadInputStream(new ByteArrayInputStream(snapshot(machine))));
+        var snapshot = snapshot(machine);
+        snapshot.sendFiles(copy.checked);
+        copy.checked.restore(new ShortReadInputStream(snapshot.content()));
         assertThat(state(copy.bare)).isEqualTo(state(machine.bare));
     }
 
@@ -226,15 +241,18 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         var expected = machine();
         apply(expected, 1, commands(21, COMMANDS));
         assertThat(state(machine.bare)).isEqualTo(state(expected.bare));
-        assertThat(snapshot(machine)).isNotEmpty();
+        assertThat(snapshot(machine).bytes()).isPositive();
     }
 
     @Test
     void saysWhenASnapshotCannotBeRead() throws IOException {
         var machine = machine();
         apply(machine, 1, commands(22, COMMANDS));
-        var bytes = snapshot(machine);
-        var firstHalf = new ByteArrayInputStream(bytes, 0, bytes.length / 2);
+        var snapshot = snapshot(machine);
+        var copy = machine();
+        snapshot.sendFiles(copy.checked);
+        var firstHalf =
+                new ByteArrayInputStream(snapshot.content().readNBytes(snapshot.bytes() / 2));
         var failing =
                 new SequenceInputStream(
                         firstHalf,
@@ -250,7 +268,7 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
                                 return read();
                             }
                         });
-        assertThatThrownBy(() -> machine().checked.restore(failing))
+        assertThatThrownBy(() -> copy.checked.restore(failing))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("simulated read failure");
     }
@@ -273,12 +291,10 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         return results;
     }
 
-    private byte[] snapshot(Machine<R, M> machine) throws IOException {
-        var bytes = new ByteArrayOutputStream();
+    private WrittenSnapshot snapshot(Machine<R, M> machine) throws IOException {
         try (var view = view(machine)) {
-            view.writeTo(bytes);
+            return WrittenSnapshot.of(machine.checked, view);
         }
-        return bytes.toByteArray();
     }
 
     /// Skips the test if the state machine takes no snapshots.

@@ -107,6 +107,7 @@ final class LivenessCheck<R> {
         for (var member : faulty) {
             member.machine().disk().limitCapacity(Long.MAX_VALUE);
             member.machine().unhangDisk();
+            member.start(); // A state machine with files may have stopped it.
         }
         await("equal state once all disks are healthy", () -> isAgreed() && isEqual());
     }

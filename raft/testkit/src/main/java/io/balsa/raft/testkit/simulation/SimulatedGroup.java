@@ -205,6 +205,9 @@ final class SimulatedGroup<R> {
             checker().onSent(from, to, protocol);
         } else if (message instanceof PeerMessage.AppliedDigest) {
             coverage().count("digests of what was applied");
+        } else if (message instanceof PeerMessage.FileChunk chunk && chunk.bytes() > 0) {
+            var purpose = chunk.offer().snapshot() == null ? "repair" : "snapshot";
+            coverage().count("chunks of files for a " + purpose);
         }
     }
 

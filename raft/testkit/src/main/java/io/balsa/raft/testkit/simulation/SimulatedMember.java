@@ -52,7 +52,11 @@ final class SimulatedMember<R> {
 
     /// The time from a start to the next crash.
     record Incarnation<R>(
-            SimulatedRuntime process, RaftNode<R> node, RegisterStateMachine<R> registers) {}
+            SimulatedRuntime process, RaftNode<R> node, RegisterStateMachine<R> registers) {
+        boolean keepsFiles() {
+            return registers.files() != null;
+        }
+    }
 
     /// The stores on its disk.
     private record Stores(LogStore log, SnapshotStore snapshots) {}
@@ -122,12 +126,12 @@ final class SimulatedMember<R> {
         note("starts");
         var process = machine.boot();
         var stores = open();
-        if (stores == null) {
+        var registers = stores == null ? null : openStateMachine();
+        if (stores == null || registers == null) {
             note("cannot start because of its disk");
             process.crash();
             return;
         }
-        var registers = memberSetup.systemUnderTest().machines().get();
         var observer =
                 new ObservedMember(
                         id, group.checker(), group.coverage(), this::onTurn, registers::digest);
@@ -151,6 +155,18 @@ final class SimulatedMember<R> {
         }
         incarnation = new Incarnation<>(process, node, registers);
         var _ = node.termination().whenComplete((_, reason) -> onTerminated(process, reason));
+    }
+
+    /// Null if the disk is full or cannot be read.
+    private @Nullable RegisterStateMachine<R> openStateMachine() {
+        try {
+            return memberSetup.systemUnderTest().machines().open(machine.disk().directory("state"));
+        } catch (IOException failure) {
+            if (hasBadReads || failure instanceof DiskFullException) {
+                return null;
+            }
+            throw new Violation("NothingWrittenIsLost", id + " cannot open its state: " + failure);
+        }
     }
 
     /// Null if the disk has no space to finish what a crash interrupted.
@@ -346,6 +362,23 @@ final class SimulatedMember<R> {
         machine.disk().setReadFaults(ReadFaults.NONE);
     }
 
+    /// Lets a state machine with files fetch what it lacks, as if it had found a damaged file.
+    void fetchFiles() {
+        if (incarnation != null && incarnation.keepsFiles()) {
+            reach((_, present) -> {
+                var _ =
+                        present.node()
+                                .trigger()
+                                .fetchFiles()
+                                .whenComplete((_, failure) ->
+                                        note(
+                                                failure == null
+                                                        ? "fetches files"
+                                                        : "cannot fetch files"));
+            });
+        }
+    }
+
     void pause() {
         if (incarnation != null) {
             note("pauses");
@@ -381,12 +414,26 @@ final class SimulatedMember<R> {
             return;
         }
         var cause = reason instanceof CompletionException ? reason.getCause() : reason;
-        if (hasBadReads && cause instanceof IOException) {
+        if ((hasBadReads && cause instanceof IOException) || isDiskFaultOfStateMachine(cause)) {
             note("stops because of its disk");
             crash();
         } else {
             group.checker().fail(new Violation("NoUnexpectedStop", id + " stopped: " + reason));
         }
+    }
+
+    /// Unlike the log, a state machine cannot wait for a faulty disk.
+    private boolean isDiskFaultOfStateMachine(@Nullable Throwable reason) {
+        if (!running().keepsFiles() || !(reason instanceof IllegalStateException)) {
+            return false;
+        }
+        for (var cause = reason.getCause(); cause != null; cause = cause.getCause()) {
+            if (cause instanceof DiskFullException
+                    || (hasBadReads && cause instanceof IOException)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void note(String what) {

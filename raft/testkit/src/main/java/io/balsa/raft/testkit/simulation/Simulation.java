@@ -45,6 +45,9 @@ public final class Simulation<R> {
     /// Roughly how often per run a file is corrupted, if the group can tolerate it at that time.
     private static final long CORRUPTIONS = 12;
 
+    /// Roughly how often per run a member fetches files, if its state machine has any.
+    private static final long FILE_REPAIRS = 6;
+
     private final long seed;
     private final boolean corruptsFiles;
     private final SplittableRandom random;
@@ -149,11 +152,13 @@ public final class Simulation<R> {
         faultInjector.begin();
         operator.begin();
         var corruption = new SplittableRandom(Long.reverse(seed));
+        var repairs = new SplittableRandom(~seed);
         while (time.now() < scenario.faultyNanos()) {
             time.runUntil(time.now() + scenario.timing().heartbeatNanos());
             if (corruptsFiles) {
                 maybeCorruptAFile(corruption);
             }
+            maybeFetchFiles(repairs);
             group.checker().stopAtViolation();
         }
         trace.note(0, () -> "the faults stop");
@@ -181,6 +186,13 @@ public final class Simulation<R> {
                 member.restartCorrupted(
                         kinds[corruptionRandom.nextInt(kinds.length)], corruptionRandom);
             }
+        }
+    }
+
+    private void maybeFetchFiles(SplittableRandom repairs) {
+        if (repairs.nextLong(scenario.faultyNanos())
+                < FILE_REPAIRS * scenario.timing().heartbeatNanos()) {
+            group.members().get(repairs.nextInt(group.members().size())).fetchFiles();
         }
     }
 

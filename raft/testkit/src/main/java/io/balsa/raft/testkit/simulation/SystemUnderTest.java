@@ -11,10 +11,9 @@ import java.util.function.Supplier;
 /// What to simulate.
 ///
 /// @param stores opens the log on a member's disk at each start
-/// @param machines creates an empty state machine at each start
+/// @param machines opens the state machine at each start
 /// @param corruptsFiles see [#withFileCorruption]
-public record SystemUnderTest<R>(
-        Stores stores, Supplier<RegisterStateMachine<R>> machines, boolean corruptsFiles) {
+public record SystemUnderTest<R>(Stores stores, Machines<R> machines, boolean corruptsFiles) {
     /// Opens the stores on a disk, or creates them.
     @FunctionalInterface
     public interface Stores {
@@ -22,10 +21,26 @@ public record SystemUnderTest<R>(
         LogStore open(Disk disk) throws IOException;
     }
 
+    /// Opens a state machine that keeps files.
+    @FunctionalInterface
+    public interface Machines<R> {
+        /// Called at each start. The state machine is then restored from the latest snapshot and
+        /// the log, so it must not report an applied entry.
+        ///
+        /// @param disk a directory of its own on the member's disk. It survives restarts, and
+        ///   suffers the same crashes and faults as the log, except for silent corruption
+        RegisterStateMachine<R> open(Disk disk) throws IOException;
+    }
+
     static final int SEGMENT_BYTES = 4_096;
 
     /// Balsa with its segmented log. The segments are so small that they are often full.
     public static <R> SystemUnderTest<R> of(Supplier<RegisterStateMachine<R>> machines) {
+        return onDisk(_ -> machines.get());
+    }
+
+    /// The same with a state machine that keeps files.
+    public static <R> SystemUnderTest<R> onDisk(Machines<R> machines) {
         return new SystemUnderTest<>(
                 disk -> SegmentedLog.open(disk, SEGMENT_BYTES), machines, false);
     }
@@ -39,5 +54,10 @@ public record SystemUnderTest<R>(
     /// Balsa with a map of registers as the state machine.
     public static SystemUnderTest<Result> registers() {
         return of(RegisterMap::new);
+    }
+
+    /// Balsa with a map of registers whose snapshots refer to files.
+    public static SystemUnderTest<Result> registersInFiles() {
+        return onDisk(FileRegisters::new);
     }
 }

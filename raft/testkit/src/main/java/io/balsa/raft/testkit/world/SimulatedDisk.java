@@ -39,7 +39,7 @@ public final class SimulatedDisk implements Disk {
     @Override
     public DiskFile open(String name) throws IOException {
         power.check();
-        return new SimulatedFile(this, name, contents(name));
+        return new SimulatedFile(this, fileName(name), contents(name));
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class SimulatedDisk implements Disk {
             files.put(name, new FileContents(Math.toIntExact(bytes)));
         }
         power.check();
-        return new SimulatedFile(this, name, contents(name));
+        return new SimulatedFile(this, fileName(name), contents(name));
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class SimulatedDisk implements Disk {
             create(name, 0).close();
         }
         power.check();
-        return new SimulatedGrowingFile(this, name, contents(name));
+        return new SimulatedGrowingFile(this, fileName(name), contents(name));
     }
 
     @Override
@@ -73,8 +73,26 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public List<String> list() throws IOException {
+        return list("");
+    }
+
+    /// The files directly in the directory whose path is `prefix`.
+    List<String> list(String prefix) throws IOException {
         power.check();
-        return List.copyOf(files.keySet());
+        return files.keySet().stream()
+                .filter(path -> path.startsWith(prefix) && path.indexOf('/', prefix.length()) < 0)
+                .map(SimulatedDisk::fileName)
+                .toList();
+    }
+
+    private static String fileName(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    /// Another directory on this disk, with the same power, capacity and faults. To this class, its
+    /// files are known as `name/file`, and [#list()] omits them.
+    public Disk directory(String name) {
+        return new Subdirectory(this, name + "/");
     }
 
     @Override

@@ -1,0 +1,119 @@
+package io.balsa.raft.testkit.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.node.StateFiles;
+import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.node.StateView;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A snapshot in memory, with the files that it refers to. It reaches another state machine as it
+/// would through a member: the files first.
+final class WrittenSnapshot {
+    /// Odd, so that chunks end within the records of a file.
+    private static final int CHUNK_BYTES = 1_021;
+
+    private final byte[] content;
+    private final Map<StateFiles.File, ByteBuffer> files;
+
+    private WrittenSnapshot(byte[] content, Map<StateFiles.File, ByteBuffer> files) {
+        this.content = content;
+        this.files = files;
+    }
+
+    /// Takes a snapshot, which becomes the latest of `machine`.
+    static WrittenSnapshot of(StateMachine<?> machine) throws IOException {
+        try (var view = requireNonNull(machine.view(), "a machine that takes snapshots")) {
+            return of(machine, view);
+        }
+    }
+
+    /// Writes a view of `machine`, which becomes its latest snapshot.
+    static WrittenSnapshot of(StateMachine<?> machine, StateView view) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        view.writeTo(bytes);
+        view.onStored();
+        var files = machine.files();
+        if (files == null) {
+            return new WrittenSnapshot(bytes.toByteArray(), Map.of());
+        }
+        try (var outgoing = files.open()) {
+            return new WrittenSnapshot(bytes.toByteArray(), read(outgoing));
+        }
+    }
+
+    static Map<StateFiles.File, ByteBuffer> read(StateFiles.Outgoing outgoing) throws IOException {
+        var files = new LinkedHashMap<StateFiles.File, ByteBuffer>();
+        for (var file : outgoing.files()) {
+            var bytes = ByteBuffer.allocate(Math.toIntExact(file.bytes()));
+            for (var position = 0; position < bytes.limit(); position += CHUNK_BYTES) {
+                var chunk = bytes.slice(position, Math.min(CHUNK_BYTES, bytes.limit() - position));
+                outgoing.read(file, position, chunk);
+                assertThat(chunk.remaining()).as("missing bytes of %s", file).isZero();
+            }
+            files.put(file, bytes);
+        }
+        return files;
+    }
+
+    int bytes() {
+        return content.length;
+    }
+
+    InputStream content() {
+        return new ByteArrayInputStream(content);
+    }
+
+    /// Sends the files to `machine`, and restores it.
+    void install(StateMachine<?> machine) throws IOException {
+        sendFiles(machine);
+        machine.restore(content());
+    }
+
+    /// Sends the files that `machine` lacks. Returns how many bytes that took.
+    long sendFiles(StateMachine<?> machine) throws IOException {
+        return sendFiles(machine, Long.MAX_VALUE);
+    }
+
+    /// The same, but abandons the transfer unfinished after `bytesMax`.
+    long sendFiles(StateMachine<?> machine, long bytesMax) throws IOException {
+        var target = machine.files();
+        if (target == null) {
+            return 0;
+        }
+        var sent = 0L;
+        try (var incoming = target.receive(List.copyOf(files.keySet()))) {
+            for (var file : files.entrySet()) {
+                sent += send(file.getKey(), file.getValue(), incoming, bytesMax - sent);
+            }
+            if (sent < bytesMax) {
+                incoming.finish();
+            }
+        }
+        return sent;
+    }
+
+    private static long send(
+            StateFiles.File file, ByteBuffer bytes, StateFiles.Incoming incoming, long bytesMax)
+            throws IOException {
+        var first = Math.toIntExact(incoming.received(file));
+        var end = first + (int) Math.min(bytesMax, file.bytes() - first);
+        for (var position = first; position < end; ) {
+            var length = Math.min(CHUNK_BYTES, end - position);
+            incoming.write(file, bytes.slice(position, length).asReadOnlyBuffer());
+            position += length;
+            assertThat(incoming.received(file)).as("received of %s", file).isEqualTo(position);
+        }
+        return end - first;
+    }
+}
