@@ -49,6 +49,11 @@ public record ServerConfig(
         return raft.timing;
     }
 
+    /// Whether corrupt files are quarantined at startup, which needs peers to replace their data.
+    public boolean repairsFromPeers() {
+        return raft.repairsData && !cluster.peers.isEmpty();
+    }
+
     /// The advertised client address: the listen address or, if that is a wildcard, the host of the
     /// advertised peer address.
     ///

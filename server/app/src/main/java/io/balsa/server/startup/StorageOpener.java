@@ -58,7 +58,7 @@ public final class StorageOpener {
             throws IOException {
         var logs = new LogDirectories(directory, config.raft().segmentBytes());
         var snapshots = directory.disk("snapshots");
-        var isRepairing = config.raft().repairsData() && !config.cluster().peers().isEmpty();
+        var isRepairing = config.repairsFromPeers();
         var wanted = config.storage().log();
         var present = logs.present(wanted);
         logs.keepOnly(present);

@@ -145,8 +145,7 @@ public final class SimulatedMember {
     /// Opens the log and the snapshots like a start does. The disk must have power.
     public MemberStores openStores() throws IOException {
         var segments = new SegmentFiles(disk(), cluster.conditions().segmentBytes());
-        var isRepairing = config.raft().repairsData() && !config.cluster().peers().isEmpty();
-        return MemberStores.open(segments, disk(), isRepairing);
+        return MemberStores.open(segments, disk(), config.repairsFromPeers());
     }
 
     private void onFailedStart(SimulatedProcess process, IOException failure) {
