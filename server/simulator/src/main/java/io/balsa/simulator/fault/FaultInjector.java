@@ -9,6 +9,7 @@ import io.balsa.raft.testkit.world.ProcessingDelays;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedMember;
 import io.balsa.simulator.network.Connection;
+import io.balsa.simulator.world.Choice;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
 
@@ -116,7 +117,7 @@ public final class FaultInjector {
     private @Nullable Runnable inject(Incident incident) {
         var random = new SplittableRandom(incident.seed());
         var leader = random.nextInt(3) > 0 ? cluster.leader() : null;
-        var victim = leader != null ? leader : any(cluster.members(), random);
+        var victim = leader != null ? leader : Choice.any(cluster.members(), random);
         return switch (incident.kind()) {
             case CRASH -> crash(victim, random);
             case CRASH_OF_ALL ->
@@ -131,7 +132,8 @@ public final class FaultInjector {
             case HANGING_DISK -> hangDisk(victim);
             case FULL_DISK -> fillDisk(victim);
             case UNREADABLE_DISK -> failReads(victim, random);
-            case LOST_DISK -> canSpareADisk() ? loseDisk(any(cluster.members(), random)) : null;
+            case LOST_DISK ->
+                    canSpareADisk() ? loseDisk(Choice.any(cluster.members(), random)) : null;
             case CORRUPT_FILE -> canSpareADisk() ? corrupt(victim, random) : null;
             case BAD_CLOCK -> skewClock(victim, random);
             case WALL_CLOCK_JUMP -> jumpWallClock(victim, random);
@@ -139,10 +141,6 @@ public final class FaultInjector {
             case CONNECTION_STALL -> stallConnections(incident.nanos(), random);
             case CLIENT_PAUSE -> pauseAClient(random);
         };
-    }
-
-    private static <T> T any(List<T> candidates, SplittableRandom random) {
-        return candidates.get(random.nextInt(candidates.size()));
     }
 
     private static Runnable all(List<Runnable> repairs) {
@@ -191,7 +189,7 @@ public final class FaultInjector {
         if (cluster.clients().isEmpty()) {
             return null;
         }
-        var client = any(cluster.clients(), random);
+        var client = Choice.any(cluster.clients(), random);
         return pause(client.toString(), client.process());
     }
 
@@ -273,7 +271,7 @@ public final class FaultInjector {
     }
 
     private Runnable corrupt(SimulatedMember member, SplittableRandom random) {
-        var corruption = any(List.of(FileCorruption.values()), random);
+        var corruption = Choice.any(List.of(FileCorruption.values()), random);
         member.crash();
         member.narrate("has a corrupt file");
         cluster.redundancy().onDataLost();

@@ -11,6 +11,7 @@ import io.balsa.simulator.cluster.SimulatedClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.fault.FaultInjector;
 import io.balsa.simulator.property.Property;
+import io.balsa.simulator.world.Choice;
 import io.balsa.simulator.world.World;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -56,7 +57,7 @@ public record WorkloadContext(
 
     /// A random element.
     public <T> T any(List<T> candidates) {
-        return candidates.get(random.nextInt(candidates.size()));
+        return Choice.any(candidates, random);
     }
 
     /// True once in `times`.

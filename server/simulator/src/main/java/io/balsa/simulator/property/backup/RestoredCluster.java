@@ -15,6 +15,7 @@ import io.balsa.simulator.cluster.SimulatedClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.workload.UnaryCall;
+import io.balsa.simulator.world.Choice;
 import io.balsa.simulator.world.World;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -86,7 +87,7 @@ final class RestoredCluster implements AutoCloseable {
 
     <Q, A> Result<A> call(String token, MethodDescriptor<Q, A> method, Q request) {
         var members = cluster.members();
-        var address = members.get(random.nextInt(members.size())).address();
+        var address = Choice.any(members, random).address();
         var result = new CompletableFuture<Result<A>>();
         new UnaryCall(client, address, SimulatedClient.headers(token), TIMEOUT_NANOS)
                 .send(
