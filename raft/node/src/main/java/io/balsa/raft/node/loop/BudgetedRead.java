@@ -1,7 +1,9 @@
 package io.balsa.raft.node.loop;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /// The future of a read, which returns its place in the budget before its callbacks run. A callback
 /// can therefore start the next read, even at the limit.
@@ -30,6 +32,32 @@ final class BudgetedRead<T> extends CompletableFuture<T> {
     public boolean cancel(boolean mayInterrupt) {
         release();
         return super.cancel(mayInterrupt);
+    }
+
+    /// Neither this method nor those below call [#complete].
+    @Override
+    public CompletableFuture<T> completeAsync(Supplier<? extends T> result, Executor executor) {
+        return super.completeAsync(
+                () -> {
+                    try {
+                        return result.get();
+                    } finally {
+                        release();
+                    }
+                },
+                executor);
+    }
+
+    @Override
+    public void obtrudeValue(T result) {
+        release();
+        super.obtrudeValue(result);
+    }
+
+    @Override
+    public void obtrudeException(Throwable failure) {
+        release();
+        super.obtrudeException(failure);
     }
 
     private void release() {
