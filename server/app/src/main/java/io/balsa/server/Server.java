@@ -10,6 +10,7 @@ import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.CallErrorInterceptor;
 import io.balsa.server.service.member.Member;
+import io.balsa.server.service.member.ShutdownSteps;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;
@@ -33,6 +34,7 @@ public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
     private final OpenResources parts;
+    private final OpenResources clientPorts;
     private final Member member;
     private final RaftNode<LazyResult> node;
     private final SocketTransport transport;
@@ -46,6 +48,7 @@ public final class Server implements AutoCloseable {
 
     private Server(OpenResources parts, OpenedMember opened) {
         this.parts = parts;
+        this.clientPorts = opened.clientPorts();
         this.member = opened.member();
         this.node = member.node();
         this.transport = opened.transport();
@@ -152,22 +155,39 @@ public final class Server implements AutoCloseable {
     /// requests and drains those in flight. Returns when everything is closed.
     @Override
     public void close() {
-        if (isClosing.compareAndSet(false, true)) {
-            member.transferLeadership().join();
-            closeParts();
-        }
+        shutDown(true);
     }
 
     /// Like [#close], but without a leadership transfer. For shutting down the whole cluster.
     public void closeWithoutTransfer() {
+        shutDown(false);
+    }
+
+    private void shutDown(boolean transfersLeadership) {
         if (isClosing.compareAndSet(false, true)) {
-            closeParts();
+            member.shutDown(transfersLeadership, new BlockingSteps());
         }
     }
 
-    private void closeParts() {
-        parts.close();
-        var _ = node.termination().whenComplete((_, _) -> terminate());
+    /// Runs the whole shutdown on the calling thread.
+    private final class BlockingSteps implements ShutdownSteps {
+        @Override
+        public void awaitTransfer(CompletableFuture<?> transfer, Runnable next) {
+            transfer.join();
+            next.run();
+        }
+
+        @Override
+        public void closePorts(Runnable next) {
+            clientPorts.close();
+            next.run();
+        }
+
+        @Override
+        public void releaseResources() {
+            parts.close();
+            var _ = node.termination().whenComplete((_, _) -> terminate());
+        }
     }
 
     private void terminate() {

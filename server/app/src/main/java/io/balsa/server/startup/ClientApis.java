@@ -169,10 +169,9 @@ public final class ClientApis implements AutoCloseable {
         return new RequestIds(tracing == null ? hosts : tracing.traced(hosts));
     }
 
-    /// Ends the streams of the member and of the APIs, so that the port can drain.
+    /// Ends the streams that the APIs serve themselves, so that the port can drain.
     @Override
     public void close() {
-        member.endStreams();
         parts.close();
     }
 }

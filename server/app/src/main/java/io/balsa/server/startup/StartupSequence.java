@@ -59,12 +59,14 @@ public final class StartupSequence {
     /// A member that is serving clients.
     ///
     /// @param transport connects it to its peers
+    /// @param clientPorts its client port, its metrics port and their APIs
     /// @param services its gRPC services for clients
     /// @param clientAddress its client address, with the bound port; 0 for none
     /// @param peerAddress its peer listen address; the port is 0 for none
     public record OpenedMember(
             Member member,
             SocketTransport transport,
+            OpenResources clientPorts,
             List<BindableService> services,
             Address clientAddress,
             Address peerAddress) {
@@ -149,19 +151,21 @@ public final class StartupSequence {
                         advertised(peerAddress),
                         clientAddress::get,
                         peer -> transport.clientAddress(peer).map(Address::of));
-        var apis = parts.add(new ClientApis(config, member, urls, tracing));
+        var clientPorts = parts.add(new OpenResources());
+        var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
         var grpc = apis.grpc();
         if (ports == OpenPorts.ALL) {
             var handlers = new ClientPort.Handlers(grpc, apis.http(metrics));
-            var opener = new ClientPortOpener(config, parts, failure);
+            var opener = new ClientPortOpener(config, clientPorts, failure);
             clientAddress.set(opener.open(handlers, member.pipeline().access(), metrics));
             transport.advertiseToClients(
                     config.clientAddress(clientAddress.get().port()).peerAddress());
-            parts.release(apis);
-            parts.add(apis); // Its streams must end before the port drains.
+            clientPorts.release(apis);
+            clientPorts.add(apis); // Its streams must end before the port drains.
         }
-        new MetricsPortOpener(config, parts).open(member, metrics);
-        return new OpenedMember(member, transport, grpc, clientAddress.get(), peerAddress);
+        new MetricsPortOpener(config, clientPorts).open(member, metrics);
+        return new OpenedMember(
+                member, transport, clientPorts, grpc, clientAddress.get(), peerAddress);
     }
 
     private Observer observer(ServerMetrics metrics) {

@@ -1,7 +1,6 @@
 package io.balsa.simulator.cluster;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
@@ -25,6 +24,7 @@ import io.balsa.server.net.CallErrorInterceptor;
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.service.member.MemberEnvironment;
+import io.balsa.server.service.member.ShutdownSteps;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.WriteTracer;
 import io.balsa.server.startup.ClientApis;
@@ -45,6 +45,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// One member through all its restarts: the real services and APIs on a simulated machine.
@@ -255,28 +256,42 @@ public final class SimulatedMember {
         }
         isStopping = true;
         narrate("shuts down");
-        running.process()
-                .execute(() ->
-                        world.whenDone(
-                                transfersLeadership
-                                        ? running.member().transferLeadership().thenApply(_ -> true)
-                                        : completedFuture(true),
-                                (_, _) -> running.process().execute(() -> drain(running))));
+        var steps = new ScheduledSteps(running);
+        running.process().execute(() -> running.member().shutDown(transfersLeadership, steps));
     }
 
-    private void drain(Incarnation running) {
-        running.apis().close();
-        cluster.clientNetwork().drain(address());
-        running.process()
-                .schedule(
-                        () -> {
-                            cluster.clientNetwork().close(address());
-                            running.member().close();
-                            if (running.equals(incarnation)) {
-                                kill();
-                            }
-                        },
-                        DRAIN_NANOS);
+    /// Runs a shutdown as tasks of the member's process, which may crash between any two.
+    private final class ScheduledSteps implements ShutdownSteps {
+        private final Incarnation stopping;
+
+        ScheduledSteps(Incarnation stopping) {
+            this.stopping = stopping;
+        }
+
+        @Override
+        public void awaitTransfer(CompletableFuture<?> transfer, Runnable next) {
+            world.whenDone(
+                    transfer.thenApply(_ -> true), (_, _) -> stopping.process().execute(next));
+        }
+
+        @Override
+        public void closePorts(Runnable next) {
+            stopping.apis().close();
+            cluster.clientNetwork().drain(address());
+            Runnable disconnect =
+                    () -> {
+                        cluster.clientNetwork().close(address());
+                        next.run();
+                    };
+            stopping.process().schedule(disconnect, DRAIN_NANOS);
+        }
+
+        @Override
+        public void releaseResources() {
+            if (stopping.equals(incarnation)) {
+                kill();
+            }
+        }
     }
 
     /// Ends the process like a power failure, which may tear a write.

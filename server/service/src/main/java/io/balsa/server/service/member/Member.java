@@ -57,11 +57,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// One member without its ports: the Raft node, the store and all services. Thread-safe.
 ///
-/// **Life cycle.** [#start] it, open its ports, then call [#onListening]. To shut it down:
-///
-/// 1. [#transferLeadership], while requests are still forwarded to the next leader.
-/// 2. [#endStreams], so that clients move to other members and the ports can drain.
-/// 3. Close the ports, then [#close] the member, and then its runtime.
+/// **Life cycle.** [#start] it, open its ports, then call [#onListening]. End it with [#shutDown].
 public final class Member implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
 
@@ -238,9 +234,33 @@ public final class Member implements AutoCloseable {
         return node.failure().applyToEither(watches.failure(), cause -> cause);
     }
 
+    /// Shuts down gracefully, in this order:
+    ///
+    /// 1. It transfers leadership, while requests are still forwarded to the next leader.
+    /// 2. It ends its streams, so that clients move to other members and the ports can drain.
+    /// 3. The ports close, while the node can still complete the requests in flight.
+    /// 4. The node stops, and then its runtime and whatever else it ran on.
+    ///
+    /// @param transfersLeadership false when the whole cluster shuts down
+    public void shutDown(boolean transfersLeadership, ShutdownSteps shell) {
+        var transfer = transfersLeadership ? transferLeadership() : completedFuture(true);
+        shell.awaitTransfer(transfer, () -> drainAndStop(shell));
+    }
+
+    private void drainAndStop(ShutdownSteps shell) {
+        endStreams();
+        shell.closePorts(() -> {
+            try {
+                close();
+            } finally {
+                shell.releaseResources();
+            }
+        });
+    }
+
     /// Transfers leadership, so that the cluster need not wait for an election timeout. Completes
     /// when the transfer has succeeded, failed or timed out, or at once if there is nothing to do.
-    public CompletableFuture<?> transferLeadership() {
+    private CompletableFuture<?> transferLeadership() {
         var state = node.state();
         var isNeeded =
                 state.role() instanceof Role.Leader && state.membership().voters().size() > 1;
@@ -262,7 +282,7 @@ public final class Member implements AutoCloseable {
     }
 
     /// Reports the member as not ready, and ends its watches and its waits for locks.
-    public void endStreams() {
+    private void endStreams() {
         readiness.end();
         watches.close();
     }
