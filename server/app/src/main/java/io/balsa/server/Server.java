@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A running member: its store, its peer connections and its client port.
@@ -152,7 +153,8 @@ public final class Server implements AutoCloseable {
     }
 
     /// Shuts down gracefully: transfers leadership if this member is the leader, stops accepting
-    /// requests and drains those in flight. Returns when everything is closed.
+    /// requests and drains those in flight. Returns when everything is closed. An interrupt ends
+    /// the waits for the transfer and for the requests.
     @Override
     public void close() {
         shutDown(true);
@@ -173,7 +175,13 @@ public final class Server implements AutoCloseable {
     private final class BlockingSteps implements ShutdownSteps {
         @Override
         public void awaitTransfer(CompletableFuture<?> transfer, Runnable next) {
-            transfer.join();
+            try {
+                transfer.get();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            } catch (ExecutionException unexpected) {
+                LOG.warn("leadership transfer failed", unexpected);
+            }
             next.run();
         }
 
