@@ -40,7 +40,7 @@ public final class BalsaClient implements AutoCloseable {
         return of(options, new ProcessRuntime());
     }
 
-    /// Creates a client that runs on the clock, threads and network of a simulator.
+    /// Creates a client that runs on the clock and threads of a simulator.
     public static BalsaClient of(ClientOptions options, ClientRuntime runtime) {
         return new BalsaClient(CallContext.of(options, runtime));
     }

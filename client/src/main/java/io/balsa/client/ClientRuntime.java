@@ -2,18 +2,14 @@ package io.balsa.client;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.grpc.ClientInterceptor;
 import io.grpc.Deadline;
-import io.grpc.ManagedChannel;
-
-import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger.Level;
-import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// The clock, threads, network and log of a client. A simulator replaces them to run all
+/// The clock, threads, randomness and log of a client. A simulator replaces them to run all
 /// non-blocking operations in virtual time; applications need not implement this interface.
+/// [ConnectionSecurity.InProcess] replaces its sockets.
 public interface ClientRuntime {
     /// Monotonic time in nanoseconds, from an arbitrary origin.
     long nanoTime();
@@ -33,17 +29,5 @@ public interface ClientRuntime {
     /// A gRPC deadline on this runtime's clock.
     default Deadline deadlineAfter(long nanos) {
         return Deadline.after(nanos, NANOSECONDS);
-    }
-
-    /// The network that replaces sockets; null to use sockets.
-    default @Nullable Network network() {
-        return null;
-    }
-
-    /// Connects a client to members.
-    @FunctionalInterface
-    interface Network {
-        /// Opens a channel that applies these interceptors to every call, the last one first.
-        ManagedChannel connect(Endpoint member, List<ClientInterceptor> interceptors);
     }
 }

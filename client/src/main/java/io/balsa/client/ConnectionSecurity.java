@@ -1,9 +1,11 @@
 package io.balsa.client;
 
 import io.balsa.tls.Credentials;
-import io.grpc.ManagedChannelBuilder;
+import io.grpc.ClientInterceptor;
+import io.grpc.ManagedChannel;
 
-import java.util.function.Supplier;
+import java.util.List;
+import java.util.concurrent.Executor;
 
 /// The transport security of a client's connections.
 public sealed interface ConnectionSecurity {
@@ -16,9 +18,20 @@ public sealed interface ConnectionSecurity {
     /// @param credentials must stay open as long as the client; the caller closes them
     record Tls(Credentials credentials) implements ConnectionSecurity {}
 
-    /// No network connection: the member runs in this process, and forwards requests to its peers.
+    /// No sockets: the members run in this process, embedded or simulated.
     ///
-    /// @param channel opens a gRPC channel to the member
-    record InProcess(Supplier<? extends ManagedChannelBuilder<?>> channel)
-            implements ConnectionSecurity {}
+    /// @param reachesAllMembers false if every channel leads to the same member, which then
+    ///   forwards requests to its peers
+    record InProcess(Connector connector, boolean reachesAllMembers) implements ConnectionSecurity {
+        /// Opens channels to members in this process.
+        @FunctionalInterface
+        public interface Connector {
+            /// Opens a channel that does not retry calls.
+            ///
+            /// @param interceptors to be applied to every call, the last one first
+            /// @param callbacks the client's threads, on which the listeners of calls may block
+            ManagedChannel connect(
+                    Endpoint member, List<ClientInterceptor> interceptors, Executor callbacks);
+        }
+    }
 }

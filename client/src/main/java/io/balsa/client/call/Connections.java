@@ -15,7 +15,6 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -50,14 +49,14 @@ public final class Connections implements AutoCloseable {
         this.runtime = runtime;
         this.sockets =
                 options.security() instanceof ConnectionSecurity.InProcess
-                                || runtime.network() != null
                         ? null
                         : new SocketChannels(options.security());
     }
 
     /// Whether it can connect to members that are not among the endpoints.
     boolean canReachOthers() {
-        return !(options.security() instanceof ConnectionSecurity.InProcess);
+        return !(options.security() instanceof ConnectionSecurity.InProcess local)
+                || local.reachesAllMembers();
     }
 
     /// The connection to this member, which is created when first needed.
@@ -117,11 +116,11 @@ public final class Connections implements AutoCloseable {
         if (options.login() != null) {
             interceptors.add(new LoginInterceptor(options.login(), runtime));
         }
-        var network = runtime.network();
-        if (network != null) {
-            return network.connect(endpoint, interceptors);
+        if (options.security() instanceof ConnectionSecurity.InProcess local) {
+            return local.connector().connect(endpoint, interceptors, runtime::start);
         }
-        return channel(endpoint)
+        return requireNonNull(sockets)
+                .to(endpoint)
                 .executor(runtime::start)
                 .disableRetry()
                 .keepAliveTime(KEEPALIVE_SECONDS, SECONDS)
@@ -129,12 +128,6 @@ public final class Connections implements AutoCloseable {
                 .maxInboundMessageSize(options.limits().responseBytesMax())
                 .intercept(interceptors)
                 .build();
-    }
-
-    private ManagedChannelBuilder<?> channel(Endpoint endpoint) {
-        return options.security() instanceof ConnectionSecurity.InProcess member
-                ? member.channel().get()
-                : requireNonNull(sockets).to(endpoint);
     }
 
     /// Otherwise gRPC logs errors about terminated threads while it closes its calls.

@@ -38,12 +38,19 @@ public final class EmbeddedMember implements AutoCloseable {
         var builder = InProcessServerBuilder.forName(name).directExecutor();
         server.services().forEach(builder::addService);
         this.services = start(builder);
-        this.clientOptions =
-                ClientOptions.of("in-process:1")
-                        .withSecurity(
-                                new ConnectionSecurity.InProcess(
-                                        () -> InProcessChannelBuilder.forName(name)));
+        this.clientOptions = ClientOptions.of("in-process:1").withSecurity(connectionTo(name));
         this.client = BalsaClient.of(clientOptions);
+    }
+
+    private static ConnectionSecurity connectionTo(String serverName) {
+        return new ConnectionSecurity.InProcess(
+                (_, interceptors, callbacks) ->
+                        InProcessChannelBuilder.forName(serverName)
+                                .executor(callbacks)
+                                .disableRetry()
+                                .intercept(interceptors)
+                                .build(),
+                false);
     }
 
     private static io.grpc.Server start(InProcessServerBuilder builder) {

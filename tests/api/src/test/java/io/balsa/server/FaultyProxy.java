@@ -2,26 +2,22 @@ package io.balsa.server;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ClientRuntime;
 import io.balsa.simulator.cluster.SimulatedClient;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
-import io.grpc.Deadline;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.MethodDescriptor;
 
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 
 /// A proxy between a Java client and the members. Unlike a TCP connection, it can hold back single
 /// requests while later ones pass.
-final class FaultyProxy implements ClientRuntime, ClientInterceptor {
+final class FaultyProxy implements ClientInterceptor {
     private final SimulatedClient process;
     private final Set<MethodDescriptor<?, ?>> heldMethods = new HashSet<>();
     private final Set<MethodDescriptor<?, ?>> unknownMethods = new HashSet<>();
@@ -33,7 +29,7 @@ final class FaultyProxy implements ClientRuntime, ClientInterceptor {
 
     /// A Java client whose calls pass this proxy.
     BalsaClient client(ClientOptions options) {
-        return BalsaClient.of(options, this);
+        return process.javaClient(options, List.of(this));
     }
 
     /// Keeps the requests of a method from the members, until [#pass].
@@ -75,41 +71,4 @@ final class FaultyProxy implements ClientRuntime, ClientInterceptor {
             public void halfClose() {}
         };
     }
-
-    @Override
-    public Network network() {
-        return (member, interceptors) -> {
-            var all = new ArrayList<>(interceptors);
-            all.addFirst(this);
-            return process.network().connect(member, all);
-        };
-    }
-
-    @Override
-    public long nanoTime() {
-        return process.nanoTime();
-    }
-
-    @Override
-    public Deadline deadlineAfter(long nanos) {
-        return process.deadlineAfter(nanos);
-    }
-
-    @Override
-    public void start(Runnable task) {
-        process.start(task);
-    }
-
-    @Override
-    public void startAfter(long nanos, Runnable task) {
-        process.startAfter(nanos, task);
-    }
-
-    @Override
-    public RandomGenerator random() {
-        return process.random();
-    }
-
-    @Override
-    public void log(Level level, String line) {}
 }

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientRuntime;
+import io.balsa.client.ConnectionSecurity.InProcess;
 import io.balsa.simulator.network.Caller;
 import io.balsa.simulator.network.Connection;
 import io.balsa.simulator.network.SimulatedChannel;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// A client process on a machine of its own. It calls members with plain gRPC, or with the real
 /// Java client.
@@ -54,7 +56,17 @@ public final class SimulatedClient implements ClientRuntime {
 
     /// The real Java client, running in this process.
     public BalsaClient javaClient(ClientOptions options) {
-        return BalsaClient.of(options, this);
+        return javaClient(options, List.of());
+    }
+
+    /// A Java client whose calls pass `proxies` after its own interceptors.
+    public BalsaClient javaClient(ClientOptions options, List<ClientInterceptor> proxies) {
+        InProcess.Connector connector =
+                (member, own, _) ->
+                        connect(
+                                member.toString(),
+                                Stream.concat(proxies.stream(), own.stream()).toList());
+        return BalsaClient.of(options.withSecurity(new InProcess(connector, true)), this);
     }
 
     /// The channel to a client address.
@@ -75,11 +87,6 @@ public final class SimulatedClient implements ClientRuntime {
             headers.put(TOKEN, token);
         }
         return headers;
-    }
-
-    @Override
-    public Network network() {
-        return (member, interceptors) -> connect(member.toString(), interceptors);
     }
 
     @Override
