@@ -10,7 +10,6 @@ import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.CallErrorInterceptor;
 import io.balsa.server.service.member.Member;
-import io.balsa.server.service.member.ShutdownSteps;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;
@@ -27,7 +26,6 @@ import org.slf4j.LoggerFactory;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A running member: its store, its peer connections and its client port.
@@ -167,35 +165,14 @@ public final class Server implements AutoCloseable {
 
     private void shutDown(boolean transfersLeadership) {
         if (isClosing.compareAndSet(false, true)) {
-            member.shutDown(transfersLeadership, new BlockingSteps());
+            member.shutDown(
+                    transfersLeadership, new BlockingShutdown(clientPorts, this::closeParts));
         }
     }
 
-    /// Runs the whole shutdown on the calling thread.
-    private final class BlockingSteps implements ShutdownSteps {
-        @Override
-        public void awaitTransfer(CompletableFuture<?> transfer, Runnable next) {
-            try {
-                transfer.get();
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            } catch (ExecutionException unexpected) {
-                LOG.warn("leadership transfer failed", unexpected);
-            }
-            next.run();
-        }
-
-        @Override
-        public void closePorts(Runnable next) {
-            clientPorts.close();
-            next.run();
-        }
-
-        @Override
-        public void releaseResources() {
-            parts.close();
-            var _ = node.termination().whenComplete((_, _) -> terminate());
-        }
+    private void closeParts() {
+        parts.close();
+        var _ = node.termination().whenComplete((_, _) -> terminate());
     }
 
     private void terminate() {
