@@ -1,22 +1,15 @@
 package io.balsa.server;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MemberListRequest;
-import io.balsa.wire.etcd.MemberUpdateRequest;
-import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.balsa.wire.v1.MemberAddress;
 import io.balsa.wire.v1.MoveRequest;
-import io.balsa.wire.v1.RemoveRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
@@ -28,10 +21,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 
-/// Checks members that move to other addresses, and new members that replace lost ones.
+/// Checks that members find each other at new addresses, which the simulated network ignores.
 class MovedMembersIT {
     @RegisterExtension final TestMembers members = new TestMembers();
 
@@ -51,30 +43,6 @@ class MovedMembersIT {
                         .membership()
                         .addresses()
                         .containsValue(moved.peerAddress().toString()));
-    }
-
-    @Test
-    void aMemberIsMovedThroughTheEtcdApi() throws Exception {
-        var leader = members.alone(Map.of("node.listen_addr", "127.0.0.1:" + FreePorts.one()));
-        var learner = AddLearnerRequest.newBuilder().setMember(address(2, "127.0.0.1:1"));
-        admin(leader).addLearner(learner.build());
-        var cluster = ClusterGrpc.newBlockingStub(members.channel(leader));
-
-        var response = cluster.memberUpdate(update(2, "http://127.0.0.1:2"));
-
-        assertThat(response.getMembers(1).getPeerURLsList()).containsExactly("http://127.0.0.1:2");
-        assertThat(leader.state().membership().addresses())
-                .containsEntry(MemberId.of(2), "127.0.0.1:2");
-        assertThatThrownBy(() -> cluster.memberUpdate(update(3, "http://127.0.0.1:3")))
-                .hasMessage("NOT_FOUND: etcdserver: member not found");
-        assertThatThrownBy(() -> cluster.memberUpdate(update(2, "127.0.0.1:3")))
-                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: given member URLs are");
-        assertThatThrownBy(() -> cluster.memberUpdate(update(2, "http://" + leader.peerAddress())))
-                .hasMessage("FAILED_PRECONDITION: etcdserver: Peer URLs already exists");
-    }
-
-    private static MemberUpdateRequest update(long id, String url) {
-        return MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(url).build();
     }
 
     @Test
@@ -103,47 +71,6 @@ class MovedMembersIT {
                             .addresses()
                             .containsValue(servers.getFirst().peerAddress().toString()));
         }
-    }
-
-    @Test
-    void aNewMemberTakesThePlaceOfALostOne() throws Exception {
-        var settings = members.settingsOfThree();
-        var servers = members.startAll(settings);
-        var lost = servers.getLast().peerAddress();
-        servers.getLast().close();
-        var rest = servers.subList(0, 2);
-        var add =
-                AddLearnerRequest.newBuilder()
-                        .setMember(address(4, servers.getLast()))
-                        .setAutoPromote(true)
-                        .build();
-        assertThatThrownBy(() -> retryOnLeader(rest, leader -> leader.addLearner(add)))
-                .hasMessageContaining("member 3 already has the address " + lost);
-
-        var remove = RemoveRequest.newBuilder().addMembers(3).build();
-        retryOnLeader(rest, leader -> leader.remove(remove));
-        var joining = new HashMap<>(settings.getLast());
-        joining.put("node.node_id", "4");
-        joining.put("node.data_dir", members.directory().toString());
-        joining.put("cluster.join", "true");
-        joining.merge("cluster.peers", "3=" + lost, (others, old) -> others + "," + old);
-        var _ = members.start(joining);
-        retryOnLeader(rest, leader -> leader.addLearner(add));
-
-        TestMembers.await(() -> rest.getFirst().state().membership().isVoter(MemberId.of(4)));
-    }
-
-    @Test
-    void aMovedLearnerIsStillPromoted() throws Exception {
-        var leader = members.alone();
-        var learner = AddLearnerRequest.newBuilder().setMember(address(2, "127.0.0.1:1"));
-        admin(leader).addLearner(learner.build());
-
-        learner.setMember(address(2, "127.0.0.1:2")).setAutoPromote(true);
-        var membership = admin(leader).addLearner(learner.build()).getMembership();
-
-        assertThat(membership.getMembers(1).getPromotable()).isTrue();
-        assertThat(membership.getMembers(1).getAddress().getPeerAddress()).isEqualTo("127.0.0.1:2");
     }
 
     @Test
@@ -183,10 +110,7 @@ class MovedMembersIT {
     }
 
     private static MemberAddress address(long id, Server server) {
-        return address(id, Objects.toString(server.peerAddress()));
-    }
-
-    private static MemberAddress address(long id, String address) {
+        var address = server.peerAddress().toString();
         return MemberAddress.newBuilder().setId(id).setPeerAddress(address).build();
     }
 

@@ -201,18 +201,28 @@ class ServerIT {
     }
 
     @Test
-    void writesSegmentsOfTheConfiguredSize() throws Exception {
+    void writesSegmentsAndBackupsAsConfigured() throws Exception {
         var segmentBytes = 2 << 20;
         var directory = members.directory();
+        var backups = members.directory();
+
         var _ =
                 members.alone(
                         Map.of(
-                                "node.data_dir", directory.toString(),
-                                "raft.log_segment_bytes", Integer.toString(segmentBytes)));
+                                "node.data_dir",
+                                directory.toString(),
+                                "raft.log_segment_bytes",
+                                Integer.toString(segmentBytes),
+                                "backup.dir",
+                                backups.toString(),
+                                "backup.interval_secs",
+                                "1"));
 
         try (var files = Files.list(directory.resolve("log"))) {
             assertThat(files.filter(file -> file.toFile().length() == segmentBytes)).hasSize(1);
         }
+        TestMembers.await(
+                () -> backups.toFile().list((_, name) -> name.endsWith("Z.db")).length > 0);
     }
 
     /// Clients must get etcd's error before the port closes their connection.

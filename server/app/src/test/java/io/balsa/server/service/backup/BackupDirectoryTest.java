@@ -5,33 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.server.TestMembers;
 import io.balsa.server.process.BackupFiles;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 
 /// Backups in real files.
-class BackupDirectoryIT {
+class BackupDirectoryTest {
     private static final Instant TEN = Instant.parse("2026-12-20T10:00:00Z");
 
-    @RegisterExtension final TestMembers members = new TestMembers();
-
     @TempDir private Path directory;
-
-    @Test
-    void aMemberSavesBackupsInTheConfiguredDirectory() throws Exception {
-        members.alone(Map.of("backup.dir", directory.toString(), "backup.interval_secs", "1"));
-
-        TestMembers.await(
-                () -> directory.toFile().list((_, name) -> name.endsWith("Z.db")).length > 0);
-    }
 
     @Test
     void leavesNothingOfABackupThatFails() throws IOException {

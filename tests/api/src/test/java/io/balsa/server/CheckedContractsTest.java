@@ -1,0 +1,87 @@
+package io.balsa.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.model.LazyResult;
+import io.balsa.raft.core.Ballot;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.log.ContractViolation;
+import io.balsa.raft.log.Entry;
+import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.log.MembershipFormat;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.server.startup.MemberStarter;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/// Checks a member whose log returns a different entry than at its start.
+class CheckedContractsTest {
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    @Test
+    void stopsIfContractChecksAreEnabled() throws IOException {
+        var node = startOnALogThatChanges(true);
+
+        members.await(() -> node.termination().isDone());
+
+        assertThatThrownBy(node.termination()::join)
+                .hasRootCauseInstanceOf(ContractViolation.class)
+                .rootCause()
+                .hasMessageContaining("entries read back as they were written");
+    }
+
+    @Test
+    void keepsRunningIfContractChecksAreDisabled() throws IOException {
+        var node = startOnALogThatChanges(false);
+
+        members.await(node.await().recovered(Duration.ofMinutes(1)));
+
+        assertThat(node.termination()).isNotDone();
+    }
+
+    private RaftNode<LazyResult> startOnALogThatChanges(boolean isChecked) throws IOException {
+        var checks = Map.of("raft.check_contracts", Boolean.toString(isChecked));
+        var member = members.add(VirtualMembers.settings(1, 1, checks));
+        var process = member.host().boot().control();
+        try (var before = member.openStores()) {
+            before.log().write(new LogWrite(new Ballot(1, null), 0, List.of(alone(), blank(1))));
+        }
+        var stores = member.openStores();
+        stores.log().write(new LogWrite(null, 1, List.of(blank(2))));
+        var environment =
+                new RaftSetup.Environment(
+                        process,
+                        stores.log(),
+                        stores.snapshots(),
+                        members.cluster().peers().transport(member.id(), process),
+                        new SplittableRandom(1),
+                        Observer.NONE);
+        return RaftNode.start(
+                new MemberStarter(member.config()).raftSetup(new KvStore(), environment));
+    }
+
+    /// The member is a single-member cluster.
+    private static Entry alone() {
+        var voters = Membership.ofVoters(new TreeMap<>(Map.of(MemberId.of(1), "127.0.0.1:1")));
+        var payload = MembershipFormat.encode(voters);
+        return new Entry(new EntryId(1, 1), Entry.Kind.MEMBERSHIP, payload);
+    }
+
+    private static Entry blank(long term) {
+        return Entry.blank(new EntryId(term, 2));
+    }
+}
