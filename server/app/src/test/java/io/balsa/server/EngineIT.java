@@ -86,9 +86,10 @@ class EngineIT {
     }
 
     private void put(Server server, String prefix) {
+        var keys = keys(server);
         for (var number = 0; number < KEYS; number++) {
             var key = ByteString.copyFromUtf8(prefix + number);
-            keys(server).put(PutRequest.newBuilder().setKey(key).setValue(key).build());
+            keys.put(PutRequest.newBuilder().setKey(key).setValue(key).build());
         }
     }
 

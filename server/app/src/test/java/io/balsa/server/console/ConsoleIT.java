@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.server.TestHttpClient;
 import io.balsa.server.TestMembers;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.TxnRequest;
 
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,11 +28,11 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
 
 /// What the console shows of one member, and changes in it.
 @Order(1) // The slowest class starts first.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleIT {
     /// The page must never interpret stored data as HTML.
     private static final String HOSTILE = "<img src=x onerror=alert(1)>";
@@ -59,14 +64,17 @@ class ConsoleIT {
         call("kv/put", "{'key':'%s','value':'%s'}".formatted(base64(key), base64(value)));
     }
 
-    private void putMany(String pattern, int count) throws Exception {
+    /// Uses gRPC, because JSON would take much longer.
+    private static void putMany(IntFunction<String> key, int count) {
+        var keys = KVGrpc.newBlockingStub(MEMBER.channel());
         for (var first = 0; first < count; first += 5_000) {
-            var puts =
-                    IntStream.range(first, Math.min(count, first + 5_000))
-                            .mapToObj(i -> base64(Bytes.of(pattern.formatted(i))))
-                            .map("{'request_put':{'key':'%s'}}"::formatted)
-                            .collect(Collectors.joining(","));
-            call("kv/txn", "{'success':[%s]}".formatted(puts));
+            var puts = TxnRequest.newBuilder();
+            for (var number = first; number < Math.min(count, first + 5_000); number++) {
+                puts.addSuccessBuilder()
+                        .getRequestPutBuilder()
+                        .setKey(ByteString.copyFromUtf8(key.apply(number)));
+            }
+            var _ = keys.txn(puts.build());
         }
     }
 
@@ -361,9 +369,10 @@ class ConsoleIT {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE) // Its keys would slow down the other tests, above all the backup.
     void navigatesAMillionKeys() throws Exception {
-        putMany("many/%06d", 1_000_000);
-        putMany("some/%02d/x", 30);
+        putMany("many/%06d"::formatted, 1_000_000);
+        putMany("some/%02d/x"::formatted, 30);
 
         var page = open("keys");
         page.awaitText("1,000,000 keys");

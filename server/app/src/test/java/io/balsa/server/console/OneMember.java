@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.server.Server;
 import io.balsa.server.TestMembers;
+import io.grpc.ManagedChannel;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -25,6 +26,10 @@ final class OneMember implements BeforeAllCallback, AfterAllCallback {
 
     Server server() {
         return requireNonNull(server);
+    }
+
+    ManagedChannel channel() {
+        return members.channel(server());
     }
 
     @Override
