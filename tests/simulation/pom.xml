@@ -15,8 +15,8 @@
   <properties>
     <unpublished>true</unpublished>
     <test.classes>concurrent</test.classes>
-    <!-- Exhaustive checks run for minutes. -->
-    <test.jvm>-XX:+UseSerialGC</test.jvm>
+    <!-- The optimizing JIT compiler pays off only after minutes: it doubles a build's CPU time. -->
+    <long.test.jvm>-XX:+UseSerialGC</long.test.jvm>
   </properties>
 
   <dependencies>
@@ -44,11 +44,24 @@
   </dependencies>
 
   <profiles>
+    <profile>
+      <id>nightly</id>
+      <activation>
+        <property>
+          <name>groups</name>
+          <value>nightly</value>
+        </property>
+      </activation>
+      <properties>
+        <test.jvm>${long.test.jvm}</test.jvm>
+      </properties>
+    </profile>
     <!-- Ten thousand seeds, or as many as sim.seeds says, on all cores. -->
     <profile>
       <id>soak</id>
       <properties>
         <groups>soak</groups>
+        <test.jvm>${long.test.jvm}</test.jvm>
         <excludedGroups>mutants</excludedGroups>
       </properties>
     </profile>
@@ -57,6 +70,7 @@
       <id>mutants</id>
       <properties>
         <groups>mutants</groups>
+        <test.jvm>${long.test.jvm}</test.jvm>
         <!-- Prints each mutant as it is tested. -->
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <excludedGroups>soak</excludedGroups>

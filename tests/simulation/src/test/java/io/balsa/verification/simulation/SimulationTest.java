@@ -94,6 +94,7 @@ class SimulationTest {
         var other =
                 new ProcessBuilder(
                                 java,
+                                "-XX:TieredStopAtLevel=1",
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 PrintDigests.class.getName())
