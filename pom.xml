@@ -67,6 +67,9 @@
     -->
     <lint>all,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>
 
+    <!-- A CDS archive of javac's classes, which saves half a second in each of 60 compilations. -->
+    <javac.archive>${maven.multiModuleProjectDirectory}/target/javac.jsa</javac.archive>
+
     <!-- "write" reformats the sources; "check" fails if they are not formatted. -->
     <format>check</format>
     <!-- For a fast inner loop: no format check, no Error Prone, no warnings as errors. -->
@@ -437,6 +440,8 @@
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
+              <arg>-J-Xlog:disable</arg>
             </compilerArgs>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -632,6 +637,37 @@
               </arguments>
             </configuration>
           </execution>
+          <!-- Any source file will do for the training run. Without the archive, javac is only slower. -->
+          <execution>
+            <id>archive-javac-classes</id>
+            <phase>compile</phase>
+            <inherited>false</inherited>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>javac</executable>
+              <!-- Created if it does not exist. -->
+              <workingDirectory>${project.basedir}/target</workingDirectory>
+              <includePluginDependencies>true</includePluginDependencies>
+              <arguments>
+                <argument>-J-XX:TieredStopAtLevel=1</argument>
+                <argument>-J-XX:+UseSerialGC</argument>
+                <argument>-J-XX:ArchiveClassesAtExit=${javac.archive}</argument>
+                <argument>-J-Xlog:disable</argument>
+                <argument>--release=${java.version}</argument>
+                <argument>-classpath</argument>
+                <classpath />
+                <argument>-d</argument>
+                <argument>javac-training</argument>
+                <argument>${project.basedir}/.ci/Format.java</argument>
+              </arguments>
+              <successCodes>
+                <successCode>0</successCode>
+                <successCode>1</successCode>
+              </successCodes>
+            </configuration>
+          </execution>
         </executions>
         <dependencies>
           <dependency>
@@ -754,6 +790,8 @@
               <compilerArgs>
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
+                <arg>-J-Xlog:disable</arg>
                 <arg>-Xlint:${lint}</arg>
                 <arg>-Werror</arg>
               </compilerArgs>
