@@ -33,6 +33,7 @@ public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
     private final OpenResources parts;
+    private final OpenResources clientPorts;
     private final Member member;
     private final RaftNode<LazyResult> node;
     private final SocketTransport transport;
@@ -46,6 +47,7 @@ public final class Server implements AutoCloseable {
 
     private Server(OpenResources parts, OpenedMember opened) {
         this.parts = parts;
+        this.clientPorts = opened.clientPorts();
         this.member = opened.member();
         this.node = member.node();
         this.transport = opened.transport();
@@ -149,19 +151,22 @@ public final class Server implements AutoCloseable {
     }
 
     /// Shuts down gracefully: transfers leadership if this member is the leader, stops accepting
-    /// requests and drains those in flight. Returns when everything is closed.
+    /// requests and drains those in flight. Returns when everything is closed. An interrupt ends
+    /// the waits for the transfer and for the requests.
     @Override
     public void close() {
-        if (isClosing.compareAndSet(false, true)) {
-            member.transferLeadership().join();
-            closeParts();
-        }
+        shutDown(true);
     }
 
     /// Like [#close], but without a leadership transfer. For shutting down the whole cluster.
     public void closeWithoutTransfer() {
+        shutDown(false);
+    }
+
+    private void shutDown(boolean transfersLeadership) {
         if (isClosing.compareAndSet(false, true)) {
-            closeParts();
+            member.shutDown(
+                    transfersLeadership, new BlockingShutdown(clientPorts, this::closeParts));
         }
     }
 
