@@ -4,7 +4,7 @@ import io.balsa.raft.node.runtime.Nanos;
 
 import java.time.Duration;
 
-/// Limits for sending snapshots to other members.
+/// Limits for sending snapshots and their files ([StateFiles]) to other members.
 ///
 /// If a receiver does not respond, the leader keeps probing for its position and serves other
 /// members meanwhile. Once it responds, the transfer resumes with the same snapshot: from what had
@@ -23,7 +23,7 @@ import java.time.Duration;
 ///   not a limit for the whole transfer
 /// @param attemptsMax the number of consecutive timeouts after which the transfer is aborted
 /// @param transfersMax the maximum number of concurrent transfers, not counting those to
-///   unresponsive members
+///   unresponsive members. As many repairs ([Trigger#fetchFiles]) are served in addition
 public record SnapshotTransferLimits(
         int chunkBytes,
         int windowBytes,

@@ -84,9 +84,9 @@ public interface StateMachine<R> {
         return StateDigest.NONE;
     }
 
-    /// The last entry that a durable state machine, one with its own files, has applied. It is read
-    /// once at startup, and entries up to it are not applied again. [EntryId#NONE] for an in-memory
-    /// state machine, which is restored from the latest snapshot and the log.
+    /// The last entry that a durable state machine, one that persists its state, has applied. It is
+    /// read once at startup, and entries up to it are not applied again. [EntryId#NONE] for an
+    /// in-memory state machine, which is restored from the latest snapshot and the log.
     ///
     /// The effect of a command and this id must be persisted atomically; otherwise a crash could
     /// apply the command twice or never. Several commands may share a write, and a crash may lose

@@ -3,8 +3,9 @@
 /// [LogDirectoryCrashContract]) for a [io.balsa.raft.log.LogStore], [SnapshotStoreContract] and
 /// [SnapshotStoreCrashContract] for a [io.balsa.raft.log.snapshot.SnapshotStore],
 /// [StateMachineContract] for a [io.balsa.raft.node.StateMachine], [DurableStateMachineContract]
-/// for one with files of its own, [TransportContract] for a [io.balsa.raft.node.Transport], and
-/// [NetworkFaultsContract] for one over sockets.
+/// for one that persists its state, [StateFilesContract] for one whose snapshots refer to files,
+/// [TransportContract] for a [io.balsa.raft.node.Transport], and [NetworkFaultsContract] for one
+/// over sockets.
 ///
 /// The tests of OpenRaft's storage suite, and their counterparts here:
 ///

@@ -1,0 +1,70 @@
+package io.balsa.raft.node.snapshot;
+
+import io.balsa.raft.node.StateFiles;
+
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Files in memory. The position of each buffer is how much of its file is there.
+final class MemoryFiles implements StateFiles {
+    final Map<File, ByteBuffer> contents = new LinkedHashMap<>();
+    Runnable onOpen = () -> {};
+    int open;
+    int finished;
+
+    void add(String name, byte[] content) {
+        contents.put(
+                new File(name, content.length), ByteBuffer.allocate(content.length).put(content));
+    }
+
+    @Override
+    public Outgoing open() {
+        onOpen.run();
+        open++;
+        return new Transfer();
+    }
+
+    @Override
+    public Incoming receive(List<File> offered) {
+        offered.forEach(
+                file -> contents.putIfAbsent(file, ByteBuffer.allocate((int) file.bytes())));
+        open++;
+        return new Transfer();
+    }
+
+    private final class Transfer implements Outgoing, Incoming {
+        @Override
+        public List<File> files() {
+            return List.copyOf(contents.keySet());
+        }
+
+        @Override
+        public void read(File file, long position, ByteBuffer target) {
+            var content = contents.get(file);
+            var bytes = Math.min(target.remaining(), content.position() - (int) position);
+            target.put(content.array(), (int) position, bytes);
+        }
+
+        @Override
+        public long received(File file) {
+            return contents.get(file).position();
+        }
+
+        @Override
+        public void write(File file, ByteBuffer bytes) {
+            contents.get(file).put(bytes);
+        }
+
+        @Override
+        public void finish() {
+            finished++;
+        }
+
+        @Override
+        public void close() {
+            open--;
+        }
+    }
+}
