@@ -21,25 +21,9 @@
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-node</artifactId>
     </dependency>
-    <!-- Users of the RocksDB engine add the jar for their platform. -->
     <dependency>
-      <groupId>org.rocksdb</groupId>
-      <artifactId>rocksdbjni</artifactId>
-      <classifier>${rocksdb.platform}</classifier>
-      <optional>true</optional>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-raft-log</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Java would leave out an optional module. -->
-          <useModulePath>false</useModulePath>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

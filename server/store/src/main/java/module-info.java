@@ -3,15 +3,15 @@ module io.balsa.kv.store {
     requires static transitive org.jspecify;
     requires transitive io.balsa.raft.core;
     requires transitive io.balsa.raft.node;
-    requires static rocksdbjni;
+    requires transitive io.balsa.raft.log;
 
     exports io.balsa.kv.store;
     exports io.balsa.kv.store.auth;
     exports io.balsa.kv.store.codec;
     exports io.balsa.kv.store.command;
+    exports io.balsa.kv.store.files;
     exports io.balsa.kv.store.lease;
     exports io.balsa.kv.store.model;
     exports io.balsa.kv.store.mvcc;
     exports io.balsa.kv.store.storage;
-    exports io.balsa.kv.store.storage.rocksdb;
 }

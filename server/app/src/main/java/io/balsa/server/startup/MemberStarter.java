@@ -48,14 +48,13 @@ public record MemberStarter(ServerConfig config) {
         var limits = config.limits();
         var tls = config.security().clients();
         var transfer = config.raft().leadershipTransfer();
-        var isInMemory = config.storage().engine() == ServerConfig.Engine.MEMORY;
+
         return new MemberSettings(
                 limits.requests(),
                 limits.watches(),
                 config.history(),
                 limits.store().bytesMax(),
                 limits.store().leasesMax(),
-                isInMemory ? Long.MAX_VALUE : config.history().bytes(),
                 config.backups(),
                 new MemberSettings.Access(
                         config.security().admin().admitsCertificates(),

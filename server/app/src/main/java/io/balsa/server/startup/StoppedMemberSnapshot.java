@@ -1,6 +1,7 @@
 package io.balsa.server.startup;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.disk.DataDirectory;
@@ -9,7 +10,6 @@ import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.process.SortFile;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -40,16 +40,14 @@ public final class StoppedMemberSnapshot {
     public static void write(Path data, MemberStores stores, Path scratch, OutputStream out)
             throws IOException {
         var cluster = DataDirectory.clusterOf(data).orElseThrow();
-        var isOnDisk = Files.exists(data.resolve(StoreOpener.DIRECTORY));
+
         try (var parts = new OpenResources()) {
-            var member =
-                    new StoppedMemberSnapshot(
-                            isOnDisk ? temporaryStore(scratch, parts) : new KvStore());
+            var member = new StoppedMemberSnapshot(temporaryStore(data, scratch, parts));
             member.read(stores);
             if (member.last.equals(EntryId.NONE)) {
                 throw new IOException("the member has no data: neither a snapshot nor a log");
             }
-            var sorting = isOnDisk ? SortFile.spaceIn(scratch) : SortSpace.HEAP;
+            var sorting = SortFile.spaceIn(scratch);
             try (var snapshot =
                     new SnapshotWriter(member.store.content(), cluster, member.last, sorting)) {
                 snapshot.writeTo(out);
@@ -59,11 +57,17 @@ public final class StoppedMemberSnapshot {
         }
     }
 
-    private static KvStore temporaryStore(Path parent, OpenResources parts) throws IOException {
+    private static KvStore temporaryStore(Path data, Path parent, OpenResources parts)
+            throws IOException {
         var directory = Files.createTempDirectory(parent, "balsa-store-");
         Closeable deletion = () -> FileDisk.deleteDirectory(directory);
         parts.add(deletion);
-        return StoreOpener.onDisk(directory, true, parts);
+        try (var files = Files.list(data.resolve(StoreOpener.DIRECTORY))) {
+            for (var file : files.toList()) {
+                Files.copy(file, directory.resolve(file.getFileName()));
+            }
+        }
+        return parts.add(new KvStore(FileDisk.open(directory), StoreOptions.DEFAULT));
     }
 
     private void read(MemberStores stores) throws IOException {

@@ -1,6 +1,7 @@
 package io.balsa.simulator.cluster;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.codec.CommandReader;
@@ -14,6 +15,7 @@ import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.Entry;
+import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.simulator.world.World;
 
@@ -31,7 +33,10 @@ public final class Ledger {
     private final World world;
     private final List<RevisionChanges> revisions = new ArrayList<>();
     private final List<Consumer<Commit>> listeners = new ArrayList<>();
-    private KvStore store = KvStore.supporting(SimulatedMember.NEXT_VERSION);
+    private KvStore store =
+            new KvStore(
+                    new MemoryDisk(),
+                    StoreOptions.DEFAULT.supporting(SimulatedMember.NEXT_VERSION));
     private long lastIndex;
 
     /// An applied command.

@@ -1,8 +1,11 @@
 package io.balsa.simulator.cluster;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.raft.core.Role;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.SimulatedNetwork;
 import io.balsa.raft.testkit.world.Trace;
@@ -174,18 +177,20 @@ public final class SimulatedCluster {
     /// Changes how many sessions the store keeps. No member may have started yet.
     public void limitSessions(SessionLimits limits) {
         sessionLimits = limits;
-        ledger.use(newStore(SimulatedMember.NEXT_VERSION));
+        ledger.use(newStore(new MemoryDisk(), SimulatedMember.NEXT_VERSION));
     }
 
     /// Changes how many keys of ended leases one command deletes. No member may have started yet.
     public void limitRevocations(int keysMax) {
         revokeKeysMax = keysMax;
-        ledger.use(newStore(SimulatedMember.NEXT_VERSION));
+        ledger.use(newStore(new MemoryDisk(), SimulatedMember.NEXT_VERSION));
     }
 
     /// An empty store with the limits of this cluster.
-    KvStore newStore(int version) {
-        return KvStore.supporting(version, sessionLimits, revokeKeysMax);
+    KvStore newStore(Disk disk, int version) {
+        return new KvStore(
+                disk,
+                StoreOptions.DEFAULT.withLimits(sessionLimits, revokeKeysMax).supporting(version));
     }
 
     /// Configures an admin token for the members that start from now on.

@@ -160,7 +160,7 @@ public final class SimulatedMember {
     private void run(SimulatedProcess process, MemberStores stores) {
         var meters = metrics.get();
         runningVersion = installedVersion;
-        var replica = cluster.newStore(runningVersion);
+        var replica = cluster.newStore(disk(), runningVersion);
         var raft =
                 new RaftSetup.Environment(
                         process.control(),

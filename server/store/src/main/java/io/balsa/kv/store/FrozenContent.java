@@ -1,16 +1,18 @@
 package io.balsa.kv.store;
 
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.files.RevisionFiles;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.kv.store.mvcc.ReadView;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A point-in-time view of a live store. Readable on any thread.
-record FrozenContent(ReadView view, KeyChangeLog log, List<Lease> leases, AuthState auth)
+/// A point-in-time view of a live store. Readable on any thread, while a pin that is older than the
+/// view is held.
+record FrozenContent(ReadView view, RevisionFiles files, List<Lease> leases, AuthState auth)
         implements StoreContent {
     @Override
     public long revision() {
@@ -29,11 +31,15 @@ record FrozenContent(ReadView view, KeyChangeLog log, List<Lease> leases, AuthSt
 
     @Override
     public void keyValuesAt(long revision, Consumer<KeyValue> consumer) {
-        view.forEachAt(revision, consumer);
+        var keyValues = new ArrayList<KeyValue>();
+        view.forEachAt(revision, keyValues::add);
+        keyValues.sort(KeyValue.REVISION_ORDER);
+        keyValues.forEach(consumer);
     }
 
     @Override
     public void changes(Consumer<KeyValue> consumer) {
-        log.forEach(Math.max(log.compactedRevision(), compactedRevision() + 1), consumer);
+        files.forEachChange(
+                compactedRevision(), revision(), change -> consumer.accept(change.keyValue()));
     }
 }

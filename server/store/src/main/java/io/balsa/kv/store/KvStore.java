@@ -22,6 +22,11 @@ import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.command.CommandRules;
+import io.balsa.kv.store.files.Checkpoint;
+import io.balsa.kv.store.files.Pin;
+import io.balsa.kv.store.files.RevisionFiles;
+import io.balsa.kv.store.files.Upkeep;
+import io.balsa.kv.store.files.ValueCache;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.kv.store.lease.LeaseCommands;
@@ -36,33 +41,35 @@ import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.StateHash;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.kv.store.mvcc.StateChecksum;
 import io.balsa.kv.store.session.Sessions;
-import io.balsa.kv.store.snapshot.FullState;
-import io.balsa.kv.store.snapshot.StateDelta;
+import io.balsa.kv.store.snapshot.IndexView;
 import io.balsa.kv.store.snapshot.StateHeader;
 import io.balsa.kv.store.snapshot.StateMerger;
 import io.balsa.kv.store.snapshot.StateRestoration;
-import io.balsa.kv.store.storage.MemoryStore;
 import io.balsa.kv.store.storage.OrderedKeyValues;
-import io.balsa.kv.store.storage.OrderedStore;
 import io.balsa.kv.store.txn.QueryExecution;
+import io.balsa.kv.store.txn.ValueLoading;
 import io.balsa.kv.store.txn.WriteCheck;
 import io.balsa.kv.store.txn.WriteExecution;
 import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.StateDigest;
+import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.StateView;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -83,27 +90,32 @@ import java.util.function.Supplier;
 ///   before the first write, so there is no rollback. A [Rejected] command changes no key, although
 ///   its session remembers the rejection.
 /// - An operation that changes keys creates exactly one revision; any other creates none.
-/// - No log entry, however corrupt, makes [#apply] throw. The exception is a cluster version that
-///   this build does not support: the member stops rather than diverge.
-/// - Members that have applied the same entries have the same [#stateDigest], whichever storage
-///   engine they use and whether they replayed the log or restored a snapshot.
+/// - No log entry, however corrupt, makes [#apply] throw. The member stops rather than diverge only
+///   if its build does not support the cluster version, or its disk fails.
+/// - Members that have applied the same entries have the same [#stateDigest], whatever they have
+///   cached and whether they replayed the log or restored a snapshot.
 ///
 /// ## Threads
 ///
 /// Not thread-safe: commands and reads run one at a time on the node's apply thread. To keep that
 /// thread free, expensive work runs elsewhere on copy-on-write views, which are cheap to take and
 /// never change: a large read returns a [LazyResult.Deferred], and [#view], [#delta] and [#content]
-/// can be consumed on any thread. [#auth], [#isFull] and [#changes] are also safe to read
-/// concurrently.
+/// can be consumed on any thread. [#auth], [#isFull], [#changes], [#pin] and [#upkeep] are also
+/// safe to use concurrently.
+///
+/// Values are on disk. A result is returned directly only if all its values are cached; otherwise
+/// it is deferred. The apply thread reads the disk only for a command whose outcome depends on a
+/// value that is not cached: a value compare, a put that keeps the value, or a response that a
+/// session stores.
 ///
 /// ## Crashes
 ///
-/// The store makes nothing durable, not even with the RocksDB engine, which is only an overflow
-/// area without a WAL. After a restart the node calls [#restore] with the latest snapshot (a base
-/// and its deltas) and replays the log from there. A view becomes the base of the next delta only
-/// once the node reports it as stored, so a failed snapshot loses no changes. If [#restore] throws
-/// or the storage engine fails, the state is undefined and the member must stop.
-public final class KvStore implements StateMachine<LazyResult> {
+/// A snapshot holds the index, but no values: it fsyncs the [RevisionFiles] and relies on them.
+/// After a restart the node calls [#restore] with the latest snapshot (a base and its deltas),
+/// which cuts the files back to it, and replays the log from there. A view becomes the base of the
+/// next delta only once the node reports it as stored, so a failed snapshot loses no changes. If
+/// [#restore] or [#apply] throws, the state is undefined and the member must stop.
+public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// The highest cluster version that this build supports. Increment it for any change to
     /// commands or snapshots that older builds could not apply identically, and use the change only
     /// once [#version] has reached the new number.
@@ -126,13 +138,18 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// Part of the format: must never differ between members.
     private static final int SESSION_READ_WEIGHT = 8;
 
+    /// A delta is written only if the index has at least this many bytes for each of its revisions.
+    private static final long DELTA_REVISION_BYTES = 64;
+
     /// Increment whenever the digest of an unchanged state changes.
-    private static final int DIGEST_FORMAT = 6;
+    private static final int DIGEST_FORMAT = 7;
 
-    /// Approximate heap overhead per key-value. Part of the format: must never differ between
-    /// members.
-    private static final long KEY_VALUE_BYTES = 130;
+    /// The memory of a key in the index, beyond its bytes. Part of the format: must never differ
+    /// between members.
+    private static final long KEY_VALUE_BYTES = 150;
 
+    private final RevisionFiles files;
+    private final Upkeep upkeep;
     private final MvccStore store;
     private final Sessions sessions;
     private final int supportedVersion;
@@ -144,44 +161,33 @@ public final class KvStore implements StateMachine<LazyResult> {
     private boolean rejectsPuts;
     private volatile boolean isFull;
 
+    /// An empty store whose files are on the heap, for tests.
     public KvStore() {
-        this(SessionLimits.DEFAULT);
+        this(new MemoryDisk(), StoreOptions.DEFAULT);
     }
 
-    /// @param sessionLimits must be identical on all members and never change
-    public KvStore(SessionLimits sessionLimits) {
-        this(sessionLimits, REVOKE_KEYS_MAX);
+    /// An empty store. It does not touch `disk` before the first [#restore] or command; a command
+    /// without a restore deletes the revision files that are there.
+    ///
+    /// @param disk a directory for this store alone
+    public KvStore(Disk disk, StoreOptions options) {
+        this.supportedVersion = options.supportedVersion();
+        this.files = new RevisionFiles(disk, options.fileBytes());
+        var cache = new ValueCache(files, options.cacheBytes());
+        this.upkeep = new Upkeep(files, cache);
+        this.store = new MvccStore(files, cache, options.recentChangesMax());
+        this.sessions = new Sessions(options.limits().sessions());
+        this.leaseCommands =
+                new LeaseCommands(store.leases(), store, options.limits().revokeKeysMax());
     }
 
-    /// For tests: overrides [#REVOKE_KEYS_MAX].
-    public KvStore(SessionLimits sessionLimits, int revokeKeysMax) {
-        this(sessionLimits, revokeKeysMax, new MemoryStore(), VERSION);
-    }
-
-    /// Uses `latest` as the storage engine. It must be empty, and this store takes ownership of it.
-    public KvStore(OrderedStore latest) {
-        this(SessionLimits.DEFAULT, REVOKE_KEYS_MAX, latest, VERSION);
-    }
-
-    /// For tests of upgrades: a store that claims to support cluster versions up to `version`.
-    public static KvStore supporting(int version) {
-        return supporting(version, SessionLimits.DEFAULT, REVOKE_KEYS_MAX);
-    }
-
-    /// The same with other limits.
-    public static KvStore supporting(int version, SessionLimits sessionLimits, int revokeKeysMax) {
-        return new KvStore(sessionLimits, revokeKeysMax, new MemoryStore(), version);
-    }
-
-    private KvStore(
-            SessionLimits sessionLimits,
-            int revokeKeysMax,
-            OrderedStore latest,
-            int supportedVersion) {
-        this.supportedVersion = supportedVersion;
-        this.store = new MvccStore(latest);
-        this.sessions = new Sessions(sessionLimits);
-        this.leaseCommands = new LeaseCommands(store.leases(), store, revokeKeysMax);
+    /// Checks that `disk` has the revision files that a snapshot needs. Changes nothing.
+    ///
+    /// @param bytesMax about how many bytes of the newest files to verify block by block
+    /// @throws IOException if files are missing or damaged, or the store stopped its member because
+    ///   it needed a damaged value
+    public static void verify(Disk disk, InputStream snapshot, long bytesMax) throws IOException {
+        RevisionFiles.verify(disk, StateRestoration.checkpointOf(snapshot), bytesMax);
     }
 
     /// Applies a command encoded by [CommandFormat]. A malformed command is rejected and changes
@@ -262,7 +268,13 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     private LazyResult execute(String owner, Execute command) {
-        return sessions.applyOnce(owner, command, revision(), () -> executeNew(command));
+        try {
+            return ValueLoading.of(
+                    sessions.applyOnce(owner, command, revision(), () -> executeNew(command)));
+        } catch (ValueUnavailableException damage) {
+            files.markUnusable(damage);
+            throw damage;
+        }
     }
 
     /// Sessions are scoped by user name. All anonymous clients share one owner.
@@ -353,19 +365,26 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// Cheap: the store is copy-on-write.
     @Override
     public StateView view() {
-        return new FullState(header(), store.freeze(), changes().freeze(), store.onView());
+        return new IndexView(header(), store.freeze(), 0, upkeep);
     }
 
     /// The changes since the last stored snapshot, or null if a full snapshot is needed.
     @Override
     public @Nullable StateView delta() {
-        var changes = store.deltaChanges();
-        return changes == null ? null : new StateDelta(header(), changes, store.onView());
+        var stored = files.checkpoint();
+        var changed = revision() - stored.revision();
+        // A compaction erases the deletions before it from the index.
+        var isKnown = !stored.equals(Checkpoint.NONE) && compactedRevision() <= stored.revision();
+        var isSmall = changed * DELTA_REVISION_BYTES < indexBytes();
+        return isKnown && isSmall
+                ? new IndexView(header(), store.freeze(), stored.revision(), upkeep)
+                : null;
     }
 
     private StateHeader header() {
         return new StateHeader(
                 store.revisions(),
+                store.historySizes(),
                 version,
                 rejectsPuts,
                 quota,
@@ -380,6 +399,11 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     @Override
+    public StateFiles files() {
+        return upkeep.transfers();
+    }
+
+    @Override
     public void restore(InputStream in) throws IOException {
         // Watches must not see the new changes with the old permissions.
         var header =
@@ -388,28 +412,34 @@ public final class KvStore implements StateMachine<LazyResult> {
         quota = header.quota();
         rejectsPuts = header.rejectsPuts();
         sessions.restore(header.sessions());
-        store.onView().run();
+        upkeep.onCheckpoint(header.revisions().checkpoint(), store.freeze()::forEachAtCompaction);
         compareWithQuota();
     }
 
-    /// A point-in-time view of everything except sessions. Cheap, and readable on any thread.
+    /// A point-in-time view of everything except sessions. Cheap, and readable on any thread while
+    /// an earlier [#pin] is held.
     public StoreContent content() {
-        return new FrozenContent(store.freeze(), changes().freeze(), store.leases().all(), auth);
+        return new FrozenContent(store.freeze(), files, store.leases().all(), auth);
     }
 
-    /// Replaces the whole state with `content`, and clears the sessions and the quota.
+    /// Fills an empty store with `content`.
     public void restore(StoreContent content) throws IOException {
-        version = FIRST_VERSION;
-        quota = 0;
-        rejectsPuts = false;
+        if (revision() != FIRST_REVISION) {
+            throw new IllegalStateException("the store is not empty");
+        }
         var compacted = content.compactedRevision();
-        sessions.restore(List.of());
+
         setAuth(content.auth());
         var revisions =
                 new Revisions(
                         content.revision(), compacted, compacted < 0 ? compacted : compacted + 1);
-        store.restore(revisions, content::keyValues, content::changes)
-                .finish(revisions, content.leases());
+        store.load(
+                revisions,
+                consumer -> {
+                    content.keyValues(consumer);
+                    content.changes(consumer);
+                },
+                content.leases());
         compareWithQuota();
     }
 
@@ -438,10 +468,11 @@ public final class KvStore implements StateMachine<LazyResult> {
             return new Rejected(revision(), problem);
         }
         if (QueryExecution.isQuick(query, store.now())) {
-            return QueryExecution.run(query, store.now(), limits);
+            return ValueLoading.of(QueryExecution.run(query, store.now(), limits));
         }
         var now = store.freeze();
-        return new LazyResult.Deferred(() -> QueryExecution.run(query, now, limits));
+        return ValueLoading.of(
+                new LazyResult.Deferred(() -> QueryExecution.run(query, now, limits)));
     }
 
     /// Executes a query with the default limits and computes its result immediately.
@@ -463,8 +494,8 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// and `modRevision`, and version 0.
     ///
     /// @param changesMax maximum number of changes, at most [#HISTORY_MAX]
-    public KvResult history(Bytes key, int changesMax, WorkLimits limits) {
-        return QueryExecution.history(store, key, changesMax, limits);
+    public LazyResult history(Bytes key, int changesMax, WorkLimits limits) {
+        return ValueLoading.of(QueryExecution.history(store, key, changesMax, limits));
     }
 
     /// The users and roles. Thread-safe.
@@ -518,14 +549,28 @@ public final class KvStore implements StateMachine<LazyResult> {
         return store.freeSome();
     }
 
-    /// Approximate heap size that a compaction could free.
+    /// The part of [#sizeBytes] that a compaction could free. Identical on all members.
     public long historyBytes() {
         return store.historyBytes();
     }
 
-    /// An upper bound on the size of any key-value stored outside the heap. Thread-safe.
-    public long largestKeyValueOnDisk() {
-        return store.latest().largestKeyValueOnDisk();
+    /// Keeps values readable, whatever is compacted. Take it before the read or command whose
+    /// values are loaded later. Cheap and thread-safe.
+    public Pin pin() {
+        return files.pin();
+    }
+
+    /// The background work on the revision files. Without it, disk space is never freed.
+    public Upkeep upkeep() {
+        return upkeep;
+    }
+
+    /// Closes the files. Call it after the node and the [#upkeep] have stopped.
+    @Override
+    public void close() throws IOException {
+        try (files) {
+            upkeep.close();
+        }
     }
 
     /// The changes of each revision. Readable on any thread.
@@ -533,10 +578,15 @@ public final class KvStore implements StateMachine<LazyResult> {
         return store.changes();
     }
 
-    /// Approximate heap size of the latest key-values. Identical on all members.
+    /// The logical size of the latest key-values and the history, including their entries in the
+    /// index. Identical on all members.
     public long sizeBytes() {
-        var latest = store.latest();
-        return latest.bytes() + latest.size() * KEY_VALUE_BYTES;
+        return keyStats().sizeBytes + historyBytes();
+    }
+
+    /// The approximate heap size of the index. Identical on all members.
+    public long indexBytes() {
+        return store.latest().size() * KEY_VALUE_BYTES + store.keyAndHistoryHeapBytes();
     }
 
     /// The limit on [#sizeBytes]; 0 for none.
@@ -556,15 +606,18 @@ public final class KvStore implements StateMachine<LazyResult> {
     }
 
     /// Whether the store has reached its quota or [#rejectsPuts]. If so, it rejects lease grants,
-    /// puts and transactions containing a put with [Problem#STORE_FULL], until keys are deleted or
-    /// the alarm is cleared. All members agree, because the quota is replicated. Thread-safe.
+    /// puts and transactions containing a put with [Problem#STORE_FULL], until a compaction frees
+    /// space or the alarm is cleared. All members agree, because the quota is replicated.
+    /// Thread-safe.
     public boolean isFull() {
         return isFull;
     }
 
     /// The key count and size of the whole store.
     public KeyStats keyStats() {
-        return new KeyStats(store.latest().size(), store.latest().bytes(), sizeBytes());
+        var latest = store.latest();
+        return new KeyStats(
+                latest.size(), latest.bytes(), latest.bytes() + latest.size() * KEY_VALUE_BYTES);
     }
 
     /// The key count and size of a range. Cheap regardless of its size.
@@ -577,7 +630,7 @@ public final class KvStore implements StateMachine<LazyResult> {
     /// The key count and size of a store or a range.
     ///
     /// @param bytes of all keys and values
-    /// @param sizeBytes see [KvStore#sizeBytes]
+    /// @param sizeBytes their part of [KvStore#sizeBytes], without history
     public record KeyStats(long keys, long bytes, long sizeBytes) {}
 
     /// A checksum of the whole state, including sessions. Identical on all members that have

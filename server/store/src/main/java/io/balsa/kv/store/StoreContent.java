@@ -25,12 +25,12 @@ public interface StoreContent {
     /// The users and roles.
     AuthState auth() throws IOException;
 
-    /// Passes the key-values at the compacted revision to `consumer`, in any order.
+    /// Passes the key-values at the compacted revision to `consumer`, in revision order.
     void keyValues(Consumer<KeyValue> consumer) throws IOException;
 
     /// Passes the result of each later change to `consumer`, in order. A deleted key has version 0.
     void changes(Consumer<KeyValue> consumer) throws IOException;
 
-    /// Passes the key-values at a readable revision to `consumer`, in any order.
+    /// Passes the key-values at a readable revision to `consumer`, in revision order.
     void keyValuesAt(long revision, Consumer<KeyValue> consumer) throws IOException;
 }

@@ -47,8 +47,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 
 /// Users, roles and permission checks.
@@ -270,13 +268,7 @@ class AuthTest {
 
     @Test
     void aSnapshotHasTheUsers() throws Exception {
-        var bytes = new ByteArrayOutputStream();
-        try (var view = store.store.view()) {
-            view.writeTo(bytes);
-        }
-        var restored = new KvStore();
-
-        restored.restore(new ByteArrayInputStream(bytes.toByteArray()));
+        var restored = Snapshots.install(store.store, new KvStore());
 
         assertThat(restored.stateDigest()).isEqualTo(store.store.stateDigest());
         assertThat(restored.auth().users()).isEqualTo(store.store.auth().users());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.RaiseVersion;
+import io.balsa.raft.log.disk.MemoryDisk;
 
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,8 @@ class ClusterVersionTest {
     private static final int NEXT = KvStore.VERSION + 1;
 
     private final LoggedStore current = new LoggedStore();
-    private final LoggedStore upgraded = new LoggedStore(KvStore.supporting(NEXT));
+    private final LoggedStore upgraded =
+            new LoggedStore(new KvStore(new MemoryDisk(), StoreOptions.DEFAULT.supporting(NEXT)));
 
     private static void raise(LoggedStore store, int version) {
         store.apply(CommandFormat.encode(new RaiseVersion(version)));
@@ -35,7 +37,7 @@ class ClusterVersionTest {
     void anUpgradedMemberCanBeRolledBackUntilTheVersionIsRaised() throws IOException {
         upgraded.put("a", "x");
 
-        current.store.restore(snapshot(upgraded));
+        Snapshots.install(upgraded.store, current.store);
 
         assertThat(current.store.version()).isEqualTo(KvStore.FIRST_VERSION);
         assertThat(current.store.stateDigest()).isEqualTo(upgraded.store.stateDigest());
@@ -53,7 +55,7 @@ class ClusterVersionTest {
     void theVersionIsPartOfTheSnapshotAndTheDigest() throws IOException {
         raise(upgraded, NEXT);
 
-        var restored = KvStore.supporting(NEXT);
+        var restored = new KvStore(new MemoryDisk(), StoreOptions.DEFAULT.supporting(NEXT));
         restored.restore(snapshot(upgraded));
 
         assertThat(restored.version()).isEqualTo(NEXT);

@@ -45,35 +45,23 @@ class KvDeltaTest {
         return delta != null;
     }
 
-    private static byte[] whole(KvStore store) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        try (var view = store.view()) {
-            view.writeTo(bytes);
-        }
-        return bytes.toByteArray();
+    private KvStore restored(KvStore original) throws IOException {
+        return Snapshots.install(stored.toByteArray(), original, new LoggedStore(LIMITS).store);
     }
 
-    private KvStore restored() throws IOException {
-        var store = new KvStore(LIMITS);
-        store.restore(new ByteArrayInputStream(stored.toByteArray()));
-        return store;
-    }
-
-    private byte[] merged(long memoryBytesMax) throws IOException {
+    private byte[] merged() throws IOException {
         var bytes = new ByteArrayOutputStream();
         var content = stored.toByteArray();
-        new StateMerger(memoryBytesMax).merge(() -> new ByteArrayInputStream(content), bytes);
+        new StateMerger().merge(() -> new ByteArrayInputStream(content), bytes);
         return bytes.toByteArray();
     }
 
     private void assertIsStored(KvStore store) throws IOException {
-        var restored = restored();
+        var restored = restored(store);
         assertThat(restored.digest()).isEqualTo(store.digest());
         assertThat(restored.stateDigest()).isEqualTo(store.stateDigest());
-        assertThat(whole(restored)).isEqualTo(whole(store));
-        for (var memoryBytes : new long[] {4_000, 1 << 20}) {
-            assertThat(merged(memoryBytes)).isEqualTo(whole(store));
-        }
+        assertThat(Snapshots.of(restored)).isEqualTo(Snapshots.of(store));
+        assertThat(merged()).isEqualTo(Snapshots.of(store));
     }
 
     @Test
@@ -103,7 +91,7 @@ class KvDeltaTest {
         switch (random.nextInt(12)) {
             case 0, 1 -> store.delete(key);
             case 2 -> {
-                var revision = store.store.revision() - random.nextInt(30);
+                var revision = store.store.revision() - random.nextInt(80);
                 store.apply(CommandFormat.encode(new Compact(revision)));
             }
             case 3 -> store.apply(CommandFormat.encode(commands.leaseCommand()));
@@ -125,15 +113,16 @@ class KvDeltaTest {
         assertIsStored(store.store);
     }
 
+    /// The index no longer knows what was deleted.
     @Test
-    void keepsWhatWasCompactedBeforeItWasStored() throws IOException {
+    void writesEverythingAfterACompactionBeyondTheLastSnapshot() throws IOException {
         var store = store();
         save(store.store);
         store.delete("key-7");
         store.put("key-8", "new");
         store.apply(CommandFormat.encode(new Compact(store.store.revision())));
 
-        assertThat(save(store.store)).isTrue();
+        assertThat(save(store.store)).isFalse();
 
         assertIsStored(store.store);
     }
@@ -145,8 +134,8 @@ class KvDeltaTest {
         store.store.view().close();
         assertThat(store.store.delta()).isNull();
         save(store.store);
-        for (var i = 0; i < 400; i++) {
-            store.put("key-" + i, "other".repeat(50));
+        for (var i = 0; i < 4_000; i++) {
+            store.put("key-" + i % 500, "other");
         }
 
         assertThat(store.store.delta()).isNull();
@@ -198,6 +187,6 @@ class KvDeltaTest {
         stored.writeBytes(base);
         last.writeTo(stored);
 
-        assertThatThrownBy(this::restored).hasMessageContaining("continues revision");
+        assertThatThrownBy(() -> restored(store.store)).hasMessageContaining("continues revision");
     }
 }

@@ -12,19 +12,12 @@ import org.junit.jupiter.api.Test;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /// A store restored from a snapshot is indistinguishable from the original.
 class KvSnapshotTest {
     private static final SessionLimits LIMITS = new SessionLimits(3, 4, 2_000);
-
-    private static byte[] snapshot(KvStore store) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        try (var view = store.view()) {
-            view.writeTo(bytes);
-        }
-        return bytes.toByteArray();
-    }
 
     private static void apply(LoggedStore store, RandomCommands random, int count) {
         for (var i = 0; i < count; i++) {
@@ -39,14 +32,18 @@ class KvSnapshotTest {
             var original = new LoggedStore(LIMITS);
             apply(original, random, 200);
             var restored = new LoggedStore(LIMITS);
-            apply(restored, new RandomCommands(seed + 1_000), 200); // Align the log indexes.
+            apply(restored, new RandomCommands(seed), 100);
+            for (var i = 0; i < 100; i++) {
+                restored.apply(ByteBuffer.allocate(0)); // Aligns the log indexes.
+            }
+            original.checkpointAndClean();
 
-            restored.store.restore(new ByteArrayInputStream(snapshot(original.store)));
+            Snapshots.install(original.store, restored.store);
 
             assertThat(restored.store.digest()).isEqualTo(original.store.digest());
             assertThat(restored.store.stateDigest()).isEqualTo(original.store.stateDigest());
             assertThat(restored.store.revision()).isEqualTo(original.store.revision());
-            assertSameHistory(restored.store, original.store);
+            assertSameHistory(restored, original);
             for (var i = 0; i < 200; i++) {
                 var command = random.encoded();
                 assertThat(restored.apply(command.duplicate())).isEqualTo(original.apply(command));
@@ -56,14 +53,13 @@ class KvSnapshotTest {
         }
     }
 
-    private static void assertSameHistory(KvStore one, KvStore other) throws Exception {
-        var from = other.changes().compactedRevision();
-        assertThat(one.changes().compactedRevision()).isEqualTo(from);
-        assertThat(one.changes().since(from, Integer.MAX_VALUE))
-                .isEqualTo(other.changes().since(from, Integer.MAX_VALUE));
-        for (var revision = 1L; revision <= other.revision(); revision++) {
+    private static void assertSameHistory(LoggedStore one, LoggedStore other) throws Exception {
+        var from = other.store.changes().compactedRevision();
+        assertThat(one.store.changes().compactedRevision()).isEqualTo(from);
+        assertThat(one.changesFrom(from)).isEqualTo(other.changesFrom(from));
+        for (var revision = 1L; revision <= other.store.revision(); revision++) {
             var query = RangeQuery.of(KeyRange.ALL).at(revision);
-            assertThat(one.read(query)).isEqualTo(other.read(query));
+            assertThat(one.store.read(query)).isEqualTo(other.store.read(query));
         }
     }
 
@@ -74,7 +70,7 @@ class KvSnapshotTest {
         apply(one, new RandomCommands(3), 300);
         apply(other, new RandomCommands(3), 300);
 
-        assertThat(snapshot(one.store)).isEqualTo(snapshot(other.store));
+        assertThat(Snapshots.of(one.store)).isEqualTo(Snapshots.of(other.store));
     }
 
     /// Thousands of keys, so that runs are split, joined and dropped while the view is open.
@@ -84,7 +80,7 @@ class KvSnapshotTest {
         for (var i = 0; i < 5_000; i++) {
             store.put("key-" + i, "value");
         }
-        var before = snapshot(store.store);
+        var before = Snapshots.of(store.store);
 
         try (var view = store.store.view()) {
             for (var i = 0; i < 5_000; i += 2) {
@@ -97,26 +93,25 @@ class KvSnapshotTest {
 
             assertThat(bytes.toByteArray()).isEqualTo(before);
         }
-        assertThat(snapshot(store.store)).isNotEqualTo(before);
+        assertThat(Snapshots.of(store.store)).isNotEqualTo(before);
     }
 
     @Test
     void rejectsTruncatedSnapshotsAndUnknownFormats() throws Exception {
         var store = new LoggedStore(LIMITS);
         apply(store, new RandomCommands(5), 100);
-        var bytes = snapshot(store.store);
+        var bytes = Snapshots.of(store.store);
         var other = bytes.clone();
         other[3] = 99;
 
         for (var length = 0; length < bytes.length; length += 7) {
             var cut = new ByteArrayInputStream(Arrays.copyOf(bytes, length));
-            assertThatThrownBy(() -> new KvStore(LIMITS).restore(cut))
-                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> new KvStore().restore(cut)).isInstanceOf(IOException.class);
         }
-        assertThatThrownBy(() -> new KvStore(LIMITS).restore(new ByteArrayInputStream(other)))
+        assertThatThrownBy(() -> new KvStore().restore(new ByteArrayInputStream(other)))
                 .hasMessageContaining("format 99");
         assertThatThrownBy(() ->
-                        new KvStore(LIMITS)
+                        new KvStore()
                                 .restore(
                                         new ByteArrayInputStream(
                                                 Arrays.copyOf(bytes, bytes.length + 1))))

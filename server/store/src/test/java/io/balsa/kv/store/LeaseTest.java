@@ -26,8 +26,6 @@ import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -179,11 +177,7 @@ class LeaseTest {
 
     /// A copy made through a snapshot.
     private static KvStore copy(KvStore store) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        store.view().writeTo(bytes);
-        var restored = new KvStore();
-        restored.restore(new ByteArrayInputStream(bytes.toByteArray()));
-        return restored;
+        return Snapshots.install(store, new KvStore());
     }
 
     @Test
@@ -218,7 +212,7 @@ class LeaseTest {
     /// One command must not delay all others for long.
     @Test
     void aLeaseWithManyKeysIsRevokedInSeveralSteps() throws IOException {
-        var several = new LoggedStore(new KvStore(SessionLimits.DEFAULT, 2));
+        var several = new LoggedStore(StoreOptions.DEFAULT.withLimits(SessionLimits.DEFAULT, 2));
         several.apply(CommandFormat.encode(new GrantLease(7, TTL)));
         for (var key : List.of("a", "b", "c")) {
             several.apply(new Put(Bytes.of(key), Bytes.EMPTY, 7L, false));
@@ -260,7 +254,7 @@ class LeaseTest {
 
     @Test
     void revocationsInOneCommandShareTheKeyLimit() {
-        var several = new LoggedStore(new KvStore(SessionLimits.DEFAULT, 2));
+        var several = new LoggedStore(StoreOptions.DEFAULT.withLimits(SessionLimits.DEFAULT, 2));
         for (var id = 1L; id <= 3; id++) {
             several.apply(CommandFormat.encode(new GrantLease(id, TTL)));
             several.apply(new Put(Bytes.of("key" + id), Bytes.EMPTY, id, false));

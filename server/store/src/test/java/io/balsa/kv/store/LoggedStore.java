@@ -1,6 +1,7 @@
 package io.balsa.kv.store;
 
 import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
@@ -12,16 +13,27 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.disk.MemoryDisk;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /// A store with a log in front of it: commands go through their encoded form, as in production.
 public final class LoggedStore {
+    /// Sizes at which a few commands reach every path of the storage engine.
+    public static final StoreOptions TINY =
+            StoreOptions.DEFAULT.withCacheBytes(500).withFileBytes(2_000).withRecentChangesMax(8);
+
     public final KvStore store;
     private long index;
 
@@ -30,10 +42,14 @@ public final class LoggedStore {
     }
 
     public LoggedStore(SessionLimits limits) {
-        this(new KvStore(limits));
+        this(TINY.withLimits(limits, KvStore.REVOKE_KEYS_MAX));
     }
 
-    LoggedStore(KvStore store) {
+    public LoggedStore(StoreOptions options) {
+        this(new KvStore(new MemoryDisk(), options));
+    }
+
+    public LoggedStore(KvStore store) {
         this.store = store;
     }
 
@@ -58,19 +74,47 @@ public final class LoggedStore {
         return (PutResult) apply(new Put(Bytes.of(key), Bytes.of(value), true));
     }
 
-    DeleteResult delete(KeyRange keys) {
+    public DeleteResult delete(KeyRange keys) {
         return (DeleteResult) apply(new DeleteRange(keys, true));
     }
 
-    DeleteResult delete(String key) {
+    public DeleteResult delete(String key) {
         return delete(KeyRange.of(Bytes.of(key)));
     }
 
-    RangeResult read(RangeQuery query) {
+    public KvResult compact(long revision) {
+        return apply(CommandFormat.encode(new Command.Compact(revision)));
+    }
+
+    /// Stores a snapshot, and frees all disk space that it allows to. Returns the snapshot.
+    public byte[] checkpointAndClean() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var view = store.view()) {
+            view.writeTo(bytes);
+            view.onStored();
+        }
+        while (store.upkeep().clean(1_000)) {
+            // Each call is one step.
+        }
+        return bytes.toByteArray();
+    }
+
+    /// The changes of all revisions from `revision` on.
+    public List<RevisionChanges> changesFrom(long revision) throws CompactedRevisionException {
+        var all = new ArrayList<RevisionChanges>();
+        for (var some = store.changes().since(revision, 100);
+                !some.isEmpty();
+                some = store.changes().since(all.getLast().revision() + 1, 100)) {
+            all.addAll(some);
+        }
+        return all;
+    }
+
+    public RangeResult read(RangeQuery query) {
         return (RangeResult) store.read(query);
     }
 
-    @Nullable KeyValue get(String key) {
+    public @Nullable KeyValue get(String key) {
         var keyValues = read(RangeQuery.of(KeyRange.of(Bytes.of(key)))).keyValues();
         return keyValues.isEmpty() ? null : keyValues.getFirst();
     }

@@ -7,23 +7,19 @@ import io.balsa.kv.store.codec.CommandFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import java.io.IOException;
 import java.util.stream.LongStream;
 
 /// The store returns the same results as the naive [Model] for random requests.
 class ModelTest {
     private static final int COMMANDS = 60;
 
-    /// The store under test, empty.
-    LoggedStore create() {
-        return new LoggedStore();
-    }
-
     @ParameterizedTest(name = "-Dmodel.seed={0}")
     @MethodSource("seeds")
-    void matchesTheModel(long seed) {
+    void matchesTheModel(long seed) throws IOException {
         var random = new RandomCommands(seed);
         var model = new Model();
-        var store = create();
+        var store = new LoggedStore();
 
         for (var i = 0; i < COMMANDS; i++) {
             var command = random.command();
@@ -33,6 +29,9 @@ class ModelTest {
                 assertThat(store.apply(CommandFormat.encode(other)))
                         .as("%s", other)
                         .isEqualTo(model.run(other, store.lastIndex()));
+            }
+            if (i % 20 == 16) {
+                store.checkpointAndClean();
             }
             var query = random.query();
             assertThat(store.store.read(query)).as("%s", query).isEqualTo(model.run(query));

@@ -23,8 +23,6 @@ import io.balsa.kv.store.model.SessionSerial;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 
 /// A store that has reached its quota rejects puts until keys are deleted.
@@ -78,8 +76,10 @@ class QuotaTest {
     }
 
     @Test
-    void acceptsPutsOnceAKeyIsDeleted() {
+    void acceptsPutsOnceAKeyIsDeletedAndCompacted() {
         store.delete("key-0");
+
+        store.compact(store.store.revision());
 
         assertThat(store.store.isFull()).isFalse();
         assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
@@ -101,12 +101,7 @@ class QuotaTest {
         store.apply(CommandFormat.encode(new Command.RejectPuts(true)));
         assertThat(store.apply(put("a"))).isEqualTo(full());
 
-        var bytes = new ByteArrayOutputStream();
-        try (var view = store.store.view()) {
-            view.writeTo(bytes);
-        }
-        var restored = new KvStore();
-        restored.restore(new ByteArrayInputStream(bytes.toByteArray()));
+        var restored = Snapshots.install(store.store, new KvStore());
         assertThat(restored.isFull()).isTrue();
         assertThat(restored.stateDigest()).isEqualTo(store.store.stateDigest());
 
@@ -116,12 +111,7 @@ class QuotaTest {
 
     @Test
     void isStillFullAfterASnapshot() throws Exception {
-        var bytes = new ByteArrayOutputStream();
-        try (var view = store.store.view()) {
-            view.writeTo(bytes);
-        }
-        var restored = new KvStore();
-        restored.restore(new ByteArrayInputStream(bytes.toByteArray()));
+        var restored = Snapshots.install(store.store, new KvStore());
 
         assertThat(restored.isFull()).isTrue();
         assertThat(restored.quota()).isEqualTo(QUOTA);

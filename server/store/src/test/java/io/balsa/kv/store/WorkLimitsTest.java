@@ -119,7 +119,7 @@ class WorkLimitsTest {
     }
 
     @Test
-    void largeValuesCountEvenIfOnlyTheirKeysAreNeeded() {
+    void largeValuesCostNothingIfOnlyTheirKeysAreNeeded() {
         var large = KeyRange.prefix(Bytes.of("large/"));
         apply(
                 new Put(Bytes.of("large/1"), Bytes.of("v".repeat(500_000)), false),
@@ -131,9 +131,7 @@ class WorkLimitsTest {
                 List.of(
                         new Txn(Collections.nCopies(10, compare), List.of(PUT), List.of()),
                         txn(keys, 10))) {
-            assertThat(apply(txn, new WorkLimits(1_000, 1 << 20)))
-                    .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
-            assertThat(apply(txn, WorkLimits.DEFAULT)).isInstanceOf(TxnResult.class);
+            assertThat(apply(txn, new WorkLimits(1_000, 1 << 20))).isInstanceOf(TxnResult.class);
         }
     }
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 
@@ -117,7 +118,7 @@ final class AppliedState<R> {
     private R apply(EntryId id, ByteBuffer command) {
         try {
             return machine.apply(id, command);
-        } catch (ContractViolation | OutOfMemoryError e) {
+        } catch (ContractViolation | OutOfMemoryError | UncheckedIOException e) {
             throw e; // Not caused by the command.
         } catch (RuntimeException | Error e) {
             throw new IllegalStateException(

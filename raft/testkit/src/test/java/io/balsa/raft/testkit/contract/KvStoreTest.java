@@ -3,6 +3,7 @@ package io.balsa.raft.testkit.contract;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
@@ -11,6 +12,7 @@ import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.raft.log.disk.MemoryDisk;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,12 @@ class KvStoreTest extends StateMachineContract<LazyResult, KvStore> {
 
     @Override
     protected KvStore create() {
-        return new KvStore(LIMITS);
+        return new KvStore(
+                new MemoryDisk(),
+                StoreOptions.DEFAULT
+                        .withLimits(LIMITS, KvStore.REVOKE_KEYS_MAX)
+                        .withCacheBytes(1_000)
+                        .withFileBytes(2_000));
     }
 
     @Override

@@ -177,7 +177,7 @@ public final class EtcdMaintenance {
                 StatusResponse.newBuilder()
                         .setHeader(headers.of(state.term(), size.revision))
                         .setVersion(VERSION)
-                        .setDbSize(size.bytes + size.historyBytes)
+                        .setDbSize(size.bytes)
                         .setDbSizeInUse(size.bytes)
                         .setDbSizeQuota(size.quota == 0 ? quota : size.quota)
                         .setLeader(leader == null ? UNKNOWN : leader.value())

@@ -39,7 +39,6 @@ import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.runtime.Scheduler;
-import io.balsa.server.service.store.DeletionLimit;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreQuota;
 import io.balsa.server.service.watch.WatchEvent;
@@ -164,7 +163,6 @@ public final class Member implements AutoCloseable {
     private ReplicatedStore.Options storeOptions(RaftSetup<LazyResult> raft, KvStore replica) {
         return new ReplicatedStore.Options(
                 settings.requests().work(),
-                new DeletionLimit(settings.deletionBytesMax(), replica::largestKeyValueOnDisk),
                 raft.options().hasLease() ? Consistency.LEASE : Consistency.LINEARIZABLE,
                 environment.tracer());
     }

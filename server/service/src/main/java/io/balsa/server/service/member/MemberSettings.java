@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param requests the size limits of requests
 /// @param quotaBytes the storage quota, which applies while this member is the leader
-/// @param deletionBytesMax how much one command may delete; `Long.MAX_VALUE` for no limit
 /// @param backups null for no scheduled backups
 /// @param transferNanos how long a shutdown waits for a leadership transfer; 0 for no transfer
 public record MemberSettings(
@@ -20,7 +19,6 @@ public record MemberSettings(
         Retention history,
         long quotaBytes,
         int leasesMax,
-        long deletionBytesMax,
         @Nullable Schedule backups,
         Access access,
         long transferNanos) {

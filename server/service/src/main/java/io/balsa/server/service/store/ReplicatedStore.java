@@ -72,11 +72,7 @@ public final class ReplicatedStore {
     ///
     /// @param limits of the work that one request may cause
     /// @param linearizable how clients' linearizable reads are served: by a quorum or by a lease
-    public record Options(
-            WorkLimits limits,
-            DeletionLimit deletions,
-            Consistency linearizable,
-            WriteTracer tracer) {}
+    public record Options(WorkLimits limits, Consistency linearizable, WriteTracer tracer) {}
 
     /// The store of a member that has just started.
     public ReplicatedStore(
@@ -133,7 +129,7 @@ public final class ReplicatedStore {
         var response =
                 new PreProposalCheck(this, caller, command, isRetry)
                         .check()
-                        .thenCompose(_ -> options.deletions.ifWithin(this, command, write));
+                        .thenCompose(_ -> write.get());
         return trace == null ? response : response.whenComplete((_, failure) -> trace.end(failure));
     }
 
@@ -165,10 +161,7 @@ public final class ReplicatedStore {
                         PermissionCheck.toExecute(query),
                         replica -> replica.read(query, options.limits));
         var eventLoop = caller.eventLoop();
-        var isQuick =
-                query instanceof RangeQuery range
-                        && range.keys().isSingle()
-                        && store.largestKeyValueOnDisk() == 0;
+        var isQuick = query instanceof RangeQuery range && range.keys().isSingle();
         var requestOptions = eventLoop != null && isQuick ? DEFAULT.readingOn(eventLoop) : DEFAULT;
         return retry(
                 () ->
@@ -222,6 +215,10 @@ public final class ReplicatedStore {
                         PermissionCheck.toRead(KeyRange.of(key)),
                         replica -> replica.history(key, changesMax, options.limits),
                         consistency)
+                .thenCompose(lazy ->
+                        lazy instanceof KvResult ready
+                                ? completedFuture(ready)
+                                : caller.compute(lazy::result))
                 .thenCompose(result -> {
                     var response = new CompletableFuture<StoreResult>();
                     complete(response, now(), result);
@@ -290,7 +287,7 @@ public final class ReplicatedStore {
                         node.propose(CommandFormat.encode(command), UNCOPIED.inTerm(term))
                                 .thenApply(
                                         done -> new StoreResult(done.id(), done.result().result()));
-        return options.deletions.ifWithin(this, command, write);
+        return write.get();
     }
 
     /// Reads the store with any function, without checking permissions.

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
+import io.balsa.raft.log.disk.MemoryDisk;
 
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +27,8 @@ class VersionNegotiationTest {
     private static final MemberId TWO = new MemberId(2);
     private static final MemberId THREE = new MemberId(3);
 
-    private final KvStore store = KvStore.supporting(NEXT);
+    private final KvStore store =
+            new KvStore(new MemoryDisk(), StoreOptions.DEFAULT.supporting(NEXT));
     private final Map<MemberId, OptionalInt> announced = new HashMap<>();
     private final ClusterVersion version =
             new ClusterVersion(

@@ -1,25 +1,38 @@
 package io.balsa.server.service.watch;
 
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
-import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.disk.MemoryDisk;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 
-/// A change log as a store produces it, plus a record of all changes that compaction does not
-/// affect.
+/// A store's change log, plus a record of all changes that compaction does not affect. Few of them
+/// stay in memory, so watches that are behind read the revision files.
 final class LoggedChanges {
-    private final KeyChangeLog log = new KeyChangeLog(1, 1);
+    private final KvStore store =
+            new KvStore(
+                    new MemoryDisk(),
+                    StoreOptions.DEFAULT.withRecentChangesMax(64).withFileBytes(64 << 10));
     private final List<RevisionChanges> all = new ArrayList<>();
-    private final TreeMap<Bytes, KeyValue> keyValues = new TreeMap<>();
+    private long index;
 
     KeyChangeLog log() {
-        return log;
+        return store.changes();
     }
 
     List<RevisionChanges> all() {
@@ -32,17 +45,8 @@ final class LoggedChanges {
         }
     }
 
-    void put(String text) {
-        var key = Bytes.of(text);
-        var old = keyValues.get(key);
-        var revision = log.lastRevision() + 1;
-        var value = Bytes.of("at " + revision);
-        var keyValue =
-                old == null
-                        ? keyValue(key, value, revision, revision, 1)
-                        : keyValue(key, value, old.createRevision(), revision, old.version() + 1);
-        keyValues.put(key, keyValue);
-        append(revision, List.of(new KeyChange(keyValue, old)));
+    void put(String key) {
+        write(new Operation.Put(Bytes.of(key), Bytes.of("at " + (store.revision() + 1)), false));
     }
 
     void delete(String key) {
@@ -51,29 +55,42 @@ final class LoggedChanges {
 
     /// Deletes the existing keys of a range, in one revision.
     void delete(KeyRange range) {
-        var revision = log.lastRevision() + 1;
-        var deleted =
-                keyValues.values().stream()
-                        .filter(keyValue -> range.contains(keyValue.key()))
-                        .toList();
-        if (!deleted.isEmpty()) {
-            deleted.forEach(keyValue -> keyValues.remove(keyValue.key()));
-            append(revision, deleted.stream().map(old -> deletion(old, revision)).toList());
+        write(new Operation.DeleteRange(range, false));
+    }
+
+    void compact(long revision) {
+        apply(new Command.Compact(revision));
+    }
+
+    /// Restores a snapshot of a store that is ahead.
+    void installSnapshotOf(LoggedChanges other) throws IOException {
+        var snapshot = new ByteArrayOutputStream();
+        other.store.view().writeTo(snapshot);
+        try (var sender = other.store.files().open();
+                var receiver = store.files().receive(sender.files())) {
+            for (var file : sender.files()) {
+                if (receiver.received(file) == 0) {
+                    var bytes = ByteBuffer.allocate((int) file.bytes());
+                    sender.read(file, 0, bytes);
+                    receiver.write(file, bytes.flip());
+                }
+            }
+            receiver.finish();
+        }
+        store.restore(new ByteArrayInputStream(snapshot.toByteArray()));
+    }
+
+    private void write(Operation operation) {
+        var next = store.revision() + 1;
+        apply(new Command.Execute(operation, null, WorkLimits.NONE));
+        try {
+            all.addAll(log().since(next, 1));
+        } catch (CompactedRevisionException impossible) {
+            throw new AssertionError(impossible);
         }
     }
 
-    private static KeyChange deletion(KeyValue old, long revision) {
-        return new KeyChange(keyValue(old.key(), Bytes.EMPTY, 0, revision, 0), old);
-    }
-
-    private void append(long revision, List<KeyChange> changes) {
-        var each = new RevisionChanges(revision, changes);
-        all.add(each);
-        log.append(each);
-    }
-
-    private static KeyValue keyValue(
-            Bytes key, Bytes value, long created, long modified, long version) {
-        return new KeyValue(key, value, created, modified, version);
+    private void apply(Command command) {
+        var _ = store.apply(new EntryId(1, ++index), CommandFormat.encode(command));
     }
 }

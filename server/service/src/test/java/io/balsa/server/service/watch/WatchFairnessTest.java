@@ -76,7 +76,7 @@ class WatchFairnessTest {
         }
         assertHonestIsServedPromptly();
 
-        changes.log().compact(changes.log().lastRevision());
+        changes.compact(changes.log().lastRevision());
         assertHonestIsServedPromptly();
     }
 

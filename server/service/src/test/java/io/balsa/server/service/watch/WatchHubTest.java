@@ -14,6 +14,7 @@ import io.balsa.server.service.watch.WatchOptions.Filter;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -180,7 +181,7 @@ class WatchHubTest {
     @Test
     void cancelsAWatchWhoseNextChangesAreCompacted() {
         changes.put("a", 9);
-        log.compact(5);
+        changes.compact(5);
         stream.create(watch("a", 4), 0);
         stream.create(watch("a", 5), 0);
         stream.create(watch("a", 0), 0);
@@ -200,7 +201,7 @@ class WatchHubTest {
         client.capacity = 0;
         changes.put("a", 5);
         settle();
-        log.compact(4);
+        changes.compact(4);
         client.capacity = 1;
         stream.resume();
         settle();
@@ -210,27 +211,27 @@ class WatchHubTest {
     }
 
     @Test
-    void continuesAfterASnapshotThatHasTheChanges() {
+    void continuesAfterASnapshotThatHasTheChanges() throws IOException {
         stream.create(watch("a", 2), 0);
         changes.put("a", 3);
         settle();
         var other = new LoggedChanges();
         other.put("a", 8);
-        log.reset(other.log());
+        changes.installSnapshotOf(other);
         settle();
 
         assertThat(revisions(0)).containsExactlyElementsOf(range(2, 9));
     }
 
     @Test
-    void cancelsWatchesWhoseChangesASnapshotLacks() {
+    void cancelsWatchesWhoseChangesASnapshotLacks() throws IOException {
         stream.create(watch("a", 0), 0);
         stream.create(watch("a", 8), 0);
         settle();
         var other = new LoggedChanges();
         other.put("a", 8);
-        other.log().compact(7);
-        log.reset(other.log());
+        other.compact(7);
+        changes.installSnapshotOf(other);
         settle();
 
         assertThat(client.configured)

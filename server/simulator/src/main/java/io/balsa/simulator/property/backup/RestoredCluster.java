@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.server.service.backup.snapshot.Progress;
@@ -72,7 +73,7 @@ final class RestoredCluster implements AutoCloseable {
                         stores.log(),
                         stores.snapshots(),
                         Membership.ofVoters(voters),
-                        new KvStore());
+                        new KvStore(member.disk(), StoreOptions.DEFAULT));
             }
             member.narrate("is restored from a backup");
             member.start();

@@ -1,32 +1,96 @@
 package io.balsa.kv.store.model;
 
+import static java.util.Objects.requireNonNull;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.zip.CRC32C;
+
 /// A key and its value at some revision.
 ///
 /// A generation of a key starts with the put that creates it and ends with its deletion. The next
 /// put starts a new generation.
 ///
-/// @param createRevision revision of the put that created the key
-/// @param modRevision revision of the last modification
-/// @param version the number of puts in this generation, starting at 1; 0 if `modRevision` deleted
-///   the key
-/// @param lease the attached lease, 0 for none
-/// @param subRevision the zero-based position of this write among the changes of `modRevision`, as
-///   in etcd. Always 0 for a deleted key
-public record KeyValue(
-        Bytes key,
-        Bytes value,
-        long createRevision,
-        long modRevision,
-        long version,
-        long lease,
-        int subRevision) {
+/// A key-value from the store refers to its value on disk, and holds it only while it is cached.
+/// [#value] and [#loaded] may therefore block; nothing else does, except [#equals]. Thread-safe.
+public final class KeyValue {
+    /// The order of the revision files.
+    public static final Comparator<KeyValue> REVISION_ORDER =
+            Comparator.comparingLong(KeyValue::modRevision).thenComparingInt(KeyValue::subRevision);
 
-    /// Heap overhead per key-value: three objects, their arrays, and slots in lists.
-    private static final long OVERHEAD_BYTES = 120;
+    private final Bytes key;
+    private final long createRevision;
+    private final long modRevision;
+    private final long version;
+    private final long lease;
+    private final int subRevision;
+    private final int valueSize;
+    private final int valueChecksum;
+
+    /// Null if the value is never evicted.
+    private final @Nullable ValueSource source;
+
+    // Unsynchronized: a stale read costs at most a disk read or an early eviction.
+    private @Nullable Bytes value;
+    private boolean isReferenced;
+
+    /// A value on disk.
+    ///
+    /// @param checksum see [KeyValue#valueChecksum]
+    public record StoredValue(ValueSource source, int size, int checksum) {}
 
     /// A key-value without a lease, from a revision with a single change.
     public KeyValue(Bytes key, Bytes value, long createRevision, long modRevision, long version) {
         this(key, value, createRevision, modRevision, version, 0, 0);
+    }
+
+    /// A key-value that holds its value.
+    public KeyValue(
+            Bytes key,
+            Bytes value,
+            long createRevision,
+            long modRevision,
+            long version,
+            long lease,
+            int subRevision) {
+        this.key = key;
+        this.createRevision = createRevision;
+        this.modRevision = modRevision;
+        this.version = version;
+        this.lease = lease;
+        this.subRevision = subRevision;
+        this.valueSize = value.size();
+        this.valueChecksum = checksum(value);
+        this.source = null;
+        this.value = value;
+    }
+
+    private KeyValue(
+            KeyValue other,
+            int size,
+            int checksum,
+            @Nullable ValueSource source,
+            @Nullable Bytes value) {
+        this.key = other.key;
+        this.createRevision = other.createRevision;
+        this.modRevision = other.modRevision;
+        this.version = other.version;
+        this.lease = other.lease;
+        this.subRevision = other.subRevision;
+        this.valueSize = size;
+        this.valueChecksum = checksum;
+        this.source = source;
+        this.value = value;
+    }
+
+    private static int checksum(Bytes value) {
+        if (value.isEmpty()) {
+            return 0;
+        }
+        var checksum = new CRC32C();
+        value.addTo(checksum);
+        return (int) checksum.getValue();
     }
 
     /// The first put of a generation.
@@ -45,19 +109,162 @@ public record KeyValue(
         return new KeyValue(key, Bytes.EMPTY, 0, revision, 0);
     }
 
-    /// Bytes of key and value.
-    public long bytes() {
-        return (long) key.size() + value.size();
-    }
-
-    /// Approximate heap size.
-    public long heapBytes() {
-        return OVERHEAD_BYTES + bytes();
+    /// A copy that shares the array of an equal key.
+    public KeyValue withKey(Bytes equal) {
+        var copy =
+                new KeyValue(
+                        equal,
+                        Bytes.EMPTY,
+                        createRevision,
+                        modRevision,
+                        version,
+                        lease,
+                        subRevision);
+        return new KeyValue(copy, valueSize, valueChecksum, source, value);
     }
 
     /// A copy with an empty value.
     public KeyValue withoutValue() {
-        return new KeyValue(
-                key, Bytes.EMPTY, createRevision, modRevision, version, lease, subRevision);
+        return new KeyValue(this, 0, 0, null, Bytes.EMPTY);
+    }
+
+    /// A copy that refers to a value on disk.
+    public KeyValue withValue(StoredValue stored) {
+        return stored.size == 0
+                ? withoutValue()
+                : new KeyValue(this, stored.size, stored.checksum, stored.source, null);
+    }
+
+    public Bytes key() {
+        return key;
+    }
+
+    /// The revision of the put that created the key.
+    public long createRevision() {
+        return createRevision;
+    }
+
+    /// The revision of the last modification.
+    public long modRevision() {
+        return modRevision;
+    }
+
+    /// The number of puts in this generation, starting at 1; 0 if [#modRevision] deleted the key.
+    public long version() {
+        return version;
+    }
+
+    /// The attached lease, 0 for none.
+    public long lease() {
+        return lease;
+    }
+
+    /// The zero-based position of this write among the changes of [#modRevision], as in etcd.
+    /// Always 0 for a deleted key.
+    public int subRevision() {
+        return subRevision;
+    }
+
+    public int valueSize() {
+        return valueSize;
+    }
+
+    /// The CRC-32C of the value. The index keeps it only for the latest version of a key, so it may
+    /// be 0 for others.
+    public int valueChecksum() {
+        return valueChecksum;
+    }
+
+    /// Bytes of key and value.
+    public long bytes() {
+        return (long) key.size() + valueSize;
+    }
+
+    /// The value. Unless it is in memory, it is read from disk each time, bypassing the cache.
+    ///
+    /// @throws ValueUnavailableException if it cannot be read
+    public Bytes value() {
+        var held = value;
+        return held != null ? held : requireNonNull(source).read(this);
+    }
+
+    /// Whether the value is in memory at this instant. To keep it there, use [#ifLoaded].
+    public boolean isLoaded() {
+        return value != null;
+    }
+
+    /// A copy that holds its value, or null if that would need the disk.
+    public @Nullable KeyValue ifLoaded() {
+        if (source == null) {
+            return this;
+        }
+        var held = value;
+        if (held == null) {
+            return null;
+        }
+        isReferenced = true;
+        return new KeyValue(this, valueSize, valueChecksum, null, held);
+    }
+
+    /// A copy that holds its value. If that is read from disk, it is also cached.
+    ///
+    /// @throws ValueUnavailableException if it cannot be read
+    public KeyValue loaded() {
+        var cached = ifLoaded();
+        if (cached != null) {
+            return cached;
+        }
+        var read = requireNonNull(source).read(this);
+        source.onLoad(this, read);
+        return new KeyValue(this, valueSize, valueChecksum, null, read);
+    }
+
+    /// For the cache: keeps the value that this key-value refers to in memory.
+    public void cache(Bytes read) {
+        value = read;
+    }
+
+    /// For the cache: drops the value, unless it was used since the last call. Returns whether it
+    /// was dropped.
+    public boolean tryEvict() {
+        if (isReferenced) {
+            isReferenced = false;
+            return false;
+        }
+        value = source == null ? value : null;
+        return true;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other
+                || (other instanceof KeyValue that
+                        && key.equals(that.key)
+                        && createRevision == that.createRevision
+                        && modRevision == that.modRevision
+                        && version == that.version
+                        && lease == that.lease
+                        && subRevision == that.subRevision
+                        && valueSize == that.valueSize
+                        && value().equals(that.value()));
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * key.hashCode() + Long.hashCode(modRevision);
+    }
+
+    @Override
+    public String toString() {
+        var held = value;
+        return "%s=%s (create %d, mod %d.%d, version %d, lease %d)"
+                .formatted(
+                        key,
+                        held != null ? held : valueSize + " bytes",
+                        createRevision,
+                        modRevision,
+                        subRevision,
+                        version,
+                        lease);
     }
 }

@@ -13,12 +13,12 @@ public final class StateHash {
 
     private StateHash() {}
 
-    /// The hash of a key-value.
+    /// The hash of the latest version of a key. It needs no disk.
     public static long of(KeyValue keyValue) {
         var checksum = new CRC32C();
         keyValue.key().addTo(checksum);
-        keyValue.value().addTo(checksum);
         var hash = mix((long) keyValue.key().size() << Integer.SIZE, checksum.getValue());
+        hash = mix(mix(hash, keyValue.valueSize()), keyValue.valueChecksum());
         hash = mix(mix(hash, keyValue.createRevision()), keyValue.modRevision());
         return mix(mix(hash, keyValue.version()), keyValue.lease());
     }

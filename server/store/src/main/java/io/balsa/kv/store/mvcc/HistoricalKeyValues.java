@@ -73,7 +73,7 @@ public record HistoricalKeyValues(
     /// The next version that was visible at the revision, or null at the end.
     private @Nullable KeyValue next(History.View.Cursor ended) {
         for (var keyValue = ended.next();
-                keyValue != null && budget.chargeKeys(WorkBudget.cost(keyValue));
+                keyValue != null && budget.chargeKeys(1);
                 keyValue = ended.next()) {
             if (wasThere(keyValue)) {
                 return keyValue;
@@ -102,7 +102,7 @@ public record HistoricalKeyValues(
             }
             continues =
                     continues
-                            && budget.chargeKeys(WorkBudget.cost(keyValue))
+                            && budget.chargeKeys(1)
                             && (!wasThere(keyValue) || visitor.visit(keyValue));
             return continues;
         }

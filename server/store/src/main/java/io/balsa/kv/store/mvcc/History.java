@@ -3,6 +3,7 @@ package io.balsa.kv.store.mvcc;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.ValueSource;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,25 +11,32 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The superseded versions of keys (overwritten or deleted), ordered by key and then by revision. A
-/// version's *end* is the revision that superseded it.
+/// version's *end* is the revision that superseded it. Their values are on disk.
 ///
 /// The latest versions are kept separately, so the history adds no cost to reads of the latest
 /// revision. Confined to one thread, except for the result of [#freeze].
 public final class History {
+    private final ValueSource values;
     private final List<HistoryChunk> chunks = new ArrayList<>();
-    private final View now = new View(chunks);
+    private final View now;
     private @Nullable View frozen;
 
     /// Incremented by each freeze. Chunks of earlier generations are shared and immutable.
     private long generation;
 
-    private long bytes;
     private long compactedRevision;
 
     /// The next chunk to sweep for compacted versions.
     private int unswept = Integer.MAX_VALUE;
 
-    /// Adds a version superseded at `end`, which is the latest revision.
+    private boolean mustSweepAgain;
+
+    History(ValueSource values) {
+        this.values = values;
+        this.now = new View(chunks, values);
+    }
+
+    /// Adds a version that was superseded at `end`.
     void add(KeyValue keyValue, long end) {
         frozen = null;
         if (chunks.isEmpty()) {
@@ -36,10 +44,13 @@ public final class History {
         }
         var index = now.indexOfChunk(keyValue.key(), end);
         var chunk = own(index);
-        chunk.add(keyValue, end);
-        bytes += keyValue.heapBytes();
+        var slot = chunk.slot(keyValue.key(), end);
+        chunk.insert(slot, keyValue, end);
         if (chunk.isFull()) {
-            chunks.add(index + 1, chunk.split());
+            // Chunks stay full if versions come in order, as from a snapshot or for a hot key.
+            var cut = slot == chunk.size() - 1 ? slot : chunk.size() / 2;
+            chunks.set(index, new HistoryChunk(generation).addAll(chunk, 0, cut, 0));
+            chunks.add(index + 1, new HistoryChunk(generation).addAll(chunk, cut, chunk.size(), 0));
             if (index < unswept && unswept < chunks.size()) {
                 unswept++;
             }
@@ -49,14 +60,18 @@ public final class History {
     /// Marks revisions before this one as unreadable. [#sweep] frees their versions.
     void compact(long revision) {
         compactedRevision = revision;
-        unswept = 0;
+        // A sweep in progress goes on, and then starts over, so that frequent compactions cannot
+        // keep it from the last keys.
+        mustSweepAgain = unswept < chunks.size();
+        unswept = mustSweepAgain ? unswept : 0;
     }
 
     /// Frees some compacted versions, in microseconds. Returns false when none are left.
     boolean sweep() {
         if (unswept >= chunks.size()) {
-            unswept = Integer.MAX_VALUE;
-            return false;
+            unswept = mustSweepAgain ? 0 : Integer.MAX_VALUE;
+            mustSweepAgain = false;
+            return unswept == 0;
         }
         var chunk = chunks.get(unswept);
         if (chunk.oldestEnd() > compactedRevision) {
@@ -64,22 +79,16 @@ public final class History {
             return true;
         }
         frozen = null;
-        var rest = new HistoryChunk(generation);
-        bytes -= chunk.copyTo(rest, compactedRevision);
+        var rest = new HistoryChunk(generation).addAll(chunk, 0, chunk.size(), compactedRevision);
         if (rest.size() == 0) {
             chunks.remove(unswept);
         } else if (unswept > 0 && chunks.get(unswept - 1).hasCapacityFor(rest)) {
-            rest.copyTo(own(unswept - 1), compactedRevision);
+            own(unswept - 1).addAll(rest, 0, rest.size(), 0);
             chunks.remove(unswept);
         } else {
             chunks.set(unswept++, rest);
         }
         return true;
-    }
-
-    /// Approximate heap size.
-    long bytes() {
-        return bytes;
     }
 
     /// A live view, valid on this thread until the next change.
@@ -90,7 +99,7 @@ public final class History {
     /// A point-in-time view. Cheap, and readable on any thread.
     View freeze() {
         if (frozen == null) {
-            frozen = new View(List.copyOf(chunks));
+            frozen = new View(List.copyOf(chunks), values);
             generation++;
         }
         return frozen;
@@ -100,7 +109,6 @@ public final class History {
     void clear() {
         frozen = null;
         chunks.clear();
-        bytes = 0;
         compactedRevision = 0;
         unswept = Integer.MAX_VALUE;
     }
@@ -109,9 +117,8 @@ public final class History {
     private HistoryChunk own(int index) {
         var chunk = chunks.get(index);
         if (chunk.generation() != generation) {
-            var copy = chunk.copy(generation);
-            chunks.set(index, copy);
-            return copy;
+            chunk = chunk.copy(generation);
+            chunks.set(index, chunk);
         }
         return chunk;
     }
@@ -128,13 +135,14 @@ public final class History {
     /// The history up to some revision.
     public static final class View {
         private final List<HistoryChunk> chunks;
+        private final ValueSource values;
 
-        private View(List<HistoryChunk> chunks) {
+        private View(List<HistoryChunk> chunks, ValueSource values) {
             this.chunks = chunks;
+            this.values = values;
         }
 
-        /// For each key in a range, the first version that ends after `revision`. It is the only
-        /// candidate for that revision, and was visible then unless it was written later.
+        /// The versions of the keys in a range that end after `revision`.
         Cursor at(long revision, KeyRange keys) {
             return new Cursor(revision, keys);
         }
@@ -145,22 +153,23 @@ public final class History {
                 return;
             }
             var index = indexOfChunk(key, Long.MAX_VALUE);
-            for (var slot = chunks.get(index).slot(key, Long.MAX_VALUE); ; slot--) {
-                while (slot == 0) {
+            for (var slot = chunks.get(index).slot(key, Long.MAX_VALUE) - 1; ; slot--) {
+                if (slot < 0) {
                     if (index == 0) {
                         return;
                     }
-                    index--;
-                    slot = chunks.get(index).size();
+                    slot = chunks.get(--index).size() - 1;
                 }
                 var chunk = chunks.get(index);
-                if (!chunk.hasKey(slot - 1, key) || !chunk.scanBack(slot - 1, revision, visitor)) {
+                if (!chunk.hasKey(slot, key)
+                        || chunk.end(slot) <= revision
+                        || !visitor.visit(chunk.keyValue(slot, values), chunk.end(slot))) {
                     return;
                 }
             }
         }
 
-        /// A cheap upper bound on the number of versions that a [Cursor] returns for a range.
+        /// A cheap upper bound on the number of versions in a range.
         long countMax(KeyRange keys) {
             if (chunks.isEmpty() || keys.isEmpty()) {
                 return 0;
@@ -181,7 +190,7 @@ public final class History {
             var high = chunks.size();
             while (low < high) {
                 var middle = (low + high) >>> 1;
-                if (!chunks.get(middle).isAfter(key, end)) {
+                if (chunks.get(middle).compare(0, key, end) <= 0) {
                     low = middle + 1;
                 } else {
                     high = middle;
@@ -190,7 +199,7 @@ public final class History {
             return low - 1;
         }
 
-        /// Iterates over versions in key order.
+        /// Iterates over versions in order.
         final class Cursor {
             private final long revision;
             private final KeyRange keys;
@@ -207,8 +216,23 @@ public final class History {
                 }
             }
 
-            /// The next version, or null at the end.
+            /// The first version of the next key, or null at the end. It is the key's only
+            /// candidate for the revision, and was visible then unless it was written later.
             @Nullable KeyValue next() {
+                var version = nextVersion();
+                if (version == null) {
+                    return null;
+                }
+                var key = version.keyValue().key();
+                var chunk = chunks.get(index);
+                if (slot == chunk.size() || chunk.hasKey(slot, key)) {
+                    moveTo(key, Long.MAX_VALUE);
+                }
+                return version.keyValue();
+            }
+
+            /// The next version, of the same key or a later one; null at the end.
+            @Nullable KeyVersion nextVersion() {
                 while (index < chunks.size()) {
                     var chunk = chunks.get(index);
                     if (slot < chunk.size() && !keys.contains(chunk.key(slot))) {
@@ -216,23 +240,14 @@ public final class History {
                     } else if (slot == chunk.size() || chunk.newestEnd() <= revision) {
                         index++;
                         slot = 0;
-                    } else if (chunk.newestEnd(slot) <= revision) {
-                        slot++;
                     } else {
-                        var keyValue = chunk.firstAfter(slot++, revision);
-                        skipKey(keyValue.key());
-                        return keyValue;
+                        var end = chunk.end(slot++);
+                        if (end > revision) {
+                            return new KeyVersion(chunk.keyValue(slot - 1, values), end);
+                        }
                     }
                 }
                 return null;
-            }
-
-            /// Skips the remaining versions of a key.
-            private void skipKey(Bytes key) {
-                var chunk = chunks.get(index);
-                if (slot == chunk.size() || chunk.hasKey(slot, key)) {
-                    moveTo(key, Long.MAX_VALUE);
-                }
             }
 
             private void moveTo(Bytes key, long end) {

@@ -1,35 +1,53 @@
 package io.balsa.kv.store.mvcc;
 
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.kv.store.files.RevisionFiles;
 import io.balsa.kv.store.model.KeyChange;
-import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /// The changes of every revision since the last compaction. Watches read from it.
 ///
+/// The latest few thousand changes are in memory, where they share their key-values with the index.
+/// Older ones are read from the [RevisionFiles].
+///
 /// There is a single writer. Any thread can read without locking and sees only complete revisions.
-/// Key-values are shared with the store, so a change costs only eight extra bytes.
 public final class KeyChangeLog {
-    /// The capacity of a block. A revision with more changes gets a block of its own.
-    static final int BLOCK_CHANGES = 1_024;
+    /// Bounds the keys that only this log keeps in memory.
+    private static final long RECENT_KEY_BYTES_MAX = 4 << 20;
 
-    private volatile Content content;
+    private final RevisionFiles files;
+    private final int recentChangesMax;
+
+    /// The latest revisions, each at its number modulo the length.
+    private final AtomicReferenceArray<@Nullable RevisionChanges> recent;
+
+    private volatile Revisions revisions =
+            new Revisions(
+                    MvccStore.FIRST_REVISION, MvccStore.NEVER_COMPACTED, MvccStore.NEVER_COMPACTED);
+
+    /// Written after the changes of the revision, and read before them.
+    private volatile long lastRevision = MvccStore.FIRST_REVISION;
+
+    /// The oldest revision in memory.
+    private volatile long firstRecent = MvccStore.FIRST_REVISION + 1;
+
     private volatile Runnable listener = () -> {};
+    private long recentChanges;
+    private long recentKeyBytes;
 
-    /// @param compactedRevision the oldest revision whose changes are retained
-    /// @param lastRevision the store's current revision
-    public KeyChangeLog(long compactedRevision, long lastRevision) {
-        this(new Content(new Block[0], compactedRevision, lastRevision));
-    }
-
-    private KeyChangeLog(Content content) {
-        this.content = content;
+    KeyChangeLog(RevisionFiles files, int recentChangesMax) {
+        this.files = files;
+        this.recentChangesMax = recentChangesMax;
+        this.recent = new AtomicReferenceArray<>(recentChangesMax + 1);
     }
 
     /// Calls `listener` after each new change, replacing any previous listener. It runs on the
@@ -38,225 +56,128 @@ public final class KeyChangeLog {
         this.listener = listener;
     }
 
-    /// The oldest revision whose changes, including deletions, are available. The previous
-    /// key-values of that revision are not.
+    /// The oldest revision whose changes, including deletions, are available. If the store was
+    /// compacted at it, its previous key-values are not.
     public long compactedRevision() {
-        return content.compactedRevision;
+        return revisions.changesFrom();
     }
 
     /// The latest revision.
     public long lastRevision() {
-        return content.lastRevision;
+        return lastRevision;
     }
 
-    /// Approximate heap size of the key-values that all changes produced. Writer thread only.
-    public long keyValueBytes() {
-        return Arrays.stream(content.blocks).mapToLong(block -> block.keyValueBytes).sum();
+    /// Whether [#since] needs no disk for `revision` at this instant.
+    public boolean isInMemory(long revision) {
+        return Math.max(revision, MvccStore.FIRST_REVISION + 1) >= firstRecent;
     }
 
-    /// The changes from `revision` on, in order: as many complete revisions as fit in `changesMax`
-    /// changes, but at least one. Empty if the store has not reached `revision` yet.
+    /// The changes from `revision` on, in order: complete revisions with about `changesMax`
+    /// changes, but at least one. Empty if the store has not reached `revision` yet. May block on
+    /// the disk; to load values later, take a pin first.
+    ///
+    /// @throws ValueUnavailableException if the changes cannot be read
     public List<RevisionChanges> since(long revision, int changesMax)
             throws CompactedRevisionException {
-        var now = content;
-        if (revision < now.compactedRevision) {
-            throw new CompactedRevisionException(now.compactedRevision);
+        var found = sinceIfInMemory(revision, changesMax);
+        if (found != null) {
+            return found;
         }
+        try {
+            return uncompacted(revision, files.changes(revision, lastRevision, changesMax));
+        } catch (ValueUnavailableException failure) {
+            uncompacted(revision, List.of());
+            throw failure;
+        }
+    }
+
+    /// Like [#since], but returns null rather than read the disk.
+    public @Nullable List<RevisionChanges> sinceIfInMemory(long revision, int changesMax)
+            throws CompactedRevisionException {
         var found = new ArrayList<RevisionChanges>();
         var remaining = changesMax;
-        // Read before the blocks, which may grow concurrently.
-        var last = now.lastRevision;
-        for (var i = now.blockOf(revision); i < now.blocks.length; i++) {
-            var block = now.blocks[i];
-            for (var from = block.indexOf(revision); from < block.size; ) {
-                var at = block.revisionAt(from);
-                var end = block.endOf(from);
-                if (at > last || (end - from > remaining && !found.isEmpty())) {
-                    return found;
-                }
-                found.add(block.changes(from, end));
-                remaining -= end - from;
-                from = end;
+        var last = lastRevision;
+        for (var next = Math.max(revision, MvccStore.FIRST_REVISION + 1); next <= last; next++) {
+            var changes = recent.get(slot(next));
+            if (changes == null || changes.revision() != next) {
+                var some = uncompacted(revision, found);
+                return some.isEmpty() ? null : some;
             }
+            remaining -= changes.list().size();
+            if (remaining < 0 && !found.isEmpty()) {
+                break;
+            }
+            found.add(changes);
+        }
+        return uncompacted(revision, found);
+    }
+
+    /// Checked after reading, because a compaction may have removed some of the changes meanwhile.
+    private List<RevisionChanges> uncompacted(long revision, List<RevisionChanges> found)
+            throws CompactedRevisionException {
+        var now = revisions;
+        if (revision < now.changesFrom()) {
+            throw new CompactedRevisionException(now.changesFrom());
+        }
+        if (!found.isEmpty() && found.getFirst().revision() == now.compacted()) {
+            var changes =
+                    found.getFirst().list().stream()
+                            .map(change -> new KeyChange(change.keyValue(), null))
+                            .toList();
+            found.set(0, new RevisionChanges(now.compacted(), changes));
         }
         return found;
     }
 
-    /// Passes the result of each change from `revision` on to `consumer`, in order. Valid only on a
-    /// copy returned by [#freeze].
-    public void forEach(long revision, Consumer<KeyValue> consumer) {
-        try {
-            for (var some = since(revision, BLOCK_CHANGES); !some.isEmpty(); ) {
-                some.forEach(
-                        each -> each.list().forEach(change -> consumer.accept(change.keyValue())));
-                some = since(some.getLast().revision() + 1, BLOCK_CHANGES);
-            }
-        } catch (CompactedRevisionException impossible) {
-            throw new IllegalStateException("a frozen change log was compacted", impossible);
-        }
+    private int slot(long revision) {
+        return (int) (revision % recent.length());
     }
 
-    /// Adds the changes of the next revision.
-    public void append(RevisionChanges changes) {
-        var now = content;
-        var count = changes.list().size();
-        if (changes.revision() <= now.lastRevision || count == 0) {
-            throw new IllegalArgumentException(
-                    "%d changes at revision %d after revision %d"
-                            .formatted(count, changes.revision(), now.lastRevision));
+    /// Publishes the changes of the next revision, which are in the files already.
+    void append(RevisionChanges changes) {
+        recentChanges += changes.list().size();
+        recentKeyBytes += keyBytes(changes);
+        while (firstRecent < changes.revision()
+                && (recentChanges > recentChangesMax || recentKeyBytes > RECENT_KEY_BYTES_MAX)) {
+            dropOldest();
         }
-        var last = now.blocks.length == 0 ? null : now.blocks[now.blocks.length - 1];
-        if (last != null && last.size + count <= last.keyValues.length) {
-            last.append(changes);
-            now.lastRevision = changes.revision();
-        } else {
-            var block = new Block(Math.max(BLOCK_CHANGES, count));
-            block.append(changes);
-            var blocks = Arrays.copyOf(now.blocks, now.blocks.length + 1);
-            blocks[now.blocks.length] = block;
-            content = new Content(blocks, now.compactedRevision, changes.revision());
-        }
+        recent.setRelease(slot(changes.revision()), changes);
+        lastRevision = changes.revision();
         listener.run();
     }
 
-    /// Removes the changes before `revision`, and the previous key-values of `revision` itself.
-    /// Copies at most one block.
-    public void compact(long revision) {
-        var now = content;
-        if (revision <= now.compactedRevision || revision > now.lastRevision) {
-            throw new IllegalArgumentException(
-                    "compaction at revision %d of changes from %d to %d"
-                            .formatted(revision, now.compactedRevision, now.lastRevision));
-        }
-        var first = now.blockOf(revision);
-        var blocks = Arrays.copyOfRange(now.blocks, first, now.blocks.length);
-        if (blocks.length > 0) {
-            blocks[0] = blocks[0].since(revision);
-        }
-        content = new Content(blocks, revision, now.lastRevision);
+    private void dropOldest() {
+        var oldest = firstRecent;
+        firstRecent = oldest + 1;
+        var dropped = requireNonNull(recent.getAndSet(slot(oldest), null));
+        recentChanges -= dropped.list().size();
+        recentKeyBytes -= keyBytes(dropped);
     }
 
-    /// Adopts the content of `restored`, which must not be written afterwards. Readers see either
-    /// the old or the new content.
-    public void reset(KeyChangeLog restored) {
-        content = restored.content;
+    private static long keyBytes(RevisionChanges changes) {
+        var bytes = 0L;
+        for (var change : changes.list()) {
+            bytes += change.key().size();
+        }
+        return bytes;
+    }
+
+    /// Removes the changes before the compacted revision.
+    void compact(Revisions compacted) {
+        revisions = compacted;
+        while (firstRecent < compacted.changesFrom()) {
+            dropOldest();
+        }
+    }
+
+    /// Continues after a restore, whose changes are all in the files.
+    void reset(Revisions restored) {
+        revisions = restored;
+        while (firstRecent <= lastRevision) {
+            dropOldest();
+        }
+        firstRecent = restored.last() + 1;
+        lastRevision = restored.last();
         listener.run();
-    }
-
-    /// A read-only, point-in-time copy of the log.
-    public KeyChangeLog freeze() {
-        var now = content;
-        return new KeyChangeLog(new Content(now.blocks, now.compactedRevision, now.lastRevision));
-    }
-
-    /// The state that readers see. Append-only: any other change creates a new instance.
-    private static final class Content {
-        final Block[] blocks;
-        final long compactedRevision;
-
-        /// Written after the changes of the revision, and read before them.
-        volatile long lastRevision;
-
-        Content(Block[] blocks, long compactedRevision, long lastRevision) {
-            this.blocks = blocks;
-            this.compactedRevision = compactedRevision;
-            this.lastRevision = lastRevision;
-        }
-
-        /// The first block with changes at or after `revision`.
-        int blockOf(long revision) {
-            var low = 0;
-            var high = blocks.length;
-            while (low < high) {
-                var middle = (low + high) >>> 1;
-                if (blocks[middle].lastRevision() < revision) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
-            }
-            return low;
-        }
-    }
-
-    /// The changes of consecutive, complete revisions.
-    private static final class Block {
-        final KeyValue[] keyValues;
-        final @Nullable KeyValue[] previous;
-        volatile int size;
-        long keyValueBytes;
-
-        Block(int capacity) {
-            keyValues = new KeyValue[capacity];
-            previous = new KeyValue[capacity];
-        }
-
-        void append(RevisionChanges changes) {
-            var end = size;
-            for (var change : changes.list()) {
-                keyValues[end] = change.keyValue();
-                previous[end] = change.previous();
-                keyValueBytes += change.keyValue().heapBytes();
-                end++;
-            }
-            size = end;
-        }
-
-        long revisionAt(int index) {
-            return keyValues[index].modRevision();
-        }
-
-        long lastRevision() {
-            return revisionAt(size - 1);
-        }
-
-        /// The first change at or after `revision`.
-        int indexOf(long revision) {
-            var low = 0;
-            var high = size;
-            while (low < high) {
-                var middle = (low + high) >>> 1;
-                if (revisionAt(middle) < revision) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
-            }
-            return low;
-        }
-
-        /// The first change of the next revision after the one at `index`. A linear search, because
-        /// most revisions have a single change.
-        int endOf(int index) {
-            var revision = revisionAt(index);
-            var written = size;
-            var end = index + 1;
-            while (end < written && revisionAt(end) == revision) {
-                end++;
-            }
-            return end;
-        }
-
-        RevisionChanges changes(int from, int end) {
-            var list = new KeyChange[end - from];
-            for (var i = from; i < end; i++) {
-                list[i - from] = new KeyChange(keyValues[i], previous[i]);
-            }
-            return new RevisionChanges(revisionAt(from), List.of(list));
-        }
-
-        /// A copy without the changes before `revision`, and without the previous key-values of
-        /// `revision` itself.
-        Block since(long revision) {
-            var from = indexOf(revision);
-            var copy = new Block(keyValues.length);
-            System.arraycopy(keyValues, from, copy.keyValues, 0, size - from);
-            System.arraycopy(previous, from, copy.previous, 0, size - from);
-            Arrays.fill(copy.previous, 0, indexOf(revision + 1) - from, null);
-            copy.size = size - from;
-            copy.keyValueBytes =
-                    Arrays.stream(keyValues, from, size).mapToLong(KeyValue::heapBytes).sum();
-            return copy;
-        }
     }
 }

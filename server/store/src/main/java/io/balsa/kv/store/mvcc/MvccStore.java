@@ -2,6 +2,9 @@ package io.balsa.kv.store.mvcc;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.kv.store.files.Checkpoint;
+import io.balsa.kv.store.files.RevisionFiles;
+import io.balsa.kv.store.files.ValueCache;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.lease.LeaseCommands;
 import io.balsa.kv.store.lease.LeaseTable;
@@ -10,11 +13,13 @@ import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges;
-import io.balsa.kv.store.storage.OrderedStore;
+import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.storage.MemoryStore;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,17 +27,27 @@ import java.util.function.Consumer;
 /// The multi-version key space: the key-values and changes of every revision since the last
 /// compaction.
 ///
+/// Values and changes are in the [RevisionFiles]. Memory holds only the index, which is the latest
+/// version of each key and the [History] of earlier ones, and a bounded [ValueCache]. A write needs
+/// no disk read, unless it keeps the key's value.
+///
 /// [#commit] turns all changes since the previous call into one revision. Confined to one thread,
 /// except for the [KeyChangeLog] and the result of [#freeze].
 public final class MvccStore implements LeaseCommands.Keys {
     /// The revision of an empty store.
     public static final long FIRST_REVISION = 1;
 
-    private final OrderedStore latest;
-    private final History history = new History();
-    private final KeyChangeLog log = new KeyChangeLog(NEVER_COMPACTED, FIRST_REVISION);
+    /// As in etcd, where a new store can be compacted at revision 0.
+    static final long NEVER_COMPACTED = -1;
 
-    private final DeltaTracker deltas = new DeltaTracker();
+    private static final int SWEEPS_PER_CALL = 8;
+
+    private final RevisionFiles files;
+    private final ValueCache cache;
+    private final MemoryStore latest = new MemoryStore();
+    private final History history;
+    private final HistorySize historySize = new HistorySize();
+    private final KeyChangeLog log;
     private final LeaseTable leases = new LeaseTable();
 
     /// The changes since the last commit.
@@ -41,15 +56,18 @@ public final class MvccStore implements LeaseCommands.Keys {
     private long revision = FIRST_REVISION;
     private long compactedRevision = NEVER_COMPACTED;
 
-    /// As in etcd, where a new store can be compacted at revision 0.
-    static final long NEVER_COMPACTED = -1;
+    /// The bytes of the latest keys, without values.
+    private long keyBytes;
 
-    private static final int SWEEPS_PER_CALL = 8;
+    /// The last key that a restore found in the index.
+    private Bytes restoredKey = Bytes.EMPTY;
 
-    /// @param latest an empty storage engine for the latest key-values. The history is always in
-    ///   memory
-    public MvccStore(OrderedStore latest) {
-        this.latest = latest;
+    /// @param recentChangesMax how many changes watches can read from memory
+    public MvccStore(RevisionFiles files, ValueCache cache, int recentChangesMax) {
+        this.files = files;
+        this.cache = cache;
+        this.history = new History(files);
+        this.log = new KeyChangeLog(files, recentChangesMax);
     }
 
     /// The revision of the latest write, which may not be committed yet.
@@ -67,23 +85,12 @@ public final class MvccStore implements LeaseCommands.Keys {
         return log;
     }
 
-    /// The changes since the latest snapshot; null if the next one must be a full snapshot.
-    public DeltaTracker.@Nullable Frozen deltaChanges() {
-        return deltas.freeze(log, latest.bytes() + history.bytes());
-    }
-
-    /// Marks the current state as going into a snapshot. Run the returned callback, on any thread,
-    /// once that snapshot is durable.
-    public Runnable onView() {
-        return deltas.onView(revision);
-    }
-
     public LeaseTable leases() {
         return leases;
     }
 
-    /// The storage engine with the latest key-values.
-    public OrderedStore latest() {
+    /// The latest key-values.
+    public MemoryStore latest() {
         return latest;
     }
 
@@ -97,13 +104,19 @@ public final class MvccStore implements LeaseCommands.Keys {
         var next = value != null ? value : requireNonNull(old).value();
         var owner = lease != null ? lease : requireNonNull(old).lease();
         var subRevision = changes.size();
-        var keyValue =
+        put(
                 old == null
                         ? KeyValue.created(key, next, at, subRevision, owner)
-                        : old.overwritten(next, at, subRevision, owner);
-        latest.put(keyValue);
-        add(keyValue, old);
+                        : old.overwritten(next, at, subRevision, owner),
+                old);
         return old;
+    }
+
+    private void put(KeyValue written, @Nullable KeyValue old) {
+        var entry = cache.entryFor(written);
+        latest.put(entry);
+        keyBytes += old == null ? entry.key().size() : 0;
+        add(entry, old);
     }
 
     /// Deletes a range and returns its key-values in key order.
@@ -112,7 +125,7 @@ public final class MvccStore implements LeaseCommands.Keys {
         latest.scan(keys, deleted::add);
         if (!deleted.isEmpty()) {
             latest.removeAll(keys);
-            deleted.forEach(old -> add(KeyValue.deleted(old.key(), revision + 1), old));
+            deleted.forEach(old -> addDeletion(old, revision + 1));
         }
         return deleted;
     }
@@ -121,29 +134,13 @@ public final class MvccStore implements LeaseCommands.Keys {
     public long deleteKey(Bytes key) {
         var old = requireNonNull(latest.get(key));
         latest.remove(key);
-        add(KeyValue.deleted(key, revision + 1), old);
+        addDeletion(old, revision + 1);
         return old.bytes();
     }
 
-    /// The versions and deletions of a key since the last compaction, newest first.
-    public List<KeyValue> history(Bytes key, int changesMax) {
-        var changes = new ArrayList<KeyValue>();
-        var now = latest.get(key);
-        if (now != null) {
-            changes.add(now);
-        }
-        history.now()
-                .scanBack(
-                        key,
-                        compactedRevision,
-                        (keyValue, end) -> {
-                            if (changes.isEmpty() || changes.getLast().modRevision() != end) {
-                                changes.add(KeyValue.deleted(key, end));
-                            }
-                            changes.add(keyValue);
-                            return changes.size() < changesMax;
-                        });
-        return changes;
+    private void addDeletion(KeyValue old, long at) {
+        keyBytes -= old.key().size();
+        add(KeyValue.deleted(old.key(), at), old);
     }
 
     private void add(KeyValue keyValue, @Nullable KeyValue old) {
@@ -153,28 +150,60 @@ public final class MvccStore implements LeaseCommands.Keys {
         }
         if (old != null) {
             history.add(old, keyValue.modRevision());
+            historySize.add(old, keyValue.modRevision(), keyValue.version() == 0);
         }
         changes.add(new KeyChange(keyValue, old));
-        deltas.onChange(keyValue, old);
     }
 
     /// Creates a revision from the changes since the last call, if there are any.
+    ///
+    /// @throws UncheckedIOException if the disk fails
     @Override
     public void commit() {
-        revision = revision();
-        append(log);
+        if (!changes.isEmpty()) {
+            log.append(new RevisionChanges(++revision, writeChanges()));
+        }
         history.sweep();
     }
 
+    private List<KeyChange> writeChanges() {
+        var written = List.copyOf(changes);
+        changes.clear();
+        files.append(written);
+        cache.onWritten(written);
+        return written;
+    }
+
+    /// The versions and deletions of a key since the last compaction, newest first.
+    public List<KeyValue> history(Bytes key, int changesMax) {
+        var found = new ArrayList<KeyValue>();
+        var now = latest.get(key);
+        if (now != null) {
+            found.add(now);
+        }
+        history.now()
+                .scanBack(
+                        key,
+                        compactedRevision,
+                        (keyValue, end) -> {
+                            if (found.isEmpty() || found.getLast().modRevision() != end) {
+                                found.add(KeyValue.deleted(key, end));
+                            }
+                            found.add(keyValue);
+                            return found.size() < changesMax;
+                        });
+        return found;
+    }
+
     /// Makes `revision` the oldest readable revision. Cheap, because later commits free the memory
-    /// incrementally.
+    /// incrementally, and the disk space is freed in the background.
     public void compact(long revision) {
         compactedRevision = revision;
         history.compact(revision);
-        if (revision > log.compactedRevision()) {
-            deltas.onCompaction(log, revision, latest.bytes());
-            log.compact(revision);
-        }
+        historySize.compact(revision);
+        log.compact(
+                new Revisions(
+                        this.revision, revision, Math.max(revision, log.compactedRevision())));
     }
 
     /// The revisions of a store.
@@ -182,124 +211,117 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// @param last the latest revision
     /// @param compacted the oldest readable revision
     /// @param changesFrom the oldest revision whose changes are available
-    public record Revisions(long last, long compacted, long changesFrom) {}
+    public record Revisions(long last, long compacted, long changesFrom) {
+        /// What a snapshot with these revisions needs from the files.
+        public Checkpoint checkpoint() {
+            return new Checkpoint(last, compacted);
+        }
+    }
 
     /// The current revisions.
     public Revisions revisions() {
         return new Revisions(revision(), compactedRevision, log.compactedRevision());
     }
 
-    /// A stream of stored key-values.
+    /// Where the latest versions that [#restore(KeyVersion)] is given find their values.
+    public ValueSource latestValues() {
+        return cache;
+    }
+
+    /// Empties the index, to restore it. Readers of the [KeyChangeLog] see the old content until
+    /// [#finishRestore].
+    public void beginRestore() {
+        leases.clear();
+        latest.clear();
+        history.clear();
+        historySize.restore(List.of());
+    }
+
+    /// Adds a version to the index. Those of one key must come in order of revision.
+    public void restore(KeyVersion version) {
+        var keyValue = version.keyValue();
+        var old = latest.get(keyValue.key());
+        if (old != null) {
+            restoredKey = old.key();
+        }
+        // A delta brings its own copy of each key.
+        var shared = restoredKey.equals(keyValue.key()) ? keyValue.withKey(restoredKey) : keyValue;
+        if (version.isLatest()) {
+            latest.put(shared);
+        } else {
+            latest.remove(shared.key());
+            history.add(shared, version.end());
+        }
+    }
+
+    /// Completes a restore from a snapshot.
+    ///
+    /// @throws IOException if the revision files lack something that it needs
+    public void finishRestore(
+            Revisions revisions, List<HistorySize.Bucket> sizes, List<Lease> stored)
+            throws IOException {
+        files.restore(revisions.checkpoint());
+        historySize.restore(sizes);
+        finish(revisions, stored);
+    }
+
+    private void finish(Revisions revisions, List<Lease> stored) {
+        revision = revisions.last();
+        compactedRevision = revisions.compacted();
+        history.compact(compactedRevision);
+        leases.restore(stored);
+        keyBytes = 0;
+        latest.scan(
+                KeyRange.ALL,
+                keyValue -> {
+                    keyBytes += keyValue.key().size();
+                    if (keyValue.lease() != 0) {
+                        leases.move(keyValue.key(), 0, keyValue.lease());
+                    }
+                    return true;
+                });
+        log.reset(revisions);
+    }
+
+    /// A stream of key-values.
     @FunctionalInterface
     public interface Source {
         /// Passes all key-values to `consumer`, in order.
         void forEach(Consumer<KeyValue> consumer) throws IOException;
     }
 
-    /// Starts replacing the whole content with stored content.
+    /// Fills an empty store from a backup.
     ///
-    /// @param keyValues the key-values at the compacted revision
-    /// @param replayed the result of each change, starting at revision `changesFrom`
-    public Restoration restore(Revisions revisions, Source keyValues, Source replayed)
-            throws IOException {
-        leases.clear();
-        latest.clear();
-        history.clear();
-        changes.clear();
-        deltas.forget();
-        keyValues.forEach(latest::put);
-        var restoration = new Restoration(revisions);
-        restoration.redo(replayed);
-        return restoration;
-    }
-
-    /// A restore in progress. Readers of the [KeyChangeLog] see the old content until it finishes.
-    public final class Restoration {
-        private final KeyChangeLog restored;
-        private final long compacted;
-
-        private Restoration(Revisions base) {
-            var first = base.changesFrom();
-            restored = new KeyChangeLog(first, Math.max(first - 1, FIRST_REVISION));
-            compacted = base.compacted();
-        }
-
-        /// Replays further changes.
-        ///
-        /// @param replayed the result of each change
-        public void redo(Source replayed) throws IOException {
-            replayed.forEach(keyValue -> {
-                if (!changes.isEmpty()
-                        && changes.getFirst().keyValue().modRevision() < keyValue.modRevision()) {
-                    append(restored);
-                }
-                redo(keyValue);
-            });
-            append(restored);
-        }
-
-        /// The base already includes the changes of the compacted revision.
-        private void redo(KeyValue keyValue) {
-            var old = latest.get(keyValue.key());
-            if (keyValue.modRevision() <= compacted) {
-                changes.add(new KeyChange(old == null ? keyValue : old, null));
-            } else {
-                if (keyValue.version() == 0) {
-                    latest.remove(keyValue.key());
-                } else {
-                    latest.put(keyValue);
-                }
-                add(keyValue, old);
+    /// @param keyValues in revision order: those at the compacted revision, and then the result of
+    ///   each later change
+    public void load(Revisions revisions, Source keyValues, List<Lease> stored) throws IOException {
+        try {
+            keyValues.forEach(this::load);
+            if (!changes.isEmpty()) {
+                writeChanges();
             }
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
         }
+        files.endImport(revisions.last());
+        finish(revisions, stored);
+    }
 
-        /// Drops what had been compacted when the changes so far were stored, because all deltas
-        /// together may not fit in memory.
-        public void compact(Revisions revisions) {
-            if (revisions.changesFrom() > restored.lastRevision()) {
-                restored.reset(new KeyChangeLog(revisions.changesFrom(), revisions.last()));
-            } else if (revisions.changesFrom() > restored.compactedRevision()) {
-                restored.compact(revisions.changesFrom());
-            }
-            history.compact(revisions.compacted());
-            while (history.sweep()) {
-                // No commands are waiting, so sweep everything at once.
-            }
+    private void load(KeyValue keyValue) {
+        if (!changes.isEmpty()
+                && changes.getFirst().keyValue().modRevision() < keyValue.modRevision()) {
+            writeChanges();
         }
-
-        /// Completes the restore.
-        ///
-        /// @param revisions the revisions after the last change
-        /// @param stored the leases at the last revision
-        public void finish(Revisions revisions, List<Lease> stored) {
-            revision = revisions.last();
-            compactedRevision = revisions.compacted();
-            compact(revisions);
-            restore(stored);
-            log.reset(restored);
+        var old = latest.get(keyValue.key());
+        if (keyValue.version() > 0) {
+            put(old == null ? keyValue : keyValue.withKey(old.key()), old);
+        } else if (old != null) {
+            latest.remove(old.key());
+            addDeletion(old, keyValue.modRevision());
         }
     }
 
-    private void restore(List<Lease> stored) {
-        leases.restore(stored);
-        if (!stored.isEmpty()) {
-            latest.scan(
-                    KeyRange.ALL,
-                    keyValue -> {
-                        leases.move(keyValue.key(), 0, keyValue.lease());
-                        return true;
-                    });
-        }
-    }
-
-    private void append(KeyChangeLog log) {
-        if (!changes.isEmpty()) {
-            log.append(new RevisionChanges(changes.getFirst().keyValue().modRevision(), changes));
-            changes.clear();
-        }
-    }
-
-    /// Frees some compacted history. Returns false when none is replayed.
+    /// Frees the memory of some compacted history. Returns false when none is left.
     public boolean freeSome() {
         var isMore = true;
         for (var i = 0; isMore && i < SWEEPS_PER_CALL; i++) {
@@ -308,10 +330,19 @@ public final class MvccStore implements LeaseCommands.Keys {
         return isMore;
     }
 
-    /// Approximate heap size that a compaction could free: all superseded versions, plus the change
-    /// log's copies of the latest ones if the engine is on disk.
+    /// The logical size of the superseded versions; see [HistorySize].
     public long historyBytes() {
-        return history.bytes() + (latest.isInMemory() ? 0 : log.keyValueBytes());
+        return historySize.bytes();
+    }
+
+    /// The memory of the keys themselves and of the superseded versions.
+    public long keyAndHistoryHeapBytes() {
+        return keyBytes + historySize.indexBytes();
+    }
+
+    /// For snapshots.
+    public List<HistorySize.Bucket> historySizes() {
+        return historySize.buckets();
     }
 
     /// A live read view, for this thread only.

@@ -9,6 +9,7 @@ import io.balsa.kv.store.storage.OrderedKeyValues;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /// A read view of the store: the latest key-values and those of earlier revisions.
@@ -43,6 +44,34 @@ public record ReadView(
                             consumer.accept(keyValue);
                             return true;
                         });
+    }
+
+    /// Passes the key-values at the compacted revision to `consumer`: all that a compaction leaves
+    /// of the revisions up to it.
+    public void forEachAtCompaction(Consumer<KeyValue> consumer) {
+        forEachAt(compactedRevision, consumer);
+    }
+
+    /// Passes the versions that were written or superseded after `since`, and are not compacted, to
+    /// `consumer`, in [KeyVersion#ORDER].
+    public void forEachChangedSince(long since, Consumer<KeyVersion> consumer) {
+        var ended = history.at(Math.max(since, compactedRevision), KeyRange.ALL);
+        var next = new AtomicReference<@Nullable KeyVersion>(ended.nextVersion());
+        latest.forEachChangedSince(
+                since,
+                keyValue -> {
+                    var old = next.getPlain();
+                    for (;
+                            old != null && old.keyValue().key().compareTo(keyValue.key()) <= 0;
+                            old = ended.nextVersion()) {
+                        consumer.accept(old);
+                    }
+                    next.setPlain(old);
+                    consumer.accept(new KeyVersion(keyValue, KeyVersion.NO_END));
+                });
+        for (var old = next.getPlain(); old != null; old = ended.nextVersion()) {
+            consumer.accept(old);
+        }
     }
 
     /// The key-values at the revision of a valid query.

@@ -1,6 +1,5 @@
 package io.balsa.kv.store.mvcc;
 
-import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.WorkLimits;
 
@@ -8,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /// What remains of a request's [WorkLimits].
 public final class WorkBudget {
-    /// Loading this many bytes costs about as much as visiting one key on disk.
-    private static final int LOADED_BYTES = 1_024;
 
     /// The overhead of a key-value in a response.
     private static final long KEY_VALUE_BYTES = 64;
@@ -60,11 +57,5 @@ public final class WorkBudget {
             return Problem.TOO_MANY_KEYS;
         }
         return responseBytes < 0 ? Problem.RESPONSE_TOO_LARGE : null;
-    }
-
-    /// The cost of visiting a key-value, in keys. An on-disk engine always loads the value, and all
-    /// members must charge the same.
-    public static long cost(KeyValue keyValue) {
-        return 1 + keyValue.bytes() / LOADED_BYTES;
     }
 }

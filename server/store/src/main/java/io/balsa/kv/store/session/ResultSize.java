@@ -38,6 +38,6 @@ final class ResultSize {
     }
 
     private static long of(KeyValue keyValue) {
-        return OBJECT + keyValue.key().size() + keyValue.value().size();
+        return OBJECT + keyValue.bytes();
     }
 }

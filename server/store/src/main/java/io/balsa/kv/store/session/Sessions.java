@@ -9,6 +9,7 @@ import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.mvcc.StateChecksum;
+import io.balsa.kv.store.txn.ValueLoading;
 
 import java.util.Comparator;
 import java.util.List;
@@ -85,14 +86,19 @@ public final class Sessions {
             return new Rejected(revision, problem);
         }
         var response = execution.get().result();
-        change(own, () -> remember(own, serial, isWrite, response));
+        // A stored response outlives compactions, so it must hold its values.
+        var stored =
+                ResultSize.of(response) > limits.responseBytesMax()
+                        ? response
+                        : ValueLoading.all(response);
+        change(own, () -> remember(own, serial, isWrite, stored));
         for (var pool : pools) {
             while (pool.total > pool.limit) {
                 var largest = pool.holders.last();
                 change(largest, () -> pool.eviction.accept(largest));
             }
         }
-        return response;
+        return stored;
     }
 
     /// Whether [#applyOnce] would apply the command. Changes nothing.

@@ -2,16 +2,18 @@ package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.kv.store.session.Sessions;
 
 import java.util.List;
 
-/// Everything in a snapshot except key-values and changes. Each delta repeats it in full.
+/// Everything in a snapshot except the index. Each delta repeats it in full.
 ///
 /// @param clusterVersion the version that all members support
 public record StateHeader(
         Revisions revisions,
+        List<HistorySize.Bucket> historySizes,
         int clusterVersion,
         boolean rejectsPuts,
         long quota,

@@ -1,6 +1,7 @@
 package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthStateFormat;
+import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
@@ -15,6 +16,9 @@ import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.mvcc.HistorySize;
+import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;
@@ -24,13 +28,14 @@ import org.jspecify.annotations.Nullable;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
-/// Reads what a [StateWriter] wrote: first [#header], [#keyValues] and [#changes], then for each
-/// delta [#delta] and [#changes].
+/// Reads what a [StateWriter] wrote: first [#header] and the versions, then for each delta [#delta]
+/// and its versions.
 final class StateReader {
     private final StateInput in;
     private final int supportedVersion;
@@ -42,6 +47,9 @@ final class StateReader {
     private long knownRevision = Long.MIN_VALUE;
 
     private long lastRevision;
+    private int deltas;
+    private ByteBuffer frame = ByteBuffer.allocate(0);
+    private Bytes key = Bytes.EMPTY;
 
     /// @param supportedVersion the highest cluster version to accept
     StateReader(InputStream stream, int supportedVersion) {
@@ -50,7 +58,27 @@ final class StateReader {
         data = new DataInputStream(in);
     }
 
-    /// Reads the header that precedes the key-values.
+    /// For a snapshot that the member has accepted before, so that any cluster version will do.
+    static StateReader ofAnyVersion(InputStream stream) {
+        return new StateReader(stream, Integer.MAX_VALUE);
+    }
+
+    /// Reads the whole snapshot, and returns the header of its last part.
+    StateHeader lastHeader() throws IOException {
+        var last = header();
+        for (var next = last; next != null; next = delta()) {
+            last = next;
+            skipVersions();
+        }
+        return last;
+    }
+
+    /// The number of deltas whose headers have been read.
+    int deltas() {
+        return deltas;
+    }
+
+    /// Reads the header that precedes the versions.
     ///
     /// @throws IOException if the format is not supported
     StateHeader header() throws IOException {
@@ -63,10 +91,15 @@ final class StateReader {
         }
         var revisions = new Revisions(in.readLong(), in.readLong(), in.readLong());
         lastRevision = revisions.last();
+        var historySizes = new ArrayList<HistorySize.Bucket>();
+        for (var left = in.readCount(); left > 0; left--) {
+            historySizes.add(new HistorySize.Bucket(in.readLong(), in.readLong(), in.readLong()));
+        }
         var clusterVersion = clusterVersion();
         var rejectsPuts = in.readBoolean();
         return new StateHeader(
                 revisions,
+                historySizes,
                 clusterVersion,
                 rejectsPuts,
                 in.readLong(),
@@ -93,6 +126,7 @@ final class StateReader {
                             .formatted(before, lastRevision));
         }
         knownRevision = lastRevision;
+        deltas++;
         return header();
     }
 
@@ -151,20 +185,48 @@ final class StateReader {
         return leases;
     }
 
-    /// Passes all key-values to `consumer`.
-    void keyValues(Consumer<KeyValue> consumer) throws IOException {
-        while (in.readBoolean()) {
-            consumer.accept(keyValue());
+    /// The next version of the current part, or null at its end.
+    ///
+    /// @param values where its value is
+    @Nullable KeyVersion nextVersion(ValueSource values) throws IOException {
+        while (true) {
+            if (!frame.hasRemaining()) {
+                frame = ByteBuffer.wrap(in.readBytes().array());
+                if (!frame.hasRemaining()) {
+                    return null;
+                }
+            }
+            try {
+                var version = version(values);
+                if (version.changedAt() > knownRevision) {
+                    return version;
+                }
+            } catch (BufferUnderflowException truncated) {
+                throw new IOException("the snapshot is truncated inside a version", truncated);
+            }
         }
     }
 
-    /// Passes the result of each change to `consumer`.
-    void changes(Consumer<KeyValue> consumer) throws IOException {
-        while (in.readBoolean()) {
-            var keyValue = keyValue();
-            if (keyValue.modRevision() > knownRevision) {
-                consumer.accept(keyValue);
-            }
+    private KeyVersion version(ValueSource values) {
+        var keySize = VersionFormat.getCount(frame) - 1;
+        if (keySize >= 0) {
+            key = Bytes.copyOf(frame.slice(frame.position(), keySize));
+            frame.position(frame.position() + keySize);
+        }
+        var end = VersionFormat.getNumber(frame);
+        if (end != 0) {
+            return new KeyVersion(VersionFormat.get(frame, key, end, values, 0), end);
+        }
+        var modRevision = VersionFormat.getNumber(frame);
+        return new KeyVersion(
+                VersionFormat.get(frame, key, modRevision, values, frame.getInt()),
+                KeyVersion.NO_END);
+    }
+
+    /// Skips all versions of the current part.
+    void skipVersions() throws IOException {
+        for (var length = in.readCount(); length > 0; length = in.readCount()) {
+            in.skipNBytes(length);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.balsa.kv.store.snapshot;
 
+import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.mvcc.MvccStore;
 
 import org.jspecify.annotations.Nullable;
@@ -27,21 +28,33 @@ public final class StateRestoration {
         try {
             var reader = new StateReader(snapshot, supportedVersion);
             var header = reader.header();
-            var restored =
-                    store.restore(
-                            header.revisions(),
-                            BackgroundConsumer.of(reader::keyValues),
-                            BackgroundConsumer.of(reader::changes));
+            store.beginRestore();
+            restoreVersions(reader, store);
             for (var delta = next(reader); delta != null; delta = next(reader)) {
-                redo(restored, reader);
-                restored.compact(delta.revisions());
+                redo(store, reader);
                 header = delta;
             }
             beforePublishing.accept(header);
-            restored.finish(header.revisions(), header.leases());
+            store.finishRestore(header.revisions(), header.historySizes(), header.leases());
             return header;
         } catch (RuntimeException corrupt) {
             throw new IOException("the snapshot is corrupt: " + corrupt, corrupt);
+        }
+    }
+
+    /// What a snapshot needs from the revision files.
+    ///
+    /// @throws IOException if the snapshot is corrupt
+    public static Checkpoint checkpointOf(InputStream snapshot) throws IOException {
+        return StateReader.ofAnyVersion(snapshot).lastHeader().revisions().checkpoint();
+    }
+
+    private static void restoreVersions(StateReader reader, MvccStore store) throws IOException {
+        var values = store.latestValues();
+        for (var next = reader.nextVersion(values);
+                next != null;
+                next = reader.nextVersion(values)) {
+            store.restore(next);
         }
     }
 
@@ -53,9 +66,9 @@ public final class StateRestoration {
         }
     }
 
-    private static void redo(MvccStore.Restoration store, StateReader reader) throws IOException {
+    private static void redo(MvccStore store, StateReader reader) throws IOException {
         try {
-            store.redo(BackgroundConsumer.of(reader::changes));
+            restoreVersions(reader, store);
         } catch (IOException | RuntimeException failure) {
             throw failed("SNAPSHOT_INSTALL_DELTA_APPLY_DECODE", failure);
         }

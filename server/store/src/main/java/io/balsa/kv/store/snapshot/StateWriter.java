@@ -1,6 +1,7 @@
 package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthStateFormat;
+import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
@@ -13,9 +14,11 @@ import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
-import io.balsa.kv.store.mvcc.MvccStore.Source;
+import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -23,16 +26,16 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
 
-/// Writes a full snapshot, or a delta that follows one; [StateReader] reads them. Key-values are in
+/// Writes a full snapshot, or a delta that follows one; [StateReader] reads them. Versions are in
 /// key order and sessions in LRU order, so equal states have equal bytes.
 ///
-///     state = header
-///             the key-values at revision `compactedRevision`, each: 1 u8, kv; then 0 u8
-///             changes
-///     delta = 'D' u8, the revision that it continues u64, header, changes
+///     state = header, versions
+///     delta = 'D' u8, the revision that it continues u64, header, versions
 ///
 ///     header = version u32, revision u64, compactedRevision u64, changesFrom u64
+///              history sizes u32, each: lastEnd u64, bytes u64, indexBytes u64
 ///              clusterVersion u32, rejectsPuts u8, quota u64
 ///              owners u32, each: name, evicted, tombstones u32, each: name
 ///                                sessions u32, each: session
@@ -41,28 +44,37 @@ import java.util.List;
 ///     session = name, evicted, lastRevision u64, needsTombstone u8, floor u64,
 ///               responses u32, each: serial u64, result
 ///     evicted = revision u64, hasLostTombstones u8
-///     changes = the result of each change: 1 u8, kv; then 0 u8. Those of a state begin
-///               with revision `changesFrom`, those of a delta after the one that it continues
+///     versions = frames, each: its length u32, versions; then 0 u32
+///     version = 1 + the length of the key, key; or 0 if it has the key of the one before
+///               the latest: 0, modRevision, CRC-32C of the value u32, metadata
+///               otherwise:  its end, metadata
 ///     kv = key, value, createRevision u64, modRevision u64, version u64, lease u64,
 ///          subRevision u32
 ///
-/// Numbers are big-endian; names, keys and values are prefixed with their length (u32). Each
-/// version of a key is written once, and a restore replays the changes on top of the key-values.
+/// Numbers are big-endian; names, keys and values are prefixed with their length (u32). A version's
+/// numbers and metadata are in [VersionFormat]. A delta has the versions that were written or
+/// superseded after the revision that it continues.
 final class StateWriter {
-    static final int VERSION = 6;
+    static final int VERSION = 7;
 
     /// The first byte of a delta.
     static final int DELTA = 'D';
 
-    private static final int BUFFER_BYTES = 1 << 16;
+    private static final int FRAME_BYTES = 1 << 15;
 
-    /// The encoded size of a key-value in a list, excluding its key and value.
-    private static final int KEY_VALUE_BYTES = 1 + 3 * Integer.BYTES + 4 * Long.BYTES;
+    /// The encoded size of a version, excluding its key.
+    private static final int VERSION_BYTES_MAX = 2 * VersionFormat.BYTES_MAX;
 
     private final DataOutputStream data;
 
-    /// Batches the key-values of a list, because the stream takes a lock for every field.
-    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+    private ByteBuffer frame = ByteBuffer.allocate(0);
+    private @Nullable Bytes previousKey;
+
+    /// A stream of versions, in [KeyVersion#ORDER].
+    @FunctionalInterface
+    interface Versions {
+        void forEach(Consumer<KeyVersion> consumer) throws IOException;
+    }
 
     StateWriter(OutputStream out) {
         data = new DataOutputStream(out);
@@ -81,6 +93,12 @@ final class StateWriter {
         data.writeLong(header.revisions().last());
         data.writeLong(header.revisions().compacted());
         data.writeLong(header.revisions().changesFrom());
+        data.writeInt(header.historySizes().size());
+        for (var bucket : header.historySizes()) {
+            data.writeLong(bucket.lastEnd());
+            data.writeLong(bucket.bytes());
+            data.writeLong(bucket.indexBytes());
+        }
         data.writeInt(header.clusterVersion());
         data.writeBoolean(header.rejectsPuts());
         data.writeLong(header.quota());
@@ -98,41 +116,58 @@ final class StateWriter {
         AuthStateFormat.write(header.auth(), data);
     }
 
-    /// Writes a list of key-values or changes.
-    void list(Source keyValues) throws IOException {
+    /// Writes the versions, which end a state or a delta.
+    void versions(Versions versions) throws IOException {
         try {
-            keyValues.forEach(this::next);
-            drain();
-            data.writeBoolean(false);
+            versions.forEach(this::next);
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
         }
+        endFrame();
+        data.writeInt(0);
+        data.flush();
     }
 
-    private void next(KeyValue keyValue) {
+    private void next(KeyVersion version) {
+        var keyValue = version.keyValue();
+        var key = keyValue.key();
+        reserve(VERSION_BYTES_MAX + key.size());
+        if (key.equals(previousKey)) {
+            VersionFormat.putNumber(frame, 0);
+        } else {
+            VersionFormat.putNumber(frame, 1L + key.size());
+            key.writeTo(frame);
+            previousKey = key;
+        }
+        if (version.isLatest()) {
+            VersionFormat.putNumber(frame, 0);
+            VersionFormat.putNumber(frame, keyValue.modRevision());
+            frame.putInt(keyValue.valueChecksum());
+        } else {
+            VersionFormat.putNumber(frame, version.end());
+        }
+        VersionFormat.put(frame, keyValue, version.changedAt());
+    }
+
+    private void reserve(int bytes) {
         try {
-            var bytes = KEY_VALUE_BYTES + keyValue.bytes();
-            if (bytes > buffer.remaining()) {
-                drain();
-            }
-            if (bytes > buffer.remaining()) {
-                data.writeBoolean(true);
-                write(data, keyValue);
-            } else {
-                put(buffer.put((byte) 1), keyValue);
+            if (frame.position() >= FRAME_BYTES) {
+                endFrame();
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+        if (frame.remaining() < bytes) {
+            frame = ByteBuffer.allocate(2 * frame.position() + bytes).put(frame.flip());
+        }
     }
 
-    private void drain() throws IOException {
-        data.write(buffer.array(), 0, buffer.position());
-        buffer.clear();
-    }
-
-    void flush() throws IOException {
-        data.flush();
+    private void endFrame() throws IOException {
+        if (frame.position() > 0) {
+            data.writeInt(frame.position());
+            data.write(frame.array(), 0, frame.position());
+            frame.clear();
+        }
     }
 
     private static void write(DataOutputStream data, Sessions.Frozen owner) throws IOException {
@@ -223,16 +258,13 @@ final class StateWriter {
     }
 
     private static void write(DataOutputStream data, KeyValue keyValue) throws IOException {
-        var bytes = ByteBuffer.allocate(Math.toIntExact(KEY_VALUE_BYTES + keyValue.bytes()));
-        put(bytes, keyValue);
-        data.write(bytes.array(), 0, bytes.position());
-    }
-
-    private static void put(ByteBuffer target, KeyValue keyValue) {
-        target.putInt(keyValue.key().size()).put(keyValue.key().array());
-        target.putInt(keyValue.value().size()).put(keyValue.value().array());
-        target.putLong(keyValue.createRevision()).putLong(keyValue.modRevision());
-        target.putLong(keyValue.version()).putLong(keyValue.lease()).putInt(keyValue.subRevision());
+        write(data, keyValue.key());
+        write(data, keyValue.value());
+        data.writeLong(keyValue.createRevision());
+        data.writeLong(keyValue.modRevision());
+        data.writeLong(keyValue.version());
+        data.writeLong(keyValue.lease());
+        data.writeInt(keyValue.subRevision());
     }
 
     private static void write(DataOutputStream data, Bytes bytes) throws IOException {

@@ -3,17 +3,18 @@ package io.balsa.kv.store.storage;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.StateHash;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/// The in-memory engine: a list of sorted runs.
+/// The latest version of each key, in key order, as a list of sorted runs. Not thread-safe.
 ///
 /// Runs are copy-on-write. A frozen view shares them, and a run from an earlier generation is
 /// copied before its first change.
-public final class MemoryStore extends SortedRunList implements OrderedStore {
+public final class MemoryStore extends SortedRunList {
     private long size;
     private long bytes;
     private long digest;
@@ -48,12 +49,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         return bytes;
     }
 
-    @Override
-    public boolean isInMemory() {
-        return true;
-    }
-
-    @Override
+    /// A digest of all key-values: the sum of their [StateHash]es. Maintained incrementally.
     public long digest() {
         return digest;
     }
@@ -86,7 +82,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         isSummedUp = true;
     }
 
-    @Override
+    /// Inserts a key-value, replacing any with the same key.
     public void put(KeyValue keyValue) {
         frozen = null;
         isSummedUp = false;
@@ -108,7 +104,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         }
     }
 
-    @Override
+    /// Removes the key, if it exists.
     public void remove(Bytes key) {
         if (get(key) != null) {
             var index = indexOfRun(key);
@@ -119,7 +115,6 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
     }
 
     /// Runs that lie entirely in the range are dropped without visiting their keys.
-    @Override
     public void removeAll(KeyRange keys) {
         if (keys.isSingle()) {
             remove(keys.key());
@@ -178,7 +173,7 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         }
     }
 
-    @Override
+    /// A point-in-time view that later changes do not affect. Cheap, and readable on any thread.
     public LatestKeyValues freeze() {
         if (frozen == null) {
             frozen = new View(List.of(runs.toArray(SortedRun[]::new)), size, bytes);
@@ -187,7 +182,6 @@ public final class MemoryStore extends SortedRunList implements OrderedStore {
         return frozen;
     }
 
-    @Override
     public void clear() {
         frozen = null;
         isSummedUp = false;

@@ -16,11 +16,6 @@ public interface OrderedKeyValues {
     /// The bytes of all keys and values in a range. Cheap, however many there are.
     long bytes(KeyRange keys);
 
-    /// An upper bound on the size of any key-value stored outside the heap. Thread-safe.
-    default long largestKeyValueOnDisk() {
-        return 0;
-    }
-
     /// Passes the key-values in a range to `visitor` in ascending order. The visitor must not
     /// modify the store.
     void scan(KeyRange keys, Visitor visitor);

@@ -81,6 +81,10 @@ final class SortedRun {
         return count;
     }
 
+    long newestRevision() {
+        return newestRevision;
+    }
+
     boolean isFull() {
         return size == KEYS_MAX;
     }

@@ -7,6 +7,7 @@ import io.balsa.kv.store.model.KeyValue;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A searchable list of sorted runs, each with a few hundred key-values.
 ///
@@ -89,6 +90,17 @@ abstract class SortedRunList implements LatestKeyValues {
                 var keyValue = run.at(slot);
                 if (!keys.contains(keyValue.key()) || !visitor.visit(keyValue)) {
                     return;
+                }
+            }
+        }
+    }
+
+    @Override
+    public void forEachChangedSince(long revision, Consumer<KeyValue> consumer) {
+        for (var run : runs) {
+            for (var slot = 0; slot < run.size() && run.newestRevision() > revision; slot++) {
+                if (run.at(slot).modRevision() > revision) {
+                    consumer.accept(run.at(slot));
                 }
             }
         }

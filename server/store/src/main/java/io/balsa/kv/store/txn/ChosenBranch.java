@@ -21,17 +21,26 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
     /// Comparing this many value bytes costs as much as visiting one key.
     static final int KEY_BYTES = 256;
 
+    /// Reading this many value bytes costs as much as visiting one key.
+    private static final int READ_BYTES = 1_024;
+
     private static final KeyValue ABSENT = new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0);
 
     /// The result is undefined if `budget` is exhausted.
     static ChosenBranch of(Txn txn, OrderedKeyValues keyValues, WorkBudget budget) {
+        return of(txn, keyValues, budget, new ValuePrefixes());
+    }
+
+    private static ChosenBranch of(
+            Txn txn, OrderedKeyValues keyValues, WorkBudget budget, ValuePrefixes values) {
         var succeeded =
-                txn.compares().stream().allMatch(compare -> holds(compare, keyValues, budget));
+                txn.compares().stream()
+                        .allMatch(compare -> holds(compare, keyValues, budget, values));
         var operations = succeeded ? txn.success() : txn.failure();
         var inner = new ArrayList<ChosenBranch>();
         for (var operation : operations) {
             if (operation instanceof Txn nested) {
-                inner.add(of(nested, keyValues, budget));
+                inner.add(of(nested, keyValues, budget, values));
             }
         }
         return new ChosenBranch(succeeded, operations, inner);
@@ -56,36 +65,19 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
         var count = keyValues.count(compare.keys());
         return 1
                 + count
-                + RangeExecution.bytesToLoad(keyValues, compare.keys(), count) / KEY_BYTES
                 + switch (compare) {
                     case OfNumber _ -> 0;
                     case OfValue(var keys, _, var operand) ->
-                            Math.min(keyValues.bytes(keys), count * operand.size()) / KEY_BYTES;
+                            Math.min(keyValues.bytes(keys), count * operand.size()) / KEY_BYTES
+                                    + keyValues.bytes(keys) / READ_BYTES;
                 };
     }
 
-    private static boolean holds(Compare compare, OrderedKeyValues keyValues, WorkBudget budget) {
-        var visitor = new CompareVisitor(compare, budget);
+    private static boolean holds(
+            Compare compare, OrderedKeyValues keyValues, WorkBudget budget, ValuePrefixes values) {
+        var visitor = new CompareVisitor(compare, budget, values);
         keyValues.scan(compare.keys(), visitor);
         return budget.chargeKeys(1) && visitor.passed();
-    }
-
-    /// The cost of comparing one key-value, in keys.
-    private static long cost(Compare compare, KeyValue keyValue) {
-        return switch (compare) {
-            case OfNumber _ -> 1;
-            case OfValue(_, _, var operand) ->
-                    1 + Math.min(keyValue.value().size(), operand.size()) / KEY_BYTES;
-        };
-    }
-
-    private static boolean holds(Compare compare, KeyValue keyValue) {
-        return switch (compare) {
-            case OfNumber(_, var attribute, var relation, var operand) ->
-                    relation.holds(Long.compare(number(keyValue, attribute), operand));
-            case OfValue(_, var relation, var operand) ->
-                    relation.holds(keyValue.value().compareTo(operand));
-        };
     }
 
     private static long number(KeyValue keyValue, Attribute attribute) {
@@ -101,25 +93,45 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
     private static final class CompareVisitor implements OrderedKeyValues.Visitor {
         private final Compare compare;
         private final WorkBudget budget;
+        private final ValuePrefixes values;
         private boolean sawKeys;
         private boolean allHold = true;
 
-        CompareVisitor(Compare compare, WorkBudget budget) {
+        CompareVisitor(Compare compare, WorkBudget budget, ValuePrefixes values) {
             this.compare = compare;
             this.budget = budget;
+            this.values = values;
         }
 
         boolean passed() {
-            return sawKeys ? allHold : compare instanceof OfNumber && holds(compare, ABSENT);
+            return sawKeys ? allHold : compare instanceof OfNumber && holds(ABSENT);
         }
 
         @Override
         public boolean visit(KeyValue keyValue) {
             sawKeys = true;
-            allHold =
-                    budget.chargeKeys(Math.max(cost(compare, keyValue), WorkBudget.cost(keyValue)))
-                            && holds(compare, keyValue);
+            allHold = budget.chargeKeys(1) && holds(keyValue);
             return allHold;
+        }
+
+        private boolean holds(KeyValue keyValue) {
+            return switch (compare) {
+                case OfNumber(_, var attribute, var relation, var operand) ->
+                        relation.holds(Long.compare(number(keyValue, attribute), operand));
+                case OfValue(_, var relation, var operand) -> holds(keyValue, relation, operand);
+            };
+        }
+
+        private boolean holds(KeyValue keyValue, Compare.Relation relation, Bytes operand) {
+            var size = keyValue.valueSize();
+            var isEquality =
+                    relation == Compare.Relation.EQUAL || relation == Compare.Relation.NOT_EQUAL;
+            if (isEquality && size != operand.size()) {
+                return relation == Compare.Relation.NOT_EQUAL;
+            }
+            var read = values.mayRead(keyValue, operand) ? size / READ_BYTES : 0;
+            return budget.chargeKeys(Math.max(read, Math.min(size, operand.size()) / KEY_BYTES))
+                    && relation.holds(values.compare(keyValue, operand));
         }
     }
 }

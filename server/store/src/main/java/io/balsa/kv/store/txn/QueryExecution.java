@@ -1,6 +1,7 @@
 package io.balsa.kv.store.txn;
 
 import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
@@ -68,12 +69,21 @@ public final class QueryExecution {
             case Txn(var compares, var success, var failure) ->
                     compares.stream()
                                     .allMatch(each ->
-                                            budget.chargeKeys(
-                                                    ChosenBranch.cost(each, view.latest())))
+                                            needsNoDisk(each, view)
+                                                    && budget.chargeKeys(
+                                                            ChosenBranch.cost(each, view.latest())))
                             && success.stream().allMatch(each -> fits(each, view, budget))
                             && failure.stream().allMatch(each -> fits(each, view, budget));
             case Put _, DeleteRange _ -> false;
         };
+    }
+
+    private static boolean needsNoDisk(Compare compare, ReadView view) {
+        if (compare instanceof Compare.OfNumber) {
+            return true;
+        }
+        var keyValue = view.latest().get(compare.keys().key());
+        return compare.keys().isSingle() && (keyValue == null || keyValue.isLoaded());
     }
 
     private KvResult run(Operation query) {

@@ -1,6 +1,5 @@
 package io.balsa.kv.store.txn;
 
-import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.RangeQuery;
@@ -20,40 +19,29 @@ import java.util.PriorityQueue;
 
 /// Executes range queries.
 final class RangeExecution {
-    /// Below this size, a better estimate is not worth a disk lookup.
-    private static final int FEW_BYTES = 64 << 10;
 
     private RangeExecution() {}
 
-    /// A cheap upper bound on the keys that a query reads. Bytes that are compared or loaded from
-    /// disk count as keys too.
+    /// A cheap upper bound on the keys that a query reads. Bytes that are compared count as keys
+    /// too.
     static long keysToRead(OrderedKeyValues keyValues, RangeQuery query) {
         if (keyValues instanceof HistoricalKeyValues past) {
             // Keys are counted first and then returned. Their sizes are not known in advance.
             var keys = query.keys().isSingle() ? 1 : 1 + 2 * past.countMax(query.keys());
-            return keys
-                    + keys * past.latest().largestKeyValueOnDisk() / ChosenBranch.KEY_BYTES
-                    + (sortsBytes(query) ? QueryExecution.QUICK_KEYS_MAX : 0);
+            return keys + (sortsBytes(query) ? QueryExecution.QUICK_KEYS_MAX : 0);
         }
         var keys = keysToVisit(keyValues, query);
-        return keys + bytesToRead(keyValues, query, keys) / ChosenBranch.KEY_BYTES;
+        // Sorting by value may read the disk, so it is never quick.
+        return keys
+                + bytesToSort(keyValues, query) / ChosenBranch.KEY_BYTES
+                + (sortsBytes(query) && query.sort().by() == SortBy.VALUE
+                        ? QueryExecution.QUICK_KEYS_MAX
+                        : 0);
     }
 
-    private static long bytesToRead(OrderedKeyValues keyValues, RangeQuery query, long keys) {
-        if (query.projection() == Projection.COUNT) {
-            return 0;
-        }
-        if (sortsBytes(query)) {
-            return keyValues.bytes(query.keys());
-        }
-        return bytesToLoad(keyValues, query.keys(), keys);
-    }
-
-    /// An upper bound on the bytes that this member loads from disk to visit `keys` keys of a
-    /// range.
-    static long bytesToLoad(OrderedKeyValues keyValues, KeyRange range, long keys) {
-        var loaded = keys * keyValues.largestKeyValueOnDisk();
-        return loaded <= FEW_BYTES ? loaded : Math.min(loaded, keyValues.bytes(range));
+    private static long bytesToSort(OrderedKeyValues keyValues, RangeQuery query) {
+        var isSorted = query.projection() != Projection.COUNT && sortsBytes(query);
+        return isSorted ? keyValues.bytes(query.keys()) : 0;
     }
 
     private static boolean sortsBytes(RangeQuery query) {
@@ -92,21 +80,17 @@ final class RangeExecution {
         }
         var most = query.limit() > 0 ? Math.min(keys, query.limit()) : keys;
         budget.chargeResponse(
-                most,
-                endsAtLimit(query)
-                        ? bytes(keyValues, query, budget)
-                        : keyValues.bytes(query.keys()));
+                most, endsAtLimit(query) ? bytes(keyValues, query) : keyValues.bytes(query.keys()));
     }
 
     /// The bytes of the first key-values, up to the limit. Their keys are already charged.
-    private static long bytes(OrderedKeyValues keyValues, RangeQuery query, WorkBudget budget) {
+    private static long bytes(OrderedKeyValues keyValues, RangeQuery query) {
         var found = new long[2];
         keyValues.scan(
                 query.keys(),
                 keyValue -> {
                     found[0] += bytes(query, keyValue);
-                    return budget.chargeKeys(WorkBudget.cost(keyValue) - 1)
-                            && ++found[1] < query.limit();
+                    return ++found[1] < query.limit();
                 });
         return found[0];
     }
@@ -179,8 +163,7 @@ final class RangeExecution {
         return found;
     }
 
-    /// The part of a key-value that must be retained for the response. The values of an on-disk
-    /// store may not fit in memory.
+    /// The part of a key-value that must be retained for the response.
     private static KeyValue needed(RangeQuery query, KeyValue keyValue) {
         return query.projection() == Projection.KEYS && query.sort().by() != SortBy.VALUE
                 ? keyValue.withoutValue()
@@ -210,7 +193,7 @@ final class RangeExecution {
                     case VERSION -> Comparator.comparingLong(KeyValue::version);
                     case CREATE_REVISION -> Comparator.comparingLong(KeyValue::createRevision);
                     case MOD_REVISION -> Comparator.comparingLong(KeyValue::modRevision);
-                    case VALUE -> Comparator.comparing(KeyValue::value);
+                    case VALUE -> new ValuePrefixes()::compare;
                 };
         var order = sort.order() == Order.DESCENDING ? ascending.reversed() : ascending;
         return order.thenComparing(KeyValue::key);

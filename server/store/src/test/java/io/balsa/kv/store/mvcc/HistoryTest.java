@@ -19,7 +19,7 @@ class HistoryTest {
     /// A version and the revision that superseded it.
     private record Old(KeyValue keyValue, long end) {}
 
-    private final History history = new History();
+    private final History history = new History(_ -> Bytes.EMPTY);
     private final List<Old> all = new ArrayList<>();
 
     /// Few keys have long histories, which fill chunks of their own; many keys have short ones.
@@ -57,11 +57,10 @@ class HistoryTest {
         while (history.sweep()) {}
         var last = compacted;
         all.removeIf(old -> old.end() <= last);
-        assertThat(history.bytes())
-                .isEqualTo(all.stream().mapToLong(old -> old.keyValue().heapBytes()).sum());
+        assertThat(history.now().countMax(KeyRange.ALL)).isEqualTo(all.size());
         history.compact(12_000);
         while (history.sweep()) {}
-        assertThat(history.bytes()).isZero();
+        assertThat(history.now().countMax(KeyRange.ALL)).isZero();
     }
 
     @ParameterizedTest

@@ -3,12 +3,17 @@ package io.balsa.kv.store.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.store.LoggedStore;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Operation.Put;
+import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.RevisionChanges;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,128 +21,102 @@ import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 
 class KeyChangeLogTest {
-    private static final int ALL = Integer.MAX_VALUE;
+    private static final int RECENT = 16;
 
-    private final KeyChangeLog log = new KeyChangeLog(1, 1);
+    private final LoggedStore store =
+            new LoggedStore(LoggedStore.TINY.withRecentChangesMax(RECENT));
+    private final KeyChangeLog log = store.store.changes();
 
     @Test
     void returnsTheChangesFromARevisionOn() throws Exception {
-        var first = append(2, 1);
-        var second = append(3, 2);
+        var first = append(1);
+        var second = append(2);
 
-        assertThat(log.since(1, ALL)).containsExactly(first, second);
-        assertThat(log.since(3, ALL)).containsExactly(second);
-        assertThat(log.since(4, ALL)).isEmpty();
+        assertThat(log.since(1, 100)).containsExactly(first, second);
+        assertThat(log.since(3, 100)).containsExactly(second);
+        assertThat(log.since(4, 100)).isEmpty();
         assertThat(log.lastRevision()).isEqualTo(3);
     }
 
     @Test
     void neverSplitsARevision() throws Exception {
-        var small = append(2, 3);
-        var large = append(3, 2 * KeyChangeLog.BLOCK_CHANGES);
+        var small = append(3);
+        var large = append(5 * RECENT);
+        append(1);
 
-        assertThat(log.since(2, 4)).containsExactly(small);
-        assertThat(log.since(3, 4)).containsExactly(large);
+        assertThat(log.since(2, 2)).containsExactly(small);
+        assertThat(log.since(3, 2)).containsExactly(large);
     }
 
     @Test
-    void keepsTheChangesAtTheCompactedRevisionButNotWhatWasBefore() throws Exception {
-        append(2, 1);
-        var at = append(3, 2);
-        var after = append(4, 1);
-        log.compact(3);
+    void keepsOnlyTheLatestChangesInMemory() throws Exception {
+        var first = append(RECENT);
+        assertThat(log.sinceIfInMemory(2, 1)).containsExactly(first);
+
+        append(1);
+
+        assertThat(log.isInMemory(2)).isFalse();
+        assertThat(log.sinceIfInMemory(2, 1)).isNull();
+        assertThat(log.since(2, 1)).containsExactly(first);
+    }
+
+    @ParameterizedTest
+    @org.junit.jupiter.params.provider.ValueSource(ints = {1, 2 * RECENT})
+    void keepsTheChangesAtTheCompactedRevisionButNotWhatWasBefore(int later) throws Exception {
+        append(1);
+        var at = append(2);
+        var after = append(later);
+
+        store.compact(3);
 
         var withoutPrevious =
                 at.list().stream().map(change -> new KeyChange(change.keyValue(), null)).toList();
-        assertThat(log.since(3, ALL))
+        assertThat(store.changesFrom(3))
                 .containsExactly(new RevisionChanges(3, withoutPrevious), after);
-        assertThatThrownBy(() -> log.since(2, ALL))
+        assertThatThrownBy(() -> log.since(2, 100))
                 .isInstanceOfSatisfying(
                         CompactedRevisionException.class,
                         compacted -> assertThat(compacted.compactedRevision()).isEqualTo(3));
     }
 
     @Test
-    void continuesAfterACompactionAtTheLastRevision() throws Exception {
-        append(2, 1);
-        append(3, 1);
-        log.compact(3);
-        var next = append(4, 1);
-
-        assertThat(log.since(4, ALL)).containsExactly(next);
-        assertThat(log.since(3, ALL)).hasSize(2);
-    }
-
-    @Test
-    void rejectsRevisionsOutOfOrder() {
-        append(2, 1);
-
-        assertThatThrownBy(() -> append(2, 1)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> append(3, 0)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> log.compact(1)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> log.compact(3)).isInstanceOf(IllegalArgumentException.class);
-    }
-
-    @Test
-    void aFrozenLogDoesNotChange() throws Exception {
-        append(2, 1);
-        var only = append(3, 1);
-        var frozen = log.freeze();
-        append(4, 1);
-        log.compact(4);
-
-        assertThat(frozen.since(3, ALL)).containsExactly(only);
-        assertThat(frozen.lastRevision()).isEqualTo(3);
-        assertThat(frozen.compactedRevision()).isEqualTo(1);
-    }
-
-    @Test
-    void adoptsARestoredLog() throws Exception {
-        append(2, 1);
-        var restored = new KeyChangeLog(7, 8);
-        var next = changes(9, 1);
-        restored.append(next);
-        log.reset(restored);
-
-        assertThat(log.compactedRevision()).isEqualTo(7);
-        assertThat(log.since(7, ALL)).containsExactly(next);
-        assertThat(log.since(10, ALL)).isEmpty();
-        append(10, 1);
-        assertThat(log.lastRevision()).isEqualTo(10);
-    }
-
-    @Test
-    void agreesWithAListUnderRandomChangesAndCompactions() throws Exception {
+    void agreesWithAListUnderRandomChangesCompactionsAndCleaning() throws Exception {
         var random = new SplittableRandom(3);
         var model = new ArrayList<RevisionChanges>();
         var compacted = 1L;
-        for (var revision = 2L; revision < 4_000; revision++) {
-            model.add(append(revision, 1 + random.nextInt(random.nextInt(1, 60))));
-            if (random.nextInt(50) == 0) {
+        for (var revision = 2L; revision < 600; revision++) {
+            model.add(append(1 + random.nextInt(random.nextInt(1, 60))));
+            if (random.nextInt(30) == 0) {
                 compacted = random.nextLong(compacted + 1, revision + 1);
-                log.compact(compacted);
+                store.compact(compacted);
+                store.checkpointAndClean();
             }
             var from = random.nextLong(compacted + 1, revision + 2);
-            assertThat(log.since(from, ALL)).isEqualTo(model.subList((int) from - 2, model.size()));
+            assertThat(store.changesFrom(from))
+                    .isEqualTo(model.subList((int) from - 2, model.size()));
         }
     }
 
-    /// While one thread writes and compacts, each reader sees every revision once, in order, whole.
+    /// While one thread writes, compacts and cleans, each reader sees every revision once, in
+    /// order, whole.
     @Test
     void readersSeeWholeRevisionsInOrderWhileTheLogIsWritten() throws Exception {
-        var last = 30_000L;
+        var last = 5_000L;
         var readers = new ArrayList<FutureTask<Long>>();
         for (var i = 0; i < 3; i++) {
             var reader = new FutureTask<>(() -> readUntil(last));
             readers.add(reader);
             Thread.ofPlatform().daemon().start(reader);
         }
+
         for (var revision = 2L; revision <= last; revision++) {
-            append(revision, sizeOf(revision));
-            if (revision % 700 == 0) {
-                log.compact(revision - 300);
+            append(sizeOf(revision));
+            if (revision % 200 == 0) {
+                store.compact(revision - 100);
+                store.checkpointAndClean();
             }
         }
+
         for (var reader : readers) {
             assertThat(reader.get()).isEqualTo(last);
         }
@@ -146,12 +125,20 @@ class KeyChangeLogTest {
     private long readUntil(long last) {
         var next = 2L;
         while (next <= last) {
-            try {
+            try (var _ = store.store.pin()) {
                 for (var changes : log.since(next, 100)) {
                     assertThat(changes.revision()).isEqualTo(next);
                     assertThat(changes.list()).hasSize(sizeOf(next));
+                    for (var change : changes.list()) {
+                        assertThat(change.keyValue().value()).isEqualTo(Bytes.of("at " + next));
+                        assertThat(
+                                        change.previous() == null
+                                                || !change.previous().value().isEmpty())
+                                .isTrue();
+                    }
                     next++;
                 }
+                Thread.yield();
             } catch (CompactedRevisionException compacted) {
                 assertThat(compacted.compactedRevision()).isGreaterThan(next);
                 next = compacted.compactedRevision();
@@ -164,18 +151,24 @@ class KeyChangeLogTest {
         return 1 + (int) (revision % 7);
     }
 
-    private RevisionChanges append(long revision, int count) {
-        var changes = changes(revision, count);
-        log.append(changes);
-        return changes;
-    }
-
-    private static RevisionChanges changes(long revision, int count) {
-        var list = new ArrayList<KeyChange>();
+    /// Puts `count` keys, and returns the changes with their values.
+    private RevisionChanges append(int count) {
+        var revision = store.store.revision() + 1;
+        var puts = new ArrayList<Operation>();
+        var changes = new ArrayList<KeyChange>();
         for (var i = 0; i < count; i++) {
-            var before = KeyValue.created(Bytes.of("k" + i), Bytes.EMPTY, 1, 0, 0);
-            list.add(new KeyChange(before.overwritten(Bytes.of("v"), revision, 0, 0), before));
+            var key = Bytes.of("k" + i);
+            var value = Bytes.of("at " + revision);
+            var old = store.get(key.text());
+            puts.add(new Put(key, value, false));
+            changes.add(
+                    new KeyChange(
+                            old == null
+                                    ? KeyValue.created(key, value, revision, i, 0)
+                                    : old.overwritten(value, revision, i, 0),
+                            old));
         }
-        return new RevisionChanges(revision, List.copyOf(list));
+        store.apply(new Txn(List.of(), puts, List.of()));
+        return new RevisionChanges(revision, changes);
     }
 }

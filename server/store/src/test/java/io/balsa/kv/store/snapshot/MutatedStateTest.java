@@ -3,9 +3,12 @@ package io.balsa.kv.store.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.LoggedStore;
+import io.balsa.kv.store.Snapshots;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command.Compact;
 import io.balsa.kv.store.command.Command.GrantLease;
@@ -32,8 +35,9 @@ class MutatedStateTest {
 
     private final SplittableRandom random = new SplittableRandom(1);
 
-    private static byte[] snapshot() throws IOException {
-        var store = new LoggedStore();
+    private final LoggedStore store = new LoggedStore(StoreOptions.DEFAULT);
+
+    private byte[] snapshot() throws IOException {
 
         for (var i = 0; i < 50; i++) {
             store.put("key-" + i, "value");
@@ -84,14 +88,14 @@ class MutatedStateTest {
     @Test
     void isRestoredOrRejected() throws IOException {
         var intact = snapshot();
-        new KvStore().restore(new ByteArrayInputStream(intact));
+        Snapshots.install(intact, store.store, new KvStore());
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
         var rejected = 0;
         var read = 0;
         while (System.nanoTime() < end || rejected < 100) {
             var bytes = mutated(intact);
             try {
-                new KvStore().restore(new ByteArrayInputStream(bytes));
+                Snapshots.install(bytes, store.store, new KvStore());
                 new StateMerger()
                         .merge(() -> new ByteArrayInputStream(bytes), new ByteArrayOutputStream());
                 read++;

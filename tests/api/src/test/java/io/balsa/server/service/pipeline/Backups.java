@@ -1,6 +1,7 @@
 package io.balsa.server.service.pipeline;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 import io.balsa.server.VirtualMembers;
@@ -46,7 +47,11 @@ final class Backups {
                         SnapshotFile.open(file, SortSpace.HEAP, (_, _) -> {}, options.checksum());
                 var stores = member.openStores()) {
             new SnapshotRestore(snapshot, options, (_, _) -> {})
-                    .writeTo(stores.log(), stores.snapshots(), voters, new KvStore());
+                    .writeTo(
+                            stores.log(),
+                            stores.snapshots(),
+                            voters,
+                            new KvStore(member.disk(), StoreOptions.DEFAULT));
         }
         member.start();
         return member;

@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -241,10 +242,22 @@ public final class SnapshotFile implements StoreContent, Closeable {
         keyValuesAt(compactedRevision, consumer);
     }
 
-    /// In key order.
     @Override
     public void keyValuesAt(long revision, Consumer<KeyValue> consumer) throws IOException {
-        latest(revision, keyValue -> keyValue, consumer);
+        var survivors = new HashSet<RowKey>();
+        latest(
+                revision,
+                KeyValue::withoutValue,
+                keyValue ->
+                        survivors.add(
+                                new RowKey(keyValue.modRevision(), keyValue.subRevision(), false)));
+        rows(
+                "reading the values of",
+                (row, value) -> {
+                    if (survivors.contains(row)) {
+                        consumer.accept(keyValue(row, value));
+                    }
+                });
     }
 
     /// Passes the latest change of each key up to a revision to `consumer`, unless it is a

@@ -81,7 +81,7 @@ final class SortedKeyValues implements Closeable {
     private void add(KeyValue keyValue) {
         inHeap.add(keyValue);
         size++;
-        heapBytes += keyValue.heapBytes();
+        heapBytes += 120 + keyValue.bytes();
         if (heapBytes > space.heapBytesMax()) {
             try {
                 writeRun();

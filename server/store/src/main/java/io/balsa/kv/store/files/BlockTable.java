@@ -1,0 +1,156 @@
+package io.balsa.kv.store.files;
+
+import io.balsa.raft.log.disk.DiskFile;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/// The sparse table that finds a revision in a file. A block is a few consecutive records, and is
+/// what one read fetches. A finished file ends with its table:
+///
+///     table = blocks, each: revision u64, subRevision u32, position u64
+///             the end of the records u64, blocks u32, version u32, CRC-32C of all this u32
+///
+/// Thread-safe, because the table of the last file is read while it grows.
+final class BlockTable {
+    private static final int VERSION = 1;
+    private static final int BLOCK_BYTES_MAX = 32 << 10;
+    private static final int BLOCK_RECORDS_MAX = 32;
+    private static final int ENTRY_BYTES = 2 * Long.BYTES + Integer.BYTES;
+    private static final int TRAILER_BYTES = Long.BYTES + 3 * Integer.BYTES;
+
+    /// The size of a finished file without records.
+    static final int EMPTY_FILE_BYTES = TRAILER_BYTES;
+
+    // A block's revision and sub revision are at most those of its first put, and greater than
+    // those of every earlier put.
+    private long[] revisions;
+    private int[] subRevisions;
+    private long[] positions;
+    private int blocks;
+    private long end;
+
+    private int recordsInBlock;
+    private long lastRevision;
+    private int nextSubRevision;
+
+    BlockTable() {
+        this(0);
+    }
+
+    private BlockTable(int capacity) {
+        revisions = new long[capacity];
+        subRevisions = new int[capacity];
+        positions = new long[capacity];
+    }
+
+    /// Registers the next record.
+    ///
+    /// @param subRevision negative for a deletion, which is never looked up
+    synchronized void add(long revision, int subRevision, int bytes) {
+        nextSubRevision = revision == lastRevision ? nextSubRevision : 0;
+        if (blocks == 0
+                || recordsInBlock == BLOCK_RECORDS_MAX
+                || end + bytes - positions[blocks - 1] > BLOCK_BYTES_MAX) {
+            addBlock(revision, nextSubRevision, end);
+            recordsInBlock = 0;
+        }
+        recordsInBlock++;
+        lastRevision = revision;
+        nextSubRevision = Math.max(nextSubRevision, subRevision + 1);
+        end += bytes;
+    }
+
+    private void addBlock(long revision, int subRevision, long position) {
+        if (blocks == positions.length) {
+            var capacity = 8 + blocks + blocks / 2;
+            revisions = Arrays.copyOf(revisions, capacity);
+            subRevisions = Arrays.copyOf(subRevisions, capacity);
+            positions = Arrays.copyOf(positions, capacity);
+        }
+        revisions[blocks] = revision;
+        subRevisions[blocks] = subRevision;
+        positions[blocks++] = position;
+    }
+
+    synchronized int blocks() {
+        return blocks;
+    }
+
+    /// The position of a block, or for [#blocks] the end of the records.
+    synchronized long position(int block) {
+        return block < blocks ? positions[block] : end;
+    }
+
+    /// A buffer of the size of a block.
+    synchronized ByteBuffer newBuffer(int block) {
+        return ByteBuffer.allocate(Math.toIntExact(position(block + 1) - position(block)));
+    }
+
+    /// The size of the file once it ends with this table.
+    synchronized long fileBytes() {
+        return end + (long) blocks * ENTRY_BYTES + TRAILER_BYTES;
+    }
+
+    /// The end of the records.
+    synchronized long end() {
+        return end;
+    }
+
+    /// The only block that can hold this put. For a negative `subRevision`, the first block that
+    /// can hold a change at or after `revision`.
+    synchronized int find(long revision, int subRevision) {
+        var low = 1;
+        var high = blocks;
+        while (low < high) {
+            var middle = (low + high) >>> 1;
+            if (revisions[middle] < revision
+                    || (revisions[middle] == revision && subRevisions[middle] <= subRevision)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low - 1;
+    }
+
+    synchronized ByteBuffer encode() {
+        var bytes = ByteBuffer.allocate(blocks * ENTRY_BYTES + TRAILER_BYTES);
+        for (var i = 0; i < blocks; i++) {
+            bytes.putLong(revisions[i]).putInt(subRevisions[i]).putLong(positions[i]);
+        }
+        bytes.putLong(end).putInt(blocks).putInt(VERSION);
+        return bytes.putInt(ChangeFormat.checksum(bytes, 0, bytes.position())).flip();
+    }
+
+    /// Reads the table at the end of a finished file.
+    ///
+    /// @throws IOException if it is corrupt
+    static BlockTable read(DiskFile file, long size) throws IOException {
+        var trailer = ByteBuffer.allocate(TRAILER_BYTES);
+        file.read(Math.max(0, size - TRAILER_BYTES), trailer);
+        var end = trailer.getLong(0);
+        var blocks = trailer.getInt(Long.BYTES);
+        var length = (long) blocks * ENTRY_BYTES + TRAILER_BYTES;
+        if (blocks < 0 || end < 0 || length > Integer.MAX_VALUE || end + length != size) {
+            throw new IOException("its block table is truncated or corrupt");
+        }
+        var bytes = ByteBuffer.allocate((int) length);
+        file.read(end, bytes);
+        var checksumAt = bytes.capacity() - Integer.BYTES;
+        if (bytes.getInt(checksumAt) != ChangeFormat.checksum(bytes, 0, checksumAt)) {
+            throw new IOException("checksum mismatch in its block table");
+        }
+        if (bytes.getInt(checksumAt - Integer.BYTES) != VERSION) {
+            throw new IOException(
+                    "its format is not supported: use the version of Balsa that wrote it");
+        }
+        var table = new BlockTable(blocks);
+        for (bytes.rewind(); table.blocks < blocks; ) {
+            table.addBlock(bytes.getLong(), bytes.getInt(), bytes.getLong());
+        }
+        table.end = end;
+        return table;
+    }
+}

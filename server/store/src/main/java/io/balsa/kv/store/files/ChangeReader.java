@@ -1,0 +1,142 @@
+package io.balsa.kv.store.files;
+
+import static io.balsa.kv.store.files.ChangeFormat.HEADER_BYTES;
+import static io.balsa.kv.store.files.VersionFormat.getCount;
+import static io.balsa.kv.store.files.VersionFormat.getNumber;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.ValueSource;
+
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+
+/// A cursor over consecutive records in [ChangeFormat]. It verifies whatever it returns.
+final class ChangeReader {
+    private final ByteBuffer bytes;
+
+    // The current record.
+    private int start;
+    private int end;
+    private int flags;
+    private long revision;
+    private int subRevision;
+    private int valueSize;
+    private int valueChecksum;
+    private int keyPosition;
+
+    /// @param bytes a heap buffer that starts with a record
+    ChangeReader(ByteBuffer bytes) {
+        this.bytes = bytes;
+    }
+
+    /// Moves to the next record. Returns false at the end.
+    ///
+    /// @throws IOException if the record is corrupt or incomplete
+    boolean next() throws IOException {
+        if (end == bytes.limit()) {
+            return false;
+        }
+        if (!nextIfComplete()) {
+            throw new IOException("a record is incomplete");
+        }
+        return true;
+    }
+
+    /// Moves to the next record, unless it extends beyond the buffer.
+    ///
+    /// @throws IOException if the record is corrupt
+    boolean nextIfComplete() throws IOException {
+        var available = bytes.limit() - end - HEADER_BYTES;
+        if (available <= 0 || bytes.getInt(end) > available) {
+            return false;
+        }
+        var length = bytes.getInt(end);
+        if (length <= 0
+                || bytes.getInt(end + Integer.BYTES)
+                        != ChangeFormat.checksum(bytes, end + HEADER_BYTES, length)) {
+            throw new IOException("checksum mismatch in a record");
+        }
+        try {
+            flags = bytes.position(end + HEADER_BYTES).get();
+            revision = getNumber(bytes);
+            subRevision = getCount(bytes);
+            valueSize = getCount(bytes);
+            valueChecksum = bytes.getInt();
+            keyPosition = bytes.position();
+        } catch (BufferUnderflowException | IllegalArgumentException malformed) {
+            throw new IOException("a record is malformed", malformed);
+        }
+        if (valueSize > available - length) {
+            return false;
+        }
+        start = end;
+        end += HEADER_BYTES + length + valueSize;
+        return true;
+    }
+
+    /// A cursor before the first of the same records.
+    ChangeReader rewound() {
+        return new ChangeReader(bytes);
+    }
+
+    /// The bytes of all records.
+    int size() {
+        return bytes.limit();
+    }
+
+    long revision() {
+        return revision;
+    }
+
+    int subRevision() {
+        return subRevision;
+    }
+
+    boolean isPut() {
+        return (flags & ChangeFormat.IS_PUT) != 0;
+    }
+
+    /// Whether this is the last change of its revision.
+    boolean isLast() {
+        return (flags & ChangeFormat.IS_LAST) != 0;
+    }
+
+    /// The position after the current record.
+    int end() {
+        return end;
+    }
+
+    /// The bytes of the whole record.
+    ByteBuffer record() throws IOException {
+        verifyValue();
+        return bytes.slice(start, end - start);
+    }
+
+    Bytes value() throws IOException {
+        verifyValue();
+        return Bytes.copyOf(bytes.slice(end - valueSize, valueSize));
+    }
+
+    void verifyValue() throws IOException {
+        if (ChangeFormat.checksum(bytes, end - valueSize, valueSize) != valueChecksum) {
+            throw new IOException("checksum mismatch in a value of revision " + revision);
+        }
+    }
+
+    /// The change, with key-values that refer to `values`.
+    KeyChange change(ValueSource values) {
+        var keyBytes = new byte[getCount(bytes.position(keyPosition))];
+        bytes.get(keyBytes);
+        var key = Bytes.owning(keyBytes);
+        var keyValue =
+                isPut()
+                        ? VersionFormat.get(bytes, key, revision, values, valueChecksum)
+                        : KeyValue.deleted(key, revision);
+        var hasPrevious = (flags & ChangeFormat.HAS_PREVIOUS) != 0;
+        return new KeyChange(
+                keyValue, hasPrevious ? VersionFormat.get(bytes, key, revision, values, 0) : null);
+    }
+}

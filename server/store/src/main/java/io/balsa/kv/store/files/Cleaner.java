@@ -1,0 +1,316 @@
+package io.balsa.kv.store.files;
+
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.StateHash;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// Frees the disk space of compacted values. It copies the surviving records of adjacent files into
+/// a new one, and deletes them. Most values die in the order in which they were written, so most
+/// files are deleted without being read; cold values collect in files of their own.
+///
+/// A file is cleaned once a third of it is dead, which bounds the files to one and a half times
+/// their live bytes. Guarded by the directory lock, except for [#plan].
+final class Cleaner {
+    private static final int DEAD_DIVISOR = 3;
+
+    /// Files below this fraction of the full size are merged with their neighbors.
+    private static final int SMALL_DIVISOR = 16;
+
+    /// The least that a record takes beyond its key and value.
+    private static final int RECORD_BYTES = 24;
+
+    /// Large fsyncs would delay those of the Raft log.
+    private static final long UNSYNCED_BYTES_MAX = 4 << 20;
+
+    private final RevisionFiles files;
+    private final Deque<Merge> merges = new ArrayDeque<>();
+    private volatile long pendingBytes;
+    private volatile long writtenBytes;
+
+    Cleaner(RevisionFiles files) {
+        this.files = files;
+    }
+
+    /// A file, and what survives of the revisions from its first to `last`.
+    private static final class Input {
+        final RevisionFile file;
+        final long last;
+
+        /// Hashes of the survivors' addresses. A collision would only keep a dead record.
+        long[] survivors = {};
+
+        int count;
+        long liveBytes;
+
+        Input(RevisionFile file, long last) {
+            this.file = file;
+            this.last = last;
+        }
+
+        void add(KeyValue survivor) {
+            if (count == survivors.length) {
+                survivors = Arrays.copyOf(survivors, 8 + count + count / 2);
+            }
+            survivors[count++] = address(survivor.modRevision(), survivor.subRevision());
+            liveBytes += RECORD_BYTES + survivor.bytes();
+        }
+
+        boolean survives(ChangeReader record, long compactedRevision) {
+            return record.revision() <= last
+                    && (record.revision() >= compactedRevision
+                            || (record.isPut()
+                                    && Arrays.binarySearch(
+                                                    survivors,
+                                                    0,
+                                                    count,
+                                                    address(
+                                                            record.revision(),
+                                                            record.subRevision()))
+                                            >= 0));
+        }
+
+        private static long address(long revision, int subRevision) {
+            return StateHash.mix(StateHash.mix(0, revision), subRevision);
+        }
+
+        boolean isThin() {
+            return (file.bytes() - liveBytes) * DEAD_DIVISOR >= file.bytes()
+                    && file.bytes() > BlockTable.EMPTY_FILE_BYTES;
+        }
+    }
+
+    /// Replaces the merges that have not begun. Takes a pass over the index.
+    ///
+    /// @param survivors the key-values at the compacted revision of `checkpoint`
+    void plan(Checkpoint checkpoint, Consumer<Consumer<KeyValue>> survivors) throws IOException {
+        var compacted = checkpoint.compactedRevision();
+        var inputs = inputs(checkpoint);
+        if (!inputs.isEmpty()) {
+            survivors.accept(keyValue -> {
+                var input = inputs.floorEntry(keyValue.modRevision());
+                if (input != null
+                        && keyValue.modRevision() < compacted
+                        && keyValue.modRevision() <= input.getValue().last) {
+                    input.getValue().add(keyValue);
+                }
+            });
+        }
+        synchronized (files.directoryLock) {
+            merges.removeIf(merge -> merge.output == null);
+            var busy = merges.isEmpty() ? List.<RevisionFile>of() : merges.getFirst().inputFiles();
+            inputs.values().removeIf(input -> busy.contains(input.file));
+            group(inputs.values(), compacted);
+            countPending();
+        }
+    }
+
+    /// The finished files that have compacted revisions, by first revision.
+    private NavigableMap<Long, Input> inputs(Checkpoint checkpoint) throws IOException {
+        var compacted = checkpoint.compactedRevision();
+        var all = files.list();
+        if (!all.isEmpty()
+                && all.getLast().name().first() < compacted
+                && !isSmall(all.getLast().bytes())) {
+            files.endTail();
+            files.sync();
+        }
+        var inputs = new TreeMap<Long, Input>();
+        for (var i = 0; i < all.size(); i++) {
+            var name = all.get(i).name();
+            var last =
+                    i + 1 < all.size()
+                            ? Math.min(name.last(), all.get(i + 1).name().first() - 1)
+                            : name.last();
+            if (all.get(i).isFinished()
+                    && !all.get(i).isDamaged()
+                    && name.first() < compacted
+                    && name.first() <= last
+                    && name.last() <= checkpoint.revision()
+                    && name.cleanedAt() < compacted) {
+                var input = new Input(all.get(i), last);
+                if (last >= compacted) {
+                    var table = input.file.table();
+                    input.liveBytes =
+                            input.file.bytes() - table.position(table.find(compacted, -1));
+                }
+                inputs.put(name.first(), input);
+            }
+        }
+        return inputs;
+    }
+
+    private boolean isSmall(long bytes) {
+        return bytes < files.fileBytes / SMALL_DIVISOR;
+    }
+
+    /// Makes a merge of each run of adjacent thin or small files whose survivors fit in one file.
+    private void group(Collection<Input> inputs, long compacted) {
+        var run = new ArrayList<Input>();
+        var runBytes = 0L;
+        for (var input : inputs) {
+            if (!input.isThin() && !isSmall(input.file.bytes())) {
+                continue;
+            }
+            if (!run.isEmpty()
+                    && (run.getLast().last + 1 != input.file.name().first()
+                            || runBytes + input.liveBytes > files.fileBytes)) {
+                addMerge(run, compacted);
+                runBytes = 0;
+            }
+            Arrays.sort(input.survivors, 0, input.count);
+            run.add(input);
+            runBytes += input.liveBytes;
+        }
+        addMerge(run, compacted);
+    }
+
+    private void addMerge(List<Input> run, long compacted) {
+        if (run.size() > 1 || (run.size() == 1 && run.getFirst().isThin())) {
+            merges.add(
+                    new Merge(
+                            List.copyOf(run),
+                            new FileName(
+                                    run.getFirst().file.name().first(),
+                                    run.getLast().last,
+                                    compacted)));
+        }
+        run.clear();
+    }
+
+    /// Cleans until it has read about `bytesMax` bytes or finished a file. Returns false if nothing
+    /// was left to do.
+    ///
+    /// @throws IOException if a file is damaged or the disk is full. The next plan tries again
+    boolean clean(long bytesMax) throws IOException {
+        var merge = merges.peek();
+        if (merge == null) {
+            return false;
+        }
+        var isOver = true;
+        try {
+            isOver = !files.list().containsAll(merge.inputFiles()) || merge.advance(bytesMax);
+        } finally {
+            if (isOver) {
+                merges.remove().discardOutput();
+            }
+            countPending();
+        }
+        return true;
+    }
+
+    private void countPending() {
+        pendingBytes =
+                merges.stream()
+                        .flatMap(merge -> merge.inputs.stream())
+                        .mapToLong(input -> Math.max(0, input.file.bytes() - input.liveBytes))
+                        .sum();
+    }
+
+    /// The bytes that the planned merges will free.
+    long pendingBytes() {
+        return pendingBytes;
+    }
+
+    /// The bytes of all files that it has written.
+    long writtenBytes() {
+        return writtenBytes;
+    }
+
+    void close() throws IOException {
+        while (!merges.isEmpty()) {
+            merges.remove().discardOutput();
+        }
+    }
+
+    /// The cleaning of adjacent files into one.
+    private final class Merge {
+        final List<Input> inputs;
+        private final FileName name;
+        @Nullable RevisionFile output;
+
+        // The next block to read.
+        private int index;
+        private @Nullable BlockTable table;
+        private int block;
+
+        Merge(List<Input> inputs, FileName name) {
+            this.inputs = inputs;
+            this.name = name;
+        }
+
+        List<RevisionFile> inputFiles() {
+            return inputs.stream().map(input -> input.file).toList();
+        }
+
+        /// Returns true once the output has replaced the inputs.
+        boolean advance(long bytesMax) throws IOException {
+            if (output == null) {
+                output =
+                        RevisionFile.growing(
+                                name,
+                                new RevisionWriter(
+                                        files.disk,
+                                        name.with(FileName.CLEANING),
+                                        new BlockTable()));
+            }
+            var writer = output.writer();
+            for (var bytes = 0L; index < inputs.size() && bytes < bytesMax; ) {
+                bytes += copyNextBlock(inputs.get(index), writer);
+            }
+            writer.flush();
+            if (writer.unsyncedBytes() >= UNSYNCED_BYTES_MAX) {
+                writer.sync();
+            }
+            if (index < inputs.size()) {
+                return false;
+            }
+            output.finish();
+            writtenBytes += output.bytes();
+            files.replace(inputFiles(), List.of(output));
+            output = null;
+            for (var input : inputFiles()) {
+                files.disk.delete(input.name().toString());
+            }
+            return true;
+        }
+
+        /// Returns the bytes read.
+        private long copyNextBlock(Input input, RevisionWriter writer) throws IOException {
+            if (table == null) {
+                table = input.liveBytes == 0 ? new BlockTable() : input.file.readTable();
+            }
+            if (block == table.blocks()) {
+                index++;
+                table = null;
+                block = 0;
+                return 0;
+            }
+            var records = input.file.verifiedBlock(table, block++);
+            while (records.next()) {
+                if (input.survives(records, name.cleanedAt())) {
+                    writer.append(records);
+                }
+            }
+            return records.end();
+        }
+
+        void discardOutput() throws IOException {
+            if (output != null) {
+                output.close();
+                files.disk.delete(name.with(FileName.CLEANING));
+            }
+        }
+    }
+}

@@ -1,0 +1,264 @@
+package io.balsa.kv.store.files;
+
+import static io.balsa.kv.store.files.FileName.FINISHED;
+import static io.balsa.kv.store.files.FileName.RECEIVED;
+import static io.balsa.kv.store.files.FileName.RECEIVING;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.raft.node.StateFiles;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Sends revision files to other members, and receives them: for a snapshot, or to replace a
+/// damaged file.
+///
+/// A member lacks the files that have revisions beyond its own, and those that overlap a damaged
+/// file. Received files may be cleaned further than this member's checkpoint allows, so they wait
+/// under another name until a restore or [#repair] can use them.
+final class FileTransfer implements StateFiles {
+    private static final long UNSYNCED_BYTES_MAX = 4 << 20;
+
+    private final RevisionFiles files;
+    private final Disk disk;
+
+    /// Whether the directory may have received files. Guarded by the directory lock.
+    private boolean hasReceived = true;
+
+    FileTransfer(RevisionFiles files) {
+        this.files = files;
+        this.disk = files.disk;
+    }
+
+    @Override
+    public Outgoing open() throws IOException {
+        synchronized (files.directoryLock) {
+            files.endTail();
+            files.sync();
+            return new Sender(files.list().stream().filter(RevisionFile::isFinished).toList());
+        }
+    }
+
+    private final class Sender implements Outgoing {
+        private final Pin pin = files.pin();
+        private final Map<File, RevisionFile> offered = new LinkedHashMap<>();
+        private @Nullable File verified;
+
+        Sender(List<RevisionFile> finished) {
+            finished.forEach(
+                    file -> offered.put(new File(file.name().toString(), file.bytes()), file));
+        }
+
+        @Override
+        public List<File> files() {
+            return List.copyOf(offered.keySet());
+        }
+
+        /// Verifies each file first, so that its damage is noticed here, where it can be repaired.
+        @Override
+        public void read(File file, long position, ByteBuffer target) throws IOException {
+            var source = requireNonNull(offered.get(file));
+            if (!file.equals(verified)) {
+                source.verify();
+                verified = file;
+            }
+            source.read(position, target);
+        }
+
+        @Override
+        public void close() {
+            pin.close();
+        }
+    }
+
+    @Override
+    public Incoming receive(List<File> offered) throws IOException {
+        var lacking = new LinkedHashMap<File, FileName>();
+        synchronized (files.directoryLock) {
+            var damaged = damaged().stream().map(RevisionFile::name).toList();
+            for (var file : offered) {
+                var name = FileName.parse(file.name(), FINISHED);
+                if (name == null) {
+                    throw new IOException(
+                            "another member offered a file that is not a revision file");
+                }
+                var isNeeded =
+                        name.last() > files.lastRevision()
+                                || damaged.stream().anyMatch(name::overlaps);
+                if (isNeeded && !disk.exists(name.with(RECEIVED))) {
+                    lacking.put(file, name);
+                }
+            }
+        }
+        for (var name : FileName.list(disk, RECEIVING)) {
+            if (!lacking.containsValue(name)) {
+                disk.delete(name.with(RECEIVING));
+            }
+        }
+        return new Receiver(lacking);
+    }
+
+    private final class Receiver implements Incoming {
+        private final Map<File, FileName> lacking;
+        private final Set<File> verified = new HashSet<>();
+        private @Nullable GrowingFile current;
+        private long unsyncedBytes;
+
+        Receiver(Map<File, FileName> lacking) {
+            this.lacking = lacking;
+        }
+
+        @Override
+        public long received(File file) throws IOException {
+            var name = lacking.get(file);
+            if (name == null || verified.contains(file)) {
+                return file.bytes();
+            }
+            if (!disk.exists(name.with(RECEIVING))) {
+                return 0;
+            }
+            var size = open(name).size();
+            if (size >= file.bytes()) {
+                complete(file, name);
+            }
+            return size;
+        }
+
+        private GrowingFile open(FileName name) throws IOException {
+            if (current == null || !current.name().equals(name.with(RECEIVING))) {
+                close();
+                current = disk.grow(name.with(RECEIVING));
+            }
+            return current;
+        }
+
+        @Override
+        public void write(File file, ByteBuffer bytes) throws IOException {
+            var name = requireNonNull(lacking.get(file));
+            var target = open(name);
+            unsyncedBytes += bytes.remaining();
+            target.append(bytes);
+            if (target.size() >= file.bytes()) {
+                complete(file, name);
+            } else if (unsyncedBytes >= UNSYNCED_BYTES_MAX) {
+                target.sync();
+                unsyncedBytes = 0;
+            }
+        }
+
+        /// A file that was resumed after a crash may have holes.
+        private void complete(File file, FileName name) throws IOException {
+            var whole = RevisionFile.open(disk, name, RECEIVING);
+            try {
+                open(name).sync();
+                whole.verify();
+                verified.add(file);
+            } catch (IOException failure) {
+                disk.delete(name.with(RECEIVING));
+                throw failure;
+            } finally {
+                close();
+                whole.close();
+            }
+        }
+
+        @Override
+        public void finish() throws IOException {
+            for (var file : lacking.keySet()) {
+                if (received(file) < file.bytes()) {
+                    throw new IOException(file.name() + " is incomplete");
+                }
+            }
+            synchronized (files.directoryLock) {
+                files.sync(); // They stand in for the files that were not sent.
+                for (var name : lacking.values()) {
+                    disk.rename(name.with(RECEIVING), name.with(RECEIVED));
+                }
+                lacking.clear();
+                hasReceived = true;
+            }
+        }
+
+        @Override
+        public void close() {
+            try (var _ = current) {
+                current = null;
+            } catch (IOException ignored) {
+                // What was not written is sent again.
+            }
+        }
+    }
+
+    List<RevisionFile> damaged() {
+        return files.list().stream().filter(RevisionFile::isDamaged).toList();
+    }
+
+    /// Replaces damaged files with received ones, and deletes received files that a checkpoint has
+    /// made unnecessary. Requires the directory lock. Returns the number of files replaced.
+    int repair() throws IOException {
+        var damaged = damaged();
+        if (damaged.stream().anyMatch(file -> !file.isFinished())) {
+            files.endTail();
+            files.sync();
+        }
+        if (!hasReceived) {
+            return 0;
+        }
+        var checkpoint = files.checkpoint();
+        var received = FileName.list(disk, RECEIVED);
+        hasReceived = !received.isEmpty();
+        var usable =
+                received.stream()
+                        .filter(name ->
+                                checkpoint.canUse(name) && name.last() <= checkpoint.revision())
+                        .toList();
+        var replaced =
+                damaged.stream()
+                        .filter(file -> file.isFinished() && file.name().isCoveredBy(usable))
+                        .toList();
+        if (!replaced.isEmpty()) {
+            adopt(
+                    usable.stream()
+                            .filter(name ->
+                                    replaced.stream().anyMatch(file -> file.name().overlaps(name)))
+                            .toList());
+        }
+        var waiting = damaged().stream().map(RevisionFile::name).toList();
+        for (var name : usable) {
+            if (waiting.stream().noneMatch(name::overlaps)) {
+                disk.delete(name.with(RECEIVED));
+            }
+        }
+        return replaced.size();
+    }
+
+    /// Uses received files instead of the files that they cover. As in [Recovery], those are
+    /// deleted first, so that a crash cannot bring them back.
+    private void adopt(List<FileName> received) throws IOException {
+        var covered =
+                files.list().stream()
+                        .filter(file -> file.isFinished() && file.name().isCoveredBy(received))
+                        .toList();
+        for (var file : covered) {
+            disk.delete(file.name().toString());
+        }
+        var adopted = new ArrayList<RevisionFile>();
+        for (var name : received) {
+            disk.rename(name.with(RECEIVED), name.toString());
+            adopted.add(RevisionFile.open(disk, name, FINISHED));
+        }
+        files.replace(covered, adopted);
+    }
+}

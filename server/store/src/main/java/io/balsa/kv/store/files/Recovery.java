@@ -1,0 +1,177 @@
+package io.balsa.kv.store.files;
+
+import static io.balsa.kv.store.files.FileName.FINISHED;
+import static io.balsa.kv.store.files.FileName.RECEIVED;
+import static io.balsa.kv.store.files.FileName.TAIL;
+
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.DiskFile;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Chooses the files for a checkpoint from a directory listing. There is no manifest: any set of
+/// files that covers the checkpoint's revisions will do, and their names tell whether they do.
+///
+/// It changes nothing unless the files suffice, and [#apply] can be repeated after a crash.
+final class Recovery {
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    private final Disk disk;
+    private final Checkpoint checkpoint;
+    private final List<Candidate> chosen = new ArrayList<>();
+    private final List<String> obsolete = new ArrayList<>();
+
+    /// @param name the revisions that it can be used for
+    /// @param table of its usable records if it must be cut after them, otherwise null
+    private record Candidate(FileName name, String nameOnDisk, @Nullable BlockTable table) {}
+
+    /// @param isStartup whether to cut off this member's revisions after the checkpoint. The log is
+    ///   the only truth about them, and replays them
+    /// @throws IOException if revisions are missing
+    Recovery(Disk disk, Checkpoint checkpoint, boolean isStartup) throws IOException {
+        this.disk = disk;
+        this.checkpoint = checkpoint;
+        var received = FileName.list(disk, RECEIVED).stream().filter(checkpoint::canUse).toList();
+        var candidates = new ArrayList<Candidate>();
+        received.forEach(name -> candidates.add(new Candidate(name, name.with(RECEIVED), null)));
+        var own = new ArrayList<>(FileName.list(disk, FINISHED));
+        own.addAll(FileName.list(disk, TAIL));
+        for (var name : own) {
+            var isCut = name.isTail() || (isStartup && name.last() > checkpoint.revision());
+            var candidate =
+                    !checkpoint.canUse(name)
+                            ? null
+                            : isCut ? scan(name) : new Candidate(name, name.toString(), null);
+            if (candidate == null || candidate.name.isCoveredBy(received)) {
+                obsolete.add(name.toString());
+            } else {
+                candidates.add(candidate);
+            }
+        }
+        FileName.list(disk, FileName.CLEANING)
+                .forEach(name -> obsolete.add(name.with(FileName.CLEANING)));
+        choose(candidates);
+    }
+
+    private void choose(List<Candidate> candidates) throws IOException {
+        candidates.sort(Comparator.comparing(Candidate::name, FileName.ORDER));
+        for (var candidate : candidates) {
+            if (!chosen.isEmpty() && chosen.getLast().name.last() >= candidate.name.last()) {
+                obsolete.add(candidate.nameOnDisk);
+            } else {
+                chosen.add(candidate);
+            }
+        }
+        var needed = new FileName(Checkpoint.FIRST_CHANGE, checkpoint.revision(), 0);
+        var gap = needed.firstGap(chosen.stream().map(Candidate::name).toList());
+        if (gap <= needed.last()) {
+            throw new IOException(
+                    "revision %d is in no intact revision file, but the snapshot needs revisions up to %d"
+                            .formatted(gap, needed.last()));
+        }
+    }
+
+    /// The complete, intact revisions of a file, up to the checkpoint; null if there are none.
+    private @Nullable Candidate scan(FileName name) throws IOException {
+        try (var file = disk.open(name.toString())) {
+            var scan = new Scan(file, checkpoint.revision());
+            if (scan.lastRevision < checkpoint.revision()) {
+                // Repeated for a table without the records of an incomplete revision.
+                scan = new Scan(file, scan.lastRevision);
+            }
+            return scan.lastRevision < name.first()
+                    ? null
+                    : new Candidate(name.endingAt(scan.lastRevision), name.toString(), scan.table);
+        }
+    }
+
+    /// Reads records up to a revision, or up to the first that is not intact.
+    private static final class Scan {
+        final BlockTable table = new BlockTable();
+        long lastRevision;
+
+        Scan(DiskFile file, long revisionMax) throws IOException {
+            var window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, file.size()));
+            while (lastRevision < revisionMax) {
+                var start = table.end();
+                file.read(start, window.clear());
+                var isLastWindow = start + window.position() >= file.size();
+                if (!add(new ChangeReader(window.flip()), revisionMax) || isLastWindow) {
+                    return;
+                }
+                if (table.end() == start) {
+                    window =
+                            ByteBuffer.allocate(
+                                    Math.toIntExact(
+                                            Math.min(2L * window.capacity(), file.size() - start)));
+                }
+            }
+        }
+
+        /// Returns whether to continue.
+        private boolean add(ChangeReader records, long revisionMax) {
+            try {
+                while (lastRevision < revisionMax && records.nextIfComplete()) {
+                    table.add(
+                            records.revision(),
+                            records.isPut() ? records.subRevision() : -1,
+                            records.record().remaining());
+                    lastRevision = records.isLast() ? records.revision() : lastRevision;
+                }
+                return true;
+            } catch (IOException torn) {
+                return false;
+            }
+        }
+    }
+
+    /// Verifies the checksums of the chosen files, newest first, until `bytesMax` have been read.
+    void verify(long bytesMax) throws IOException {
+        var bytes = 0L;
+        for (var candidate : chosen.reversed()) {
+            if (candidate.table == null && bytes < bytesMax) {
+                var file =
+                        RevisionFile.open(
+                                disk,
+                                candidate.name,
+                                candidate.nameOnDisk.endsWith(RECEIVED) ? RECEIVED : FINISHED);
+                try {
+                    file.verify();
+                    bytes += file.bytes();
+                } finally {
+                    file.close();
+                }
+            }
+        }
+    }
+
+    /// Deletes the other files, and opens the chosen ones, in revision order.
+    List<RevisionFile> apply() throws IOException {
+        for (var name : obsolete) {
+            disk.delete(name);
+        }
+        var files = new ArrayList<RevisionFile>();
+        for (var candidate : chosen) {
+            var name = candidate.name;
+            var wanted =
+                    (candidate.table == null ? name : name.endingAt(Long.MAX_VALUE)).toString();
+            if (!candidate.nameOnDisk.equals(wanted)) {
+                disk.rename(candidate.nameOnDisk, wanted);
+            }
+            if (candidate.table == null) {
+                files.add(RevisionFile.open(disk, name, FINISHED));
+            } else {
+                var writer = new RevisionWriter(disk, wanted, candidate.table);
+                writer.sync();
+                files.add(RevisionFile.growing(name, writer));
+            }
+        }
+        return files;
+    }
+}

@@ -1,0 +1,172 @@
+package io.balsa.kv.store.files;
+
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.DiskFile;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/// One revision file, finished or still being written. Reads are thread-safe and blocking.
+final class RevisionFile {
+    private volatile State state;
+    private volatile boolean isDamaged;
+
+    /// Loaded by the first read, so that a cold file costs neither time at startup nor memory.
+    private volatile @Nullable BlockTable loadedTable;
+
+    private sealed interface State {
+        FileName name();
+    }
+
+    private record Growing(FileName name, RevisionWriter writer) implements State {}
+
+    private record Finished(FileName name, DiskFile file, long bytes) implements State {}
+
+    /// Processes the records of a block.
+    @FunctionalInterface
+    interface BlockFunction<T> {
+        T apply(ChangeReader records) throws IOException;
+    }
+
+    private RevisionFile(State state) {
+        this.state = state;
+    }
+
+    static RevisionFile open(Disk disk, FileName name, String suffix) throws IOException {
+        var file = disk.open(name.with(suffix));
+        return new RevisionFile(new Finished(name, file, file.size()));
+    }
+
+    static RevisionFile growing(FileName name, RevisionWriter writer) {
+        return new RevisionFile(new Growing(name, writer));
+    }
+
+    FileName name() {
+        return state.name();
+    }
+
+    boolean isFinished() {
+        return state instanceof Finished;
+    }
+
+    boolean isDamaged() {
+        return isDamaged;
+    }
+
+    long bytes() {
+        return switch (state) {
+            case Growing(_, var writer) -> writer.table().end();
+            case Finished finished -> finished.bytes;
+        };
+    }
+
+    /// The bytes that are not durable yet.
+    long unsyncedBytes() {
+        return state instanceof Growing(_, var writer) ? writer.unsyncedBytes() : 0;
+    }
+
+    /// The writer of a file that is not finished.
+    RevisionWriter writer() {
+        return ((Growing) state).writer;
+    }
+
+    /// No records will follow those of `revision`.
+    void endAt(long revision) {
+        state = new Growing(name().endingAt(revision), writer());
+    }
+
+    /// Makes the file durable and immutable.
+    void finish() throws IOException {
+        var writer = writer();
+        var file = writer.finish(name().with(FileName.FINISHED));
+        state = new Finished(name(), file, writer.table().fileBytes());
+    }
+
+    BlockTable table() throws IOException {
+        if (state instanceof Growing(_, var writer)) {
+            return writer.table();
+        }
+        var table = loadedTable;
+        if (table == null) {
+            table = readTable();
+            loadedTable = table;
+        }
+        return table;
+    }
+
+    /// The table as it is on disk, without retaining it.
+    BlockTable readTable() throws IOException {
+        return switch (state) {
+            case Growing(_, var writer) -> writer.table();
+            case Finished(_, var file, var bytes) -> retrying(() -> BlockTable.read(file, bytes));
+        };
+    }
+
+    /// Reads a block, and passes it to `function`, which may be called twice.
+    ///
+    /// @throws IOException if the block is unreadable or corrupt. The file is then damaged
+    <T> T readBlock(BlockTable table, int block, BlockFunction<T> function) throws IOException {
+        return retrying(() -> {
+            var bytes = table.newBuffer(block);
+            read(table.position(block), bytes);
+            return function.apply(new ChangeReader(bytes.clear()));
+        });
+    }
+
+    /// Verifies every checksum in a block, and returns its records.
+    ChangeReader verifiedBlock(BlockTable table, int block) throws IOException {
+        return readBlock(
+                table,
+                block,
+                records -> {
+                    while (records.next()) {
+                        records.verifyValue();
+                    }
+                    return records.rewound();
+                });
+    }
+
+    /// Verifies every checksum in the file.
+    void verify() throws IOException {
+        var table = readTable();
+        for (var block = 0; block < table.blocks(); block++) {
+            verifiedBlock(table, block);
+        }
+    }
+
+    /// Reads bytes without verifying them.
+    void read(long position, ByteBuffer target) throws IOException {
+        switch (state) {
+            case Growing(_, var writer) -> writer.read(position, target);
+            case Finished finished -> finished.file.read(position, target);
+        }
+    }
+
+    private interface Read<T> {
+        T run() throws IOException;
+    }
+
+    /// A fault may be transient, so only the second one marks the file as damaged.
+    private <T> T retrying(Read<T> read) throws IOException {
+        try {
+            return read.run();
+        } catch (IOException first) {
+            try {
+                return read.run();
+            } catch (IOException second) {
+                isDamaged = true;
+                throw new IOException(
+                        "%s is damaged: %s".formatted(name(), second.getMessage()), first);
+            }
+        }
+    }
+
+    void close() throws IOException {
+        switch (state) {
+            case Growing(_, var writer) -> writer.close();
+            case Finished finished -> finished.file.close();
+        }
+    }
+}

@@ -1,0 +1,346 @@
+package io.balsa.kv.store.files;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.raft.log.disk.Disk;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Every change of the store, with its value, in checksummed files in revision order.
+///
+/// Applying a revision appends its changes to the *tail* without an fsync; the Raft log remains the
+/// only file that a write waits for. A full tail is *finished* in the background: it gets a block
+/// table, an fsync and its final name, and never changes again. A value's address is its revision
+/// and sub revision, which are the same on every member. Nothing in memory holds a file position,
+/// so the [Cleaner] and repairs can replace files without touching the index.
+///
+/// ## Invariants
+///
+/// - The files cover all revisions without a gap. They may overlap, since members end their files
+///   at different revisions; any file that covers a revision can serve it.
+/// - They hold all that the latest durable [Checkpoint] needs. So they are synced before a
+///   checkpoint is written, and cleaned only as far as a durable one is compacted.
+/// - Nothing is returned unverified. A file with a bad block is marked as damaged, serves its other
+///   blocks, and is replaced by another member's files ([FileTransfer]).
+///
+/// ## Threads
+///
+/// One thread appends. Reads take no lock that is held during an fsync, and may run on any thread
+/// that can block. Whatever changes the directory holds `directoryLock`, which an append never
+/// waits for.
+///
+/// ## Crashes
+///
+/// After a crash, the files are cut back to the checkpoint ([Recovery]), and the log replays the
+/// rest. A file is replaced by renaming its durable successor and then deleting it, so a crash in
+/// between leaves an overlap.
+public final class RevisionFiles implements ValueSource, Closeable {
+    /// Exists if the member stopped because a command needed a damaged value.
+    private static final String UNUSABLE = "unusable";
+
+    private static final int BATCH_CHANGES = 1_024;
+
+    final Disk disk;
+    final long fileBytes;
+    final Pins pins = new Pins();
+    final Object directoryLock = new Object();
+
+    /// Ordered by first revision. Replaced while holding this object's lock.
+    private volatile List<RevisionFile> files = List.of();
+
+    private @Nullable RevisionFile tail;
+    private volatile long lastRevision = Checkpoint.NONE.revision();
+    private volatile Checkpoint checkpoint = Checkpoint.NONE;
+
+    /// False until a restore or the first append has decided what the directory's files are for.
+    private volatile boolean isRecovered;
+
+    /// @param fileBytes the size at which a file is finished
+    public RevisionFiles(Disk disk, long fileBytes) {
+        this.disk = disk;
+        this.fileBytes = fileBytes;
+    }
+
+    /// Checks that `disk` has what a checkpoint needs. Changes nothing.
+    ///
+    /// @param bytesMax about how many bytes of the newest files to verify
+    /// @throws IOException if it does not
+    public static void verify(Disk disk, Checkpoint checkpoint, long bytesMax) throws IOException {
+        if (disk.exists(UNUSABLE)) {
+            throw new IOException("a command needed a value from a damaged revision file");
+        }
+        new Recovery(disk, checkpoint, true).verify(bytesMax);
+    }
+
+    /// Makes [#verify] fail until the next restore.
+    public void markUnusable(ValueUnavailableException reason) {
+        try {
+            disk.grow(UNUSABLE).close();
+        } catch (IOException failure) {
+            reason.addSuppressed(failure);
+        }
+    }
+
+    /// Switches to the files of a checkpoint, including those that were received for it. Called by
+    /// the appending thread.
+    ///
+    /// @throws IOException if they are incomplete
+    public void restore(Checkpoint restored) throws IOException {
+        synchronized (directoryLock) {
+            endTail();
+            for (var file : files) {
+                if (!file.isFinished()) {
+                    file.writer().sync();
+                }
+            }
+            replace(files, new Recovery(disk, restored, !isRecovered).apply());
+            disk.delete(UNUSABLE);
+            checkpoint = restored;
+            lastRevision = restored.revision();
+            isRecovered = true;
+        }
+    }
+
+    /// Appends the changes of a later revision.
+    ///
+    /// @throws UncheckedIOException if the disk fails
+    public void append(List<KeyChange> changes) {
+        try {
+            if (!isRecovered) {
+                restore(Checkpoint.NONE);
+            }
+            synchronized (this) {
+                var file = tail != null ? tail : beginTail();
+                for (var i = 0; i < changes.size(); i++) {
+                    file.writer().append(changes.get(i), i == changes.size() - 1);
+                }
+                lastRevision = changes.getFirst().keyValue().modRevision();
+                if (file.bytes() >= fileBytes) {
+                    endTail();
+                }
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(
+                    "cannot write a revision file: " + failure.getMessage(), failure);
+        }
+    }
+
+    private RevisionFile beginTail() {
+        var name = FileName.tail(lastRevision + 1);
+        var file =
+                RevisionFile.growing(
+                        name, new RevisionWriter(disk, name.toString(), new BlockTable()));
+        tail = file;
+        publish(List.of(), List.of(file));
+        return file;
+    }
+
+    /// Lets the next [#sync] finish the tail.
+    synchronized void endTail() {
+        if (tail != null) {
+            tail.endAt(lastRevision);
+            tail = null;
+        }
+    }
+
+    /// Ends an import, whose revisions may have gaps: the files now cover all up to `revision`.
+    public void endImport(long revision) throws IOException {
+        synchronized (this) {
+            if (tail == null && revision > lastRevision) {
+                beginTail();
+            }
+            lastRevision = revision;
+            endTail();
+        }
+        sync();
+    }
+
+    /// Makes every revision so far durable, and finishes the files that are full.
+    public void sync() throws IOException {
+        synchronized (directoryLock) {
+            for (var file : files) {
+                if (file.name().isTail()) {
+                    file.writer().sync();
+                } else if (!file.isFinished()) {
+                    file.finish();
+                }
+            }
+        }
+    }
+
+    @Override
+    public Bytes read(KeyValue keyValue) {
+        try (var _ = pins.pin()) {
+            var file = covering(keyValue.modRevision());
+            var value = file == null ? null : read(file, keyValue);
+            if (value == null) {
+                value = readRetired(keyValue);
+            }
+            if (value == null) {
+                throw new IOException("it has been compacted");
+            }
+            return value;
+        } catch (IOException failure) {
+            throw new ValueUnavailableException(keyValue.modRevision(), failure);
+        }
+    }
+
+    private @Nullable Bytes readRetired(KeyValue wanted) throws IOException {
+        for (var file : pins.retired().reversed()) {
+            var value = covers(file, wanted.modRevision()) ? read(file, wanted) : null;
+            if (value != null) {
+                return value;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable Bytes read(RevisionFile file, KeyValue wanted) throws IOException {
+        var table = file.table();
+        var block = table.find(wanted.modRevision(), wanted.subRevision());
+        return file.<@Nullable Bytes>readBlock(
+                table,
+                block,
+                records -> {
+                    while (records.next()) {
+                        if (records.revision() == wanted.modRevision()
+                                && records.subRevision() == wanted.subRevision()
+                                && records.isPut()) {
+                            return records.value();
+                        }
+                    }
+                    return null;
+                });
+    }
+
+    private @Nullable RevisionFile covering(long revision) {
+        var all = files;
+        var low = 0;
+        var high = all.size();
+        while (low < high) {
+            var middle = (low + high) >>> 1;
+            if (all.get(middle).name().first() <= revision) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        while (low > 0 && !covers(all.get(low - 1), revision)) {
+            low--;
+        }
+        return low == 0 ? null : all.get(low - 1);
+    }
+
+    private static boolean covers(RevisionFile file, long revision) {
+        var name = file.name();
+        return name.first() <= revision && revision <= name.last();
+    }
+
+    /// The changes of the first revisions between `first` and `last`: about `changesMax` changes,
+    /// and at least one revision if there is any. If `first` was compacted before the caller's pin
+    /// was taken, the result is undefined.
+    ///
+    /// @throws ValueUnavailableException if they cannot be read
+    public List<RevisionChanges> changes(long first, long last, int changesMax) {
+        var batch = new ChangeBatch(this, last, changesMax);
+        try (var _ = pins.pin()) {
+            for (var next = Math.max(first, Checkpoint.FIRST_CHANGE);
+                    next <= last && batch.revisions().isEmpty(); ) {
+                var file = uncleaned(next);
+                var end = file.name().last();
+                batch.addFrom(file, next);
+                next = Math.min(end, last) + 1;
+            }
+        } catch (IOException failure) {
+            throw new ValueUnavailableException(first, failure);
+        }
+        return batch.revisions();
+    }
+
+    /// A file that has every change of `revision`, if necessary a retired one.
+    private RevisionFile uncleaned(long revision) throws IOException {
+        var file = covering(revision);
+        if (file != null && file.name().cleanedAt() <= revision) {
+            return file;
+        }
+        for (var retired : pins.retired().reversed()) {
+            if (covers(retired, revision) && retired.name().cleanedAt() <= revision) {
+                return retired;
+            }
+        }
+        throw new IOException("it has been compacted");
+    }
+
+    /// Passes the changes after revision `before`, up to `last`, to `consumer`.
+    ///
+    /// @throws ValueUnavailableException if they cannot be read
+    public void forEachChange(long before, long last, Consumer<KeyChange> consumer) {
+        for (var some = changes(before + 1, last, BATCH_CHANGES); !some.isEmpty(); ) {
+            some.forEach(revision -> revision.list().forEach(consumer));
+            some = changes(some.getLast().revision() + 1, last, BATCH_CHANGES);
+        }
+    }
+
+    /// See [Pin].
+    public Pin pin() {
+        return pins.pin();
+    }
+
+    /// In revision order.
+    List<RevisionFile> list() {
+        return files;
+    }
+
+    /// The last revision that was appended completely, or restored.
+    long lastRevision() {
+        return lastRevision;
+    }
+
+    /// The latest durable checkpoint.
+    public Checkpoint checkpoint() {
+        return checkpoint;
+    }
+
+    /// Called once a checkpoint is durable.
+    void onStored(Checkpoint stored) {
+        synchronized (directoryLock) {
+            checkpoint = stored.revision() >= checkpoint.revision() ? stored : checkpoint;
+        }
+    }
+
+    /// Readers switch to the `added` files, but the `removed` ones stay open for older pins.
+    void replace(List<RevisionFile> removed, List<RevisionFile> added) {
+        pins.retire(removed, () -> publish(removed, added));
+    }
+
+    private synchronized void publish(List<RevisionFile> removed, List<RevisionFile> added) {
+        var gone = new HashSet<>(removed);
+        files =
+                Stream.concat(files.stream().filter(file -> !gone.contains(file)), added.stream())
+                        .sorted(Comparator.comparingLong(file -> file.name().first()))
+                        .toList();
+    }
+
+    /// Closes all files without an fsync, since the log can replay what is not durable.
+    @Override
+    public void close() throws IOException {
+        synchronized (directoryLock) {
+            for (var file : Stream.concat(files.stream(), pins.retired().stream()).toList()) {
+                file.close();
+            }
+        }
+    }
+}

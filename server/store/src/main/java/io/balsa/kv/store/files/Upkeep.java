@@ -1,0 +1,171 @@
+package io.balsa.kv.store.files;
+
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.raft.node.StateFiles;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/// The background work on the revision files, in steps that the caller paces. Each step blocks on
+/// the disk, but none delays a command. Call the steps from one thread; [#statistics] is
+/// thread-safe and does not block.
+public final class Upkeep implements Closeable {
+    private final RevisionFiles files;
+    private final ValueCache cache;
+    private final Cleaner cleaner;
+    private final FileTransfer transfer;
+    private final AtomicReference<@Nullable Survey> survey = new AtomicReference<>();
+
+    // The next block to scrub.
+    private @Nullable RevisionFile scrubbed;
+    private @Nullable BlockTable scrubbedTable;
+    private int scrubbedBlock;
+    private volatile long scrubbedBytes;
+
+    /// A durable checkpoint that cleaning has not been planned for.
+    private record Survey(Checkpoint checkpoint, Consumer<Consumer<KeyValue>> survivors) {}
+
+    /// The state of the files and the cache.
+    ///
+    /// @param bytes the size of the files in use
+    /// @param unsyncedBytes of these, the bytes that [#sync] would make durable
+    /// @param deadBytes of these, the bytes that [#clean] is going to free
+    /// @param pinnedBytes the size of deleted files that readers still hold open
+    /// @param cleanedBytes the total that cleaning has written
+    /// @param scrubbedBytes the total that scrubbing has verified
+    /// @param damaged the names of the files that have a bad block
+    /// @param checkpoint the latest durable one. Cleaning does not go beyond its compaction
+    public record Statistics(
+            int files,
+            long bytes,
+            long unsyncedBytes,
+            long deadBytes,
+            long pinnedBytes,
+            int pins,
+            long cleanedBytes,
+            long scrubbedBytes,
+            List<String> damaged,
+            Checkpoint checkpoint,
+            long cacheBytes,
+            long cacheMisses) {}
+
+    public Upkeep(RevisionFiles files, ValueCache cache) {
+        this.files = files;
+        this.cache = cache;
+        this.cleaner = new Cleaner(files);
+        this.transfer = new FileTransfer(files);
+    }
+
+    /// The files, for transfers between members.
+    public StateFiles transfers() {
+        return transfer;
+    }
+
+    /// Called on any thread once a checkpoint is durable or has been restored.
+    ///
+    /// @param survivors its key-values at its compacted revision
+    public void onCheckpoint(Checkpoint checkpoint, Consumer<Consumer<KeyValue>> survivors) {
+        files.onStored(checkpoint);
+        if (checkpoint.compactedRevision() > Checkpoint.FIRST_CHANGE) {
+            survey.set(new Survey(checkpoint, survivors));
+        }
+    }
+
+    /// Makes all revisions durable, and finishes full files. A checkpoint does this too, but many
+    /// small fsyncs delay the Raft log less than a large one.
+    public void sync() throws IOException {
+        files.sync();
+    }
+
+    /// Frees disk space: reads about `bytesMax` bytes of files that compactions have thinned out.
+    /// Returns false if nothing was left to do.
+    ///
+    /// @throws IOException if a file is damaged or the disk is full. Nothing is lost, and the next
+    ///   checkpoint tries again
+    public boolean clean(long bytesMax) throws IOException {
+        files.pins.reclaim();
+        var next = survey.getAndSet(null);
+        if (next != null) {
+            try (var _ = files.pin()) {
+                cleaner.plan(next.checkpoint, next.survivors);
+            }
+        }
+        synchronized (files.directoryLock) {
+            return cleaner.clean(bytesMax);
+        }
+    }
+
+    /// Verifies the next `bytesMax` bytes or so. Returns false when a pass over all files is
+    /// complete; the next call starts another.
+    ///
+    /// @throws IOException if it has found a damaged file. The next call continues after it
+    public boolean scrub(long bytesMax) throws IOException {
+        try (var _ = files.pin()) {
+            for (var end = scrubbedBytes + bytesMax; scrubbedBytes < end; ) {
+                var file = scrubbed;
+                var table = scrubbedTable;
+                scrubbedTable = null;
+                if (file != null
+                        && table != null
+                        && scrubbedBlock < table.blocks()
+                        && files.list().contains(file)) {
+                    scrubbedBytes += file.verifiedBlock(table, scrubbedBlock++).size();
+                    scrubbedTable = table;
+                } else if (!scrubNextFile()) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    private boolean scrubNextFile() throws IOException {
+        var after = scrubbed == null ? 0 : scrubbed.name().first();
+        scrubbed =
+                files.list().stream()
+                        .filter(file -> file.name().first() > after && !file.isDamaged())
+                        .findFirst()
+                        .orElse(null);
+        scrubbedBlock = 0;
+        scrubbedTable = scrubbed == null ? null : scrubbed.readTable();
+        return scrubbed != null;
+    }
+
+    /// Replaces damaged files with files from other members. That needs a checkpoint that was taken
+    /// after they were received. Returns the number of files replaced.
+    public int repair() throws IOException {
+        synchronized (files.directoryLock) {
+            return transfer.repair();
+        }
+    }
+
+    public Statistics statistics() {
+        var all = files.list();
+        return new Statistics(
+                all.size(),
+                all.stream().mapToLong(RevisionFile::bytes).sum(),
+                all.stream().mapToLong(RevisionFile::unsyncedBytes).sum(),
+                cleaner.pendingBytes(),
+                files.pins.retired().stream().mapToLong(RevisionFile::bytes).sum(),
+                files.pins.count(),
+                cleaner.writtenBytes(),
+                scrubbedBytes,
+                transfer.damaged().stream().map(file -> file.name().toString()).toList(),
+                files.checkpoint(),
+                cache.bytes(),
+                cache.misses());
+    }
+
+    /// Abandons the cleaning in progress.
+    @Override
+    public void close() throws IOException {
+        synchronized (files.directoryLock) {
+            cleaner.close();
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.balsa.kv.store.txn;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.AuthResult;
+import io.balsa.kv.store.model.KvResult.CompactResult;
+import io.balsa.kv.store.model.KvResult.DeleteResult;
+import io.balsa.kv.store.model.KvResult.LeaseResult;
+import io.balsa.kv.store.model.KvResult.PutResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.KvResult.SettingResult;
+import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.LazyResult;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/// Gives results their values. Operations execute on the index alone, so their results at first
+/// only refer to values.
+public final class ValueLoading {
+    /// A result with more bytes of values is streamed from the files instead of being loaded.
+    public static final long LOADED_BYTES_MAX = 1 << 20;
+
+    private ValueLoading() {}
+
+    /// The result with its values if they are all cached. Otherwise a deferred result, which loads
+    /// them unless they exceed [#LOADED_BYTES_MAX]. Never reads the disk itself.
+    public static LazyResult of(LazyResult lazy) {
+        if (lazy instanceof KvResult result) {
+            var bytes = valueBytes(result);
+            var cached =
+                    bytes == 0
+                            ? result
+                            : bytes > LOADED_BYTES_MAX ? null : map(result, KeyValue::ifLoaded);
+            if (cached != null) {
+                return cached;
+            }
+        }
+        return new LazyResult.Deferred(() -> {
+            var result = lazy.result();
+            return valueBytes(result) > LOADED_BYTES_MAX ? result : all(result);
+        });
+    }
+
+    /// The result with all its values, however large. May block.
+    public static KvResult all(KvResult result) {
+        return valueBytes(result) == 0 ? result : requireNonNull(map(result, KeyValue::loaded));
+    }
+
+    private static long valueBytes(KvResult result) {
+        return switch (result) {
+            case PutResult(_, var previous) -> previous == null ? 0 : previous.valueSize();
+            case DeleteResult delete -> sum(delete.previous(), KeyValue::valueSize);
+            case RangeResult range -> sum(range.keyValues(), KeyValue::valueSize);
+            case TxnResult txn -> sum(txn.results(), ValueLoading::valueBytes);
+            case AuthResult _, CompactResult _, LeaseResult _, SettingResult _, Rejected _ -> 0;
+        };
+    }
+
+    private static <T> long sum(List<T> items, ToLongFunction<T> bytes) {
+        var sum = 0L;
+        for (var i = 0; i < items.size(); i++) {
+            sum += bytes.applyAsLong(items.get(i));
+        }
+        return sum;
+    }
+
+    /// Replaces each key-value. Returns null as soon as `load` does.
+    private static @Nullable KvResult map(
+            KvResult result, Function<KeyValue, @Nullable KeyValue> load) {
+        return switch (result) {
+            case PutResult(var revision, var previous) when previous != null -> {
+                var loaded = load.apply(previous);
+                yield loaded == null ? null : new PutResult(revision, loaded);
+            }
+            case DeleteResult(var revision, var deleted, var previous) -> {
+                var loaded = mapAll(previous, load);
+                yield loaded == null ? null : new DeleteResult(revision, deleted, loaded);
+            }
+            case RangeResult(var revision, var keyValues, var more, var count) -> {
+                var loaded = mapAll(keyValues, load);
+                yield loaded == null ? null : new RangeResult(revision, loaded, more, count);
+            }
+            case TxnResult(var revision, var succeeded, var results) -> {
+                var loaded = ValueLoading.<KvResult>mapAll(results, inner -> map(inner, load));
+                yield loaded == null ? null : new TxnResult(revision, succeeded, loaded);
+            }
+            case PutResult _,
+                    AuthResult _,
+                    CompactResult _,
+                    LeaseResult _,
+                    SettingResult _,
+                    Rejected _ ->
+                    result;
+        };
+    }
+
+    private static <T> @Nullable List<T> mapAll(List<T> items, Function<T, @Nullable T> load) {
+        var loaded = new ArrayList<T>(items.size());
+        for (var item : items) {
+            var next = load.apply(item);
+            if (next == null) {
+                return null;
+            }
+            loaded.add(next);
+        }
+        return loaded;
+    }
+}

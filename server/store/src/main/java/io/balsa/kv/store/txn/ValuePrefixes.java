@@ -1,0 +1,60 @@
+package io.balsa.kv.store.txn;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/// Compares values for one request without reading them again and again. It remembers how each
+/// value begins, which decides most comparisons.
+final class ValuePrefixes {
+    static final int PREFIX_BYTES = 128;
+
+    /// Bounds the memory of a sort. Further values are read for each comparison.
+    private static final int ENTRIES_MAX = 100_000;
+
+    private @Nullable Map<Bytes, Bytes> prefixes;
+
+    /// Whether comparing the value with `operand` may have to read all of it. The answer does not
+    /// depend on the cache, so it is the same on all members.
+    boolean mayRead(KeyValue keyValue, Bytes operand) {
+        return operand.size() >= PREFIX_BYTES
+                || prefixes == null
+                || !prefixes.containsKey(keyValue.key());
+    }
+
+    /// All key-values must be of the same revision of the store.
+    int compare(KeyValue keyValue, Bytes operand) {
+        var value = operand.size() >= PREFIX_BYTES ? keyValue.value() : prefix(keyValue);
+        return value.compareTo(operand);
+    }
+
+    int compare(KeyValue one, KeyValue other) {
+        var first = prefix(one);
+        var order = first.compareTo(prefix(other));
+        return order != 0 || first.size() < PREFIX_BYTES
+                ? order
+                : one.value().compareTo(other.value());
+    }
+
+    private Bytes prefix(KeyValue keyValue) {
+        if (prefixes == null) {
+            prefixes = new HashMap<>();
+        }
+        var prefix = prefixes.get(keyValue.key());
+        if (prefix == null) {
+            var value = keyValue.value();
+            prefix =
+                    value.size() <= PREFIX_BYTES
+                            ? value
+                            : Bytes.copyOf(value.buffer().limit(PREFIX_BYTES));
+            if (prefixes.size() < ENTRIES_MAX) {
+                prefixes.put(keyValue.key(), prefix);
+            }
+        }
+        return prefix;
+    }
+}
