@@ -1,5 +1,6 @@
 package io.balsa.server.startup;
 
+import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.repair.MemberStores;
@@ -59,16 +60,19 @@ public final class StorageOpener {
         var logs = new LogDirectories(directory, config.raft().segmentBytes());
         var snapshots = directory.disk("snapshots");
         var isRepairing = config.repairsFromPeers();
+        var check =
+                RevisionFilesCheck.atStartup(directory.disk(StoreOpener.DIRECTORY), isRepairing);
         var wanted = config.storage().log();
         var present = logs.present(wanted);
         logs.keepOnly(present);
         if (present != wanted) {
             LOG.info("migrating the Raft log to {} from {}", wanted, present);
-            try (var stores = MemberStores.open(logs.files(present), snapshots, isRepairing)) {
+            try (var stores =
+                    MemberStores.open(logs.files(present), snapshots, check, isRepairing)) {
                 logs.copy(stores.log(), wanted);
             }
             logs.keepOnly(wanted);
         }
-        return MemberStores.open(logs.files(wanted), snapshots, isRepairing);
+        return MemberStores.open(logs.files(wanted), snapshots, check, isRepairing);
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.DiskFullException;
@@ -146,7 +147,9 @@ public final class SimulatedMember {
     /// Opens the log and the snapshots like a start does. The disk must have power.
     public MemberStores openStores() throws IOException {
         var segments = new SegmentFiles(disk(), cluster.conditions().segmentBytes());
-        return MemberStores.open(segments, disk(), config.repairsFromPeers());
+        var isRepairing = config.repairsFromPeers();
+        var check = RevisionFilesCheck.atStartup(disk(), isRepairing);
+        return MemberStores.open(segments, disk(), check, isRepairing);
     }
 
     private void onFailedStart(SimulatedProcess process, IOException failure) {

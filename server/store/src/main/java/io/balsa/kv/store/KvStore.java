@@ -184,8 +184,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// Checks that `disk` has the revision files that a snapshot needs. Changes nothing.
     ///
     /// @param bytesMax about how many bytes of the newest files to verify block by block
-    /// @throws IOException if files are missing or damaged, or the store stopped its member because
-    ///   it needed a damaged value
+    /// @throws IOException if files are missing, damaged or unreadable
     public static void verify(Disk disk, InputStream snapshot, long bytesMax) throws IOException {
         RevisionFiles.verify(disk, StateRestoration.checkpointOf(snapshot), bytesMax);
     }
@@ -272,7 +271,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
             return ValueLoading.of(
                     sessions.applyOnce(owner, command, revision(), () -> executeNew(command)));
         } catch (ValueUnavailableException damage) {
-            files.markUnusable(damage);
+            files.markSuspect(damage);
             throw damage;
         }
     }

@@ -8,6 +8,8 @@ import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -40,7 +42,17 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     ///   then
     public static MemberStores open(LogFiles log, Disk snapshots, boolean isRepairing)
             throws IOException {
-        return isRepairing ? openAndRepair(log, snapshots) : openUnchanged(log, snapshots);
+        return isRepairing ? openAndRepair(log, snapshots, null) : openUnchanged(log, snapshots);
+    }
+
+    /// Like [#open(LogFiles, Disk, boolean)], for a state machine that keeps its own files. If they
+    /// are missing or damaged, the snapshot counts as corrupt. A repair deletes them with it.
+    public static MemberStores open(
+            LogFiles log, Disk snapshots, StateFilesCheck files, boolean isRepairing)
+            throws IOException {
+        return isRepairing
+                ? openAndRepair(log, snapshots, files)
+                : openVerified(log, snapshots, files);
     }
 
     private static MemberStores openUnchanged(LogFiles log, Disk snapshots) throws IOException {
@@ -54,11 +66,13 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     }
 
     /// A crash in between is harmless: the next call resumes.
-    private static MemberStores openAndRepair(LogFiles log, Disk snapshots) throws IOException {
+    private static MemberStores openAndRepair(
+            LogFiles log, Disk snapshots, @Nullable StateFilesCheck files) throws IOException {
         var repairs = new ArrayList<String>();
         while (true) {
             try {
-                var stores = openVerified(log, snapshots);
+                var stores = openVerified(log, snapshots, files);
+                stores.deleteQuarantinedIfRecovered(log, snapshots);
                 if (Ballot.UNKNOWN.equals(stores.log.recovery().ballot().lost())
                         && !repairs.isEmpty()) {
                     repairs.set(repairs.size() - 1, repairs.getLast() + NO_VOTES);
@@ -67,6 +81,9 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                 return new MemberStores(stores.log, stores.snapshots, List.copyOf(repairs));
             } catch (CorruptSnapshotException corruption) {
                 checkIsFirst(repairs, corruption);
+                if (files != null) {
+                    files.deleteFiles();
+                }
                 DiskSnapshots.quarantine(snapshots);
                 repairs.add(corruption.corruption() + QUARANTINED);
             } catch (CorruptLogException corruption) {
@@ -84,17 +101,27 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         }
     }
 
-    private static MemberStores openVerified(LogFiles log, Disk snapshots) throws IOException {
+    private static MemberStores openVerified(
+            LogFiles log, Disk snapshots, @Nullable StateFilesCheck files) throws IOException {
         var stores = openUnchanged(log, snapshots);
         try {
-            stores.verify();
-            if (!stores.log.recovery().ballot().unproven()) {
-                log.deleteQuarantined();
-                QuarantinedFiles.delete(snapshots);
-            }
+            stores.verify(files);
             return stores;
         } catch (IOException | RuntimeException failure) {
             stores.close();
+            throw failure;
+        }
+    }
+
+    private void deleteQuarantinedIfRecovered(LogFiles logFiles, Disk snapshotDisk)
+            throws IOException {
+        try {
+            if (!log.recovery().ballot().unproven()) {
+                logFiles.deleteQuarantined();
+                QuarantinedFiles.delete(snapshotDisk);
+            }
+        } catch (IOException | RuntimeException failure) {
+            close();
             throw failure;
         }
     }
@@ -105,11 +132,19 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     /// @throws CorruptLogException when the log needs a snapshot that is missing
     /// @throws CorruptSnapshotException when the snapshot is corrupt
     public void verify() throws IOException {
+        verify(null);
+    }
+
+    private void verify(@Nullable StateFilesCheck files) throws IOException {
         var covered = 0L;
         try (var latest = snapshots.open()) {
             if (latest != null) {
                 covered = latest.metadata().last().index();
-                latest.stream().transferTo(OutputStream.nullOutputStream());
+                var content = latest.stream();
+                if (files != null) {
+                    files.verify(content);
+                }
+                content.transferTo(OutputStream.nullOutputStream());
             }
         }
         var base = log.recovery().log().previous();

@@ -134,13 +134,13 @@ final class BlockTable {
         var blocks = trailer.getInt(Long.BYTES);
         var length = (long) blocks * ENTRY_BYTES + TRAILER_BYTES;
         if (blocks < 0 || end < 0 || length > Integer.MAX_VALUE || end + length != size) {
-            throw new IOException("its block table is truncated or corrupt");
+            throw new CorruptFileException("its block table is truncated or corrupt");
         }
         var bytes = ByteBuffer.allocate((int) length);
         file.read(end, bytes);
         var checksumAt = bytes.capacity() - Integer.BYTES;
         if (bytes.getInt(checksumAt) != ChangeFormat.checksum(bytes, 0, checksumAt)) {
-            throw new IOException("checksum mismatch in its block table");
+            throw new CorruptFileException("checksum mismatch in its block table");
         }
         if (bytes.getInt(checksumAt - Integer.BYTES) != VERSION) {
             throw new IOException(

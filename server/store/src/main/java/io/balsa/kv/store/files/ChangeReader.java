@@ -40,7 +40,7 @@ final class ChangeReader {
             return false;
         }
         if (!nextIfComplete()) {
-            throw new IOException("a record is incomplete");
+            throw new CorruptFileException("a record is incomplete");
         }
         return true;
     }
@@ -57,7 +57,7 @@ final class ChangeReader {
         if (length <= 0
                 || bytes.getInt(end + Integer.BYTES)
                         != ChangeFormat.checksum(bytes, end + HEADER_BYTES, length)) {
-            throw new IOException("checksum mismatch in a record");
+            throw new CorruptFileException("checksum mismatch in a record");
         }
         try {
             flags = bytes.position(end + HEADER_BYTES).get();
@@ -67,7 +67,7 @@ final class ChangeReader {
             valueChecksum = bytes.getInt();
             keyPosition = bytes.position();
         } catch (BufferUnderflowException | IllegalArgumentException malformed) {
-            throw new IOException("a record is malformed", malformed);
+            throw new CorruptFileException("a record is malformed", malformed);
         }
         if (valueSize > available - length) {
             return false;
@@ -122,7 +122,7 @@ final class ChangeReader {
 
     void verifyValue() throws IOException {
         if (ChangeFormat.checksum(bytes, end - valueSize, valueSize) != valueChecksum) {
-            throw new IOException("checksum mismatch in a value of revision " + revision);
+            throw new CorruptFileException("checksum mismatch in a value of revision " + revision);
         }
     }
 

@@ -32,6 +32,13 @@ record FileName(long first, long last, long cleanedAt) {
     /// A file of a finished transfer that is not in use yet.
     static final String RECEIVED = ".received";
 
+    /// An empty file. The member stopped because it could not read a value of this revision.
+    static final String SUSPECT = ".suspect";
+
+    /// Those of all files that the store creates.
+    static final List<String> SUFFIXES =
+            List.of(FINISHED, TAIL, CLEANING, RECEIVING, RECEIVED, SUSPECT);
+
     /// By first revision; of files that start together, the one that supersedes the others first.
     static final Comparator<FileName> ORDER =
             Comparator.comparingLong(FileName::first)

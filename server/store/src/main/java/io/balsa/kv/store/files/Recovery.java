@@ -54,8 +54,9 @@ final class Recovery {
                 candidates.add(candidate);
             }
         }
-        FileName.list(disk, FileName.CLEANING)
-                .forEach(name -> obsolete.add(name.with(FileName.CLEANING)));
+        for (var suffix : List.of(FileName.CLEANING, FileName.SUSPECT)) {
+            FileName.list(disk, suffix).forEach(name -> obsolete.add(name.with(suffix)));
+        }
         choose(candidates);
     }
 
@@ -71,8 +72,8 @@ final class Recovery {
         var needed = new FileName(Checkpoint.FIRST_CHANGE, checkpoint.revision(), 0);
         var gap = needed.firstGap(chosen.stream().map(Candidate::name).toList());
         if (gap <= needed.last()) {
-            throw new IOException(
-                    "revision %d is in no intact revision file, but the snapshot needs revisions up to %d"
+            throw new CorruptFileException(
+                    "revision %d is in no intact file, but the snapshot needs all up to %d"
                             .formatted(gap, needed.last()));
         }
     }
@@ -131,11 +132,14 @@ final class Recovery {
         }
     }
 
-    /// Verifies the checksums of the chosen files, newest first, until `bytesMax` have been read.
+    /// Verifies the checksums of the chosen files, newest first, until `bytesMax` have been read,
+    /// and of those that have a suspect revision.
     void verify(long bytesMax) throws IOException {
+        var suspects = FileName.list(disk, FileName.SUSPECT);
         var bytes = 0L;
         for (var candidate : chosen.reversed()) {
-            if (candidate.table == null && bytes < bytesMax) {
+            var isDue = bytes < bytesMax || suspects.stream().anyMatch(candidate.name::overlaps);
+            if (candidate.table == null && isDue) {
                 var file =
                         RevisionFile.open(
                                 disk,

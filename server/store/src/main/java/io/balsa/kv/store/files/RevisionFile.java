@@ -157,8 +157,11 @@ final class RevisionFile {
                 return read.run();
             } catch (IOException second) {
                 isDamaged = true;
-                throw new IOException(
-                        "%s is damaged: %s".formatted(name(), second.getMessage()), first);
+                var message = "%s is damaged: %s".formatted(name(), second.getMessage());
+                throw first instanceof CorruptFileException
+                                && second instanceof CorruptFileException
+                        ? new CorruptFileException(message, first)
+                        : new IOException(message, first);
             }
         }
     }

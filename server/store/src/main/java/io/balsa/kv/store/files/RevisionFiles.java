@@ -48,9 +48,6 @@ import java.util.stream.Stream;
 /// rest. A file is replaced by renaming its durable successor and then deleting it, so a crash in
 /// between leaves an overlap.
 public final class RevisionFiles implements ValueSource, Closeable {
-    /// Exists if the member stopped because a command needed a damaged value.
-    private static final String UNUSABLE = "unusable";
-
     private static final int BATCH_CHANGES = 1_024;
 
     final Disk disk;
@@ -77,18 +74,32 @@ public final class RevisionFiles implements ValueSource, Closeable {
     /// Checks that `disk` has what a checkpoint needs. Changes nothing.
     ///
     /// @param bytesMax about how many bytes of the newest files to verify
-    /// @throws IOException if it does not
+    /// @throws CorruptFileException if it does not
+    /// @throws IOException if a read fails
     public static void verify(Disk disk, Checkpoint checkpoint, long bytesMax) throws IOException {
-        if (disk.exists(UNUSABLE)) {
-            throw new IOException("a command needed a value from a damaged revision file");
+        try {
+            new Recovery(disk, checkpoint, true).verify(bytesMax);
+        } catch (CorruptFileException _) {
+            // One bad read is no reason to give up the files.
+            new Recovery(disk, checkpoint, true).verify(bytesMax);
         }
-        new Recovery(disk, checkpoint, true).verify(bytesMax);
     }
 
-    /// Makes [#verify] fail until the next restore.
-    public void markUnusable(ValueUnavailableException reason) {
+    /// Deletes all revision files on `disk`, and no others.
+    public static void deleteAll(Disk disk) throws IOException {
+        for (var suffix : FileName.SUFFIXES) {
+            for (var name : FileName.list(disk, suffix)) {
+                disk.delete(name.with(suffix));
+            }
+        }
+    }
+
+    /// Makes [#verify] read the whole file of a value that a command needed, until the next
+    /// restore. Otherwise the member would stop at that command after every start.
+    public void markSuspect(ValueUnavailableException reason) {
         try {
-            disk.grow(UNUSABLE).close();
+            var name = new FileName(reason.revision(), reason.revision(), 0);
+            disk.grow(name.with(FileName.SUSPECT)).close();
         } catch (IOException failure) {
             reason.addSuppressed(failure);
         }
@@ -107,7 +118,6 @@ public final class RevisionFiles implements ValueSource, Closeable {
                 }
             }
             replace(files, new Recovery(disk, restored, !isRecovered).apply());
-            disk.delete(UNUSABLE);
             checkpoint = restored;
             lastRevision = restored.revision();
             isRecovered = true;

@@ -8,7 +8,15 @@ import java.io.UncheckedIOException;
 public final class ValueUnavailableException extends UncheckedIOException {
     private static final long serialVersionUID = 1;
 
+    private final long revision;
+
     public ValueUnavailableException(long revision, IOException cause) {
         super("cannot read revision %d: %s".formatted(revision, cause.getMessage()), cause);
+        this.revision = revision;
+    }
+
+    /// The revision that wrote the value.
+    public long revision() {
+        return revision;
     }
 }

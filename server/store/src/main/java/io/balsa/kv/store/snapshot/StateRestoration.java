@@ -46,7 +46,11 @@ public final class StateRestoration {
     ///
     /// @throws IOException if the snapshot is corrupt
     public static Checkpoint checkpointOf(InputStream snapshot) throws IOException {
-        return StateReader.ofAnyVersion(snapshot).lastHeader().revisions().checkpoint();
+        try {
+            return StateReader.ofAnyVersion(snapshot).lastHeader().revisions().checkpoint();
+        } catch (RuntimeException corrupt) {
+            throw new IOException("the snapshot is corrupt: " + corrupt, corrupt);
+        }
     }
 
     private static void restoreVersions(StateReader reader, MvccStore store) throws IOException {
