@@ -114,6 +114,6 @@ final class WrittenSnapshot {
             position += length;
             assertThat(incoming.received(file)).as("received of %s", file).isEqualTo(position);
         }
-        return end - first;
+        return (long) end - first;
     }
 }
