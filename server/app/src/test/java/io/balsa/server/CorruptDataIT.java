@@ -43,16 +43,14 @@ class CorruptDataIT {
     /// @param suffix the suffix of its name
     @ParameterizedTest
     @CsvSource({
-        "segmented, memory, log, .log",
-        "rocksdb, memory, snapshots, .delta",
-        "rocksdb, rocksdb, log-rocksdb/database, .log"
+        "segmented, log, .log",
+        "rocksdb, snapshots, .delta",
+        "rocksdb, log-rocksdb/database, .log"
     })
-    void peersRepairCorruptData(String log, String engine, String kind, String suffix)
-            throws Exception {
+    void peersRepairCorruptData(String log, String kind, String suffix) throws Exception {
         var settings = members.settingsOfThree();
         settings.forEach(CorruptDataIT::takeSnapshotsOften);
-        settings.forEach(
-                member -> member.putAll(Map.of("storage.log", log, "storage.engine", engine)));
+        settings.forEach(member -> member.put("storage.log", log));
         var servers = members.startAll(settings);
         var leader = TestMembers.leader(servers);
         put(leader, "before");

@@ -112,7 +112,7 @@ public final class ConfigReader {
         var raft = new RaftConfigReader(settings).raft();
         var cluster = cluster(node);
         var snapshots = new SnapshotConfigReader(settings);
-        var storage = snapshots.storage();
+        var storage = new StorageConfigReader(settings).storage();
         var config =
                 new ServerConfig(
                         node,
@@ -123,7 +123,7 @@ public final class ConfigReader {
                         snapshots.snapshots(),
                         new HistoryConfigReader(settings).retention(),
                         new BackupConfigReader(settings).schedule(),
-                        new LimitConfigReader(settings).limits(storage.engine()),
+                        new LimitConfigReader(settings).limits(),
                         logging(),
                         metrics(),
                         new SecurityConfigReader(settings).security(),

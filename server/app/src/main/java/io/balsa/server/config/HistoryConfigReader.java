@@ -7,8 +7,6 @@ import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 
 /// Reads the `history` section.
 final class HistoryConfigReader {
-    private static final int HEAP_PERCENT = 10;
-    private static final int HEAP_PERCENT_MAX = 50;
     private static final long SECONDS_MAX = 100L * 366 * 24 * 3_600;
 
     private final Settings settings;
@@ -19,15 +17,12 @@ final class HistoryConfigReader {
 
     Retention retention() {
         var seconds = orUnlimited("retention_secs", SECONDS_MAX);
-        var percent =
-                settings.number(
-                        "history.heap_percent",
-                        HEAP_PERCENT,
-                        new Bounds(1, HEAP_PERCENT_MAX, "heap_percent must be greater than 0"));
+        settings.rejectIfSet(
+                "history.heap_percent",
+                "history is on disk, and only a compaction or the retention removes it");
         return new Retention(
                 SECONDS.toNanos(seconds),
-                orUnlimited("retention_revisions", LimitConfigReader.BYTES_MAX),
-                percent * (Runtime.getRuntime().maxMemory() / 100));
+                orUnlimited("retention_revisions", LimitConfigReader.BYTES_MAX));
     }
 
     /// 0 means unlimited.

@@ -6,7 +6,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.node.NodeLimits;
-import io.balsa.server.config.ServerConfig.Engine;
 import io.balsa.server.config.ServerConfig.Limits;
 import io.balsa.server.config.ServerConfig.StoreLimits;
 import io.balsa.server.config.Settings.Bounds;
@@ -22,10 +21,6 @@ final class LimitConfigReader {
     private static final int COUNT_MAX = 64 << 20;
     private static final int LEASES_MAX = 500_000;
 
-    /// The default quota of the in-memory engine.
-    private static final int STORE_HEAP_PERCENT = 60;
-
-    /// The default quota of the on-disk engine.
     private static final long STORE_DISK_BYTES = 16L << 30;
 
     private static final int HEAP_PERCENT_MAX = 50;
@@ -36,8 +31,7 @@ final class LimitConfigReader {
         this.settings = settings;
     }
 
-    /// @param engine determines the default storage quota
-    Limits limits(Engine engine) {
+    Limits limits() {
         var defaults = KvLimits.DEFAULT;
         var request = count("request_bytes_max", defaults.requestBytesMax());
         var requests =
@@ -53,7 +47,7 @@ final class LimitConfigReader {
                 requests,
                 port(),
                 watches(requests.work().responseBytesMax()),
-                new StoreLimits(storeBytes(engine), count("leases_max", LEASES_MAX)),
+                new StoreLimits(storeBytes(), count("leases_max", LEASES_MAX)),
                 member());
     }
 
@@ -85,17 +79,11 @@ final class LimitConfigReader {
                 millis("watch_progress_interval_ms", WatchLimits.PROGRESS_INTERVAL_NANOS));
     }
 
-    /// 0 selects the default: a share of the heap, or a fixed size for the on-disk engine.
-    private long storeBytes(Engine engine) {
+    /// 0 selects the default.
+    private long storeBytes() {
         var bounds = new Bounds(0, BYTES_MAX, "store_bytes_max cannot be negative");
         var bytes = settings.number("limits.store_bytes_max", 0, bounds);
-        if (bytes > 0) {
-            return bytes;
-        }
-        return switch (engine) {
-            case MEMORY -> STORE_HEAP_PERCENT * (Runtime.getRuntime().maxMemory() / 100);
-            case ROCKSDB -> STORE_DISK_BYTES;
-        };
+        return bytes > 0 ? bytes : STORE_DISK_BYTES;
     }
 
     private int percent(String key, int defaultValue) {

@@ -1,5 +1,6 @@
 package io.balsa.server.config;
 
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.RaftOptions;
@@ -236,23 +237,13 @@ public record ServerConfig(
         ROCKSDB
     }
 
-    /// The storage engine that holds the latest key-values.
-    public enum Engine {
-        MEMORY,
-        ROCKSDB
-    }
-
     /// Storage settings.
     ///
-    /// @param compresses whether the RocksDB engine compresses data
-    /// @param flushNanos the flush interval, which no engine uses yet
-    /// @param unusedKeys the keys that are set but have no effect with this engine
+    /// @param scrubIntervalNanos how often the revision files are verified; `Long.MAX_VALUE` for
+    ///   never
+    /// @param unusedKeys the keys that are set, but only accepted for compatibility
     public record Storage(
-            LogKind log,
-            Engine engine,
-            boolean compresses,
-            long flushNanos,
-            List<String> unusedKeys) {
+            LogKind log, StoreOptions store, long scrubIntervalNanos, List<String> unusedKeys) {
         public Storage {
             unusedKeys = List.copyOf(unusedKeys);
         }

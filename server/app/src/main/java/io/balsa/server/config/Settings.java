@@ -211,6 +211,14 @@ final class Settings {
         configured.put(key, new EffectiveSetting(key, value, layer(decisive), place(decisive)));
     }
 
+    /// Reports a key that no longer exists, with a better message than for an unknown one.
+    void rejectIfSet(String key, String reason) {
+        if (overrides.find(key) != null || file.values().containsKey(key)) {
+            known.add(key);
+            addError(key, "%s has been removed: %s. Delete this setting".formatted(key, reason));
+        }
+    }
+
     void addError(String key, String message) {
         problems.add(new ConfigProblem(placeOrFile(key), message));
     }

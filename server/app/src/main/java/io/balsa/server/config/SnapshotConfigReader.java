@@ -8,14 +8,9 @@ import io.balsa.raft.node.MergePolicy;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotPolicy;
 import io.balsa.raft.node.SnapshotTransferLimits;
-import io.balsa.server.config.ServerConfig.Engine;
-import io.balsa.server.config.ServerConfig.LogKind;
-import io.balsa.server.config.ServerConfig.Storage;
 import io.balsa.server.config.Settings.Bounds;
 
-import java.util.List;
-
-/// Reads the `snapshot` and `storage` sections.
+/// Reads the `snapshot` section.
 final class SnapshotConfigReader {
     private static final long HOUR_SECONDS = 3_600;
     private static final long PERIOD_SECONDS_MAX = 366 * 24 * HOUR_SECONDS;
@@ -26,11 +21,6 @@ final class SnapshotConfigReader {
     private static final int TRANSFERS_MAX = 64;
     private static final int DELTAS_MAX = 1_000;
     private static final long MEGABYTE = 1 << 20;
-
-    private static final String COMPRESSION = "storage.enable_compression";
-
-    /// Keys that have no effect with the in-memory engine.
-    private static final List<String> UNUSED = List.of(COMPRESSION, "storage.flush_interval_ms");
 
     private final Settings settings;
 
@@ -103,19 +93,6 @@ final class SnapshotConfigReader {
                                 defaults.attemptsMax(),
                                 ATTEMPTS_MAX),
                 (int) positive("snapshot.transfers_max", defaults.transfersMax(), TRANSFERS_MAX));
-    }
-
-    Storage storage() {
-        var engine = settings.choice("storage.engine", Engine.MEMORY);
-        return new Storage(
-                settings.choice("storage.log", LogKind.SEGMENTED),
-                engine,
-                settings.flag(COMPRESSION, true),
-                MILLISECONDS.toNanos(positive("storage.flush_interval_ms", 1_000, 86_400_000)),
-                UNUSED.stream()
-                        .filter(settings::has)
-                        .filter(key -> engine == Engine.MEMORY || !key.equals(COMPRESSION))
-                        .toList());
     }
 
     private long positive(String key, long defaultValue, long max) {

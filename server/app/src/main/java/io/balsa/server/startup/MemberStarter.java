@@ -54,6 +54,7 @@ public record MemberStarter(ServerConfig config) {
                 limits.watches(),
                 config.history(),
                 limits.store().bytesMax(),
+                config.storage().scrubIntervalNanos(),
                 limits.store().leasesMax(),
                 config.backups(),
                 new MemberSettings.Access(

@@ -2,7 +2,6 @@ package io.balsa.server.startup;
 
 import io.balsa.raft.rocksdb.RocksLibrary;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.config.ServerConfig.Engine;
 import io.balsa.server.config.ServerConfig.LogKind;
 
 import java.io.IOException;
@@ -15,8 +14,7 @@ public final class OptionalLibraries {
     ///
     /// @throws IOException if one is missing; the message says how to install it
     public static void load(ServerConfig config) throws IOException {
-        var storage = config.storage();
-        if (storage.log() == LogKind.ROCKSDB || storage.engine() == Engine.ROCKSDB) {
+        if (config.storage().log() == LogKind.ROCKSDB) {
             RocksLibrary.load();
         }
     }

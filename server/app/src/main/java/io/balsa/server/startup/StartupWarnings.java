@@ -40,8 +40,8 @@ public final class StartupWarnings {
         plaintext(config).forEach(LOG::warn);
         var idle = config.storage().unusedKeys();
         if (!idle.isEmpty()) {
-            LOG.info(
-                    "these settings have no effect with the configured storage engine: {}",
+            LOG.warn(
+                    "these settings are accepted for compatibility, but have no effect: {}",
                     String.join(", ", idle));
         }
         if (node.state().membership().isEmpty() && config.cluster().peers().isEmpty()) {

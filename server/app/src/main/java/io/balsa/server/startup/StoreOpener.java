@@ -1,7 +1,6 @@
 package io.balsa.server.startup;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreOptions;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ServerConfig;
@@ -22,7 +21,7 @@ final class StoreOpener {
     static KvStore open(ServerConfig config, Path directory, OpenResources parts)
             throws StartException {
         try {
-            return parts.add(new KvStore(FileDisk.open(directory), StoreOptions.DEFAULT));
+            return parts.add(new KvStore(FileDisk.open(directory), config.storage().store()));
         } catch (IOException failure) {
             throw StartExceptions.data(config.node().dataDirectory(), failure);
         }

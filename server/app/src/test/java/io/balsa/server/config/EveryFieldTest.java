@@ -3,6 +3,7 @@ package io.balsa.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.RaftOptions;
 import io.balsa.raft.core.Timing;
@@ -13,7 +14,6 @@ import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotPolicy;
 import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.server.config.ServerConfig.Audit;
-import io.balsa.server.config.ServerConfig.Engine;
 import io.balsa.server.config.ServerConfig.Format;
 import io.balsa.server.config.ServerConfig.LeadershipTransfer;
 import io.balsa.server.config.ServerConfig.Level;
@@ -118,7 +118,9 @@ class EveryFieldTest {
                         """
                         [storage]
                         log = "rocksdb"
-                        engine = "memory"
+                        cache_bytes = 3
+                        file_bytes = 4
+                        scrub_interval_secs = 5
                         enable_compression = false
                         flush_interval_ms = 2
                         """);
@@ -127,21 +129,19 @@ class EveryFieldTest {
                 .isEqualTo(
                         new Storage(
                                 LogKind.ROCKSDB,
-                                Engine.MEMORY,
-                                false,
-                                2_000_000,
+                                StoreOptions.DEFAULT.withCacheBytes(3).withFileBytes(4),
+                                5_000_000_000L,
                                 List.of(
                                         "storage.enable_compression",
                                         "storage.flush_interval_ms")));
     }
 
     @Test
-    void theOnDiskQuotaExceedsTheHeap() throws Exception {
-        var config = parse("storage.engine = \"rocksdb\"\nstorage.enable_compression = false");
-
-        assertThat(config.storage().engine()).isEqualTo(Engine.ROCKSDB);
-        assertThat(config.storage().unusedKeys()).isEmpty();
-        assertThat(config.limits().store().bytesMax()).isEqualTo(16L << 30);
+    void explainsRemovedSettings() {
+        assertThatThrownBy(() -> parse("storage.engine = \"rocksdb\"\nhistory.heap_percent = 5"))
+                .hasMessageContaining("storage.engine has been removed: there is one")
+                .hasMessageContaining("history.heap_percent has been removed: history is on disk")
+                .hasMessageNotContaining("unknown");
     }
 
     @Test

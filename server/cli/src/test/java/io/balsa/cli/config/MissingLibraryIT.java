@@ -7,9 +7,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.balsa.cli.Main;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -17,12 +16,10 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 class MissingLibraryIT {
-    @ParameterizedTest
-    @ValueSource(strings = {"log", "engine"})
-    void configCheckReportsThatRocksDbIsNotInstalled(String setting, @TempDir Path directory)
-            throws Exception {
+    @Test
+    void configCheckReportsThatRocksDbIsNotInstalled(@TempDir Path directory) throws Exception {
         var config = directory.resolve("config.toml");
-        Files.writeString(config, "storage.%s = \"rocksdb\"".formatted(setting));
+        Files.writeString(config, "storage.log = \"rocksdb\"");
         var classPath =
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                         .filter(entry -> !entry.contains("rocksdbjni"))

@@ -177,20 +177,19 @@ public final class SimulatedCluster {
     /// Changes how many sessions the store keeps. No member may have started yet.
     public void limitSessions(SessionLimits limits) {
         sessionLimits = limits;
-        ledger.use(newStore(new MemoryDisk(), SimulatedMember.NEXT_VERSION));
+        ledger.use(newStore(new MemoryDisk(), StoreOptions.DEFAULT, SimulatedMember.NEXT_VERSION));
     }
 
     /// Changes how many keys of ended leases one command deletes. No member may have started yet.
     public void limitRevocations(int keysMax) {
         revokeKeysMax = keysMax;
-        ledger.use(newStore(new MemoryDisk(), SimulatedMember.NEXT_VERSION));
+        ledger.use(newStore(new MemoryDisk(), StoreOptions.DEFAULT, SimulatedMember.NEXT_VERSION));
     }
 
     /// An empty store with the limits of this cluster.
-    KvStore newStore(Disk disk, int version) {
+    KvStore newStore(Disk disk, StoreOptions options, int version) {
         return new KvStore(
-                disk,
-                StoreOptions.DEFAULT.withLimits(sessionLimits, revokeKeysMax).supporting(version));
+                disk, options.withLimits(sessionLimits, revokeKeysMax).supporting(version));
     }
 
     /// Configures an admin token for the members that start from now on.

@@ -163,7 +163,7 @@ public final class SimulatedMember {
     private void run(SimulatedProcess process, MemberStores stores) {
         var meters = metrics.get();
         runningVersion = installedVersion;
-        var replica = cluster.newStore(disk(), runningVersion);
+        var replica = cluster.newStore(disk(), config.storage().store(), runningVersion);
         var raft =
                 new RaftSetup.Environment(
                         process.control(),

@@ -160,6 +160,14 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private long quota;
     private boolean rejectsPuts;
     private volatile boolean isFull;
+    private CompactionListener compactionListener = (_, _) -> {};
+
+    /// Notified on the apply thread of each compaction.
+    @FunctionalInterface
+    public interface CompactionListener {
+        /// @param bytes by how much [KvStore#sizeBytes] has shrunk
+        void onCompacted(long revision, long bytes);
+    }
 
     /// An empty store whose files are on the heap, for tests.
     public KvStore() {
@@ -306,7 +314,9 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     private KvResult compact(long revision) {
+        var before = historyBytes();
         store.compact(revision);
+        compactionListener.onCompacted(revision, before - historyBytes());
         return new CompactResult(revision());
     }
 
@@ -510,6 +520,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// Reports all current leases to `listener`, and every later change.
     void listenToLeases(LeaseListener listener) {
         store.leases().listen(listener);
+    }
+
+    /// Replaces the listener. No command may be applied during the call.
+    public void listenToCompactions(CompactionListener listener) {
+        compactionListener = listener;
     }
 
     /// Creates a clock that tracks this store's leases, replacing any previous one. No command may

@@ -13,7 +13,7 @@ import java.util.List;
 /// A simulated host: a network namespace, a small disk, and the member that runs on them. A member
 /// that lost its disk is replaced by one with a new id and new peer port.
 final class MemberSlot {
-    /// Whether members use different engines and logs.
+    /// Whether members use different logs.
     private static final boolean IS_MIXED = "mixed".equals(System.getProperty("chaos.storage"));
 
     /// Enough for twice the log, which these members keep short, and two snapshots.
@@ -61,21 +61,11 @@ final class MemberSlot {
                 .set("raft.log_segment_bytes", 1 << 20)
                 .set("snapshot.entries_max", 2_000)
                 .set("snapshot.bytes_max", 16 << 20)
-                .set("storage.log", hasRocksDbLog() ? "rocksdb" : "segmented")
-                .set("storage.engine", hasRocksDbEngine() ? "rocksdb" : "memory");
-    }
-
-    /// With mixed storage, four consecutive slots cover all four combinations.
-    private boolean hasRocksDbLog() {
-        return IS_MIXED && number % 2 == 0;
-    }
-
-    private boolean hasRocksDbEngine() {
-        return IS_MIXED && (number - 1) % 4 >= 2;
+                .set("storage.log", usesRocksDb() ? "rocksdb" : "segmented");
     }
 
     boolean usesRocksDb() {
-        return hasRocksDbLog() || hasRocksDbEngine();
+        return IS_MIXED && number % 2 == 0;
     }
 
     MemberProcess process() {

@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// A leader whose disk hangs or is full is replaced, reports the fault, and rejoins when the disk
 /// recovers. Only a read-only file system makes a member exit.
@@ -42,8 +41,7 @@ class FaultyDiskIT {
 
     /// RocksDB has larger files, and its log reserves 128 MiB.
     private static final boolean USES_ROCKSDB =
-            Stream.of("BALSA_STORAGE_LOG", "BALSA_STORAGE_ENGINE")
-                    .anyMatch(name -> "rocksdb".equals(System.getenv(name)));
+            "rocksdb".equals(System.getenv("BALSA_STORAGE_LOG"));
 
     /// With [#LARGE_VALUE], a store of 24 MB, which is large enough for delta snapshots.
     private static final int LARGE_KEYS = 60;

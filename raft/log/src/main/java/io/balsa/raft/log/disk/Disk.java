@@ -34,6 +34,11 @@ public interface Disk {
     /// @throws io.balsa.raft.log.DiskFullException when there is no space for another file
     GrowingFile grow(String name) throws IOException;
 
+    /// The space that is left for files; `Long.MAX_VALUE` if it is unknown.
+    default long freeBytes() {
+        return Long.MAX_VALUE;
+    }
+
     /// Whether a file of this name exists.
     boolean exists(String name) throws IOException;
 

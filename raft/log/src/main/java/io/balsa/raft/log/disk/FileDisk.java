@@ -219,6 +219,13 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public long freeBytes() {
+        var file = directory.toFile();
+        var bytes = file.getUsableSpace();
+        return bytes == 0 && file.getTotalSpace() == 0 ? Long.MAX_VALUE : bytes;
+    }
+
+    @Override
     public boolean exists(String name) {
         return Files.exists(path(name));
     }

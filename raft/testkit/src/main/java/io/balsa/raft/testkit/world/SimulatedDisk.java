@@ -66,6 +66,13 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
+    public long freeBytes() {
+        return capacityBytes == Long.MAX_VALUE
+                ? Long.MAX_VALUE
+                : Math.max(0, capacityBytes - usedBytes());
+    }
+
+    @Override
     public boolean exists(String name) throws IOException {
         power.check();
         return files.containsKey(name);

@@ -25,6 +25,11 @@ record Subdirectory(SimulatedDisk disk, String prefix) implements Disk {
     }
 
     @Override
+    public long freeBytes() {
+        return disk.freeBytes();
+    }
+
+    @Override
     public boolean exists(String name) throws IOException {
         return disk.exists(prefix + name);
     }

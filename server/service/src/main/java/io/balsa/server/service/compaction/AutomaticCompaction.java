@@ -23,7 +23,7 @@ public final class AutomaticCompaction {
     // Confined to the scheduler thread.
     private boolean isBusy;
     private long measuredAt = -1;
-    private KeyStats keyStats = new KeyStats(0, 0, 0);
+    private KeyStats keyStats = new KeyStats(0, 0);
 
     /// The size of the history.
     ///

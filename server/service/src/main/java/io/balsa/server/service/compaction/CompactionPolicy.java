@@ -5,10 +5,7 @@ import io.balsa.kv.store.KvStore;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// Chooses the revision to compact the history at.
-///
-/// The leader enforces retention by revisions and by time. Each member enforces its own memory
-/// limit, because it may have less memory than the others.
+/// Chooses the revision to compact the history at, by the configured retention alone.
 public final class CompactionPolicy {
     /// The number of samples per retention period.
     private static final int SAMPLES = 10;
@@ -23,8 +20,7 @@ public final class CompactionPolicy {
     ///
     /// @param nanos the minimum time that revisions are kept; `Long.MAX_VALUE` for unlimited
     /// @param revisions the minimum number of revisions that are kept; `Long.MAX_VALUE` for all
-    /// @param bytes the maximum memory of the history
-    public record Retention(long nanos, long revisions, long bytes) {}
+    public record Retention(long nanos, long revisions) {}
 
     /// The latest revision at a point in time.
     private record Sample(long nanos, long revision) {}
@@ -32,9 +28,9 @@ public final class CompactionPolicy {
     /// The size of the history.
     ///
     /// @param compacted the first revision that can be read
-    record KeyStats(long revision, long compacted, long bytes) {
+    record KeyStats(long revision, long compacted) {
         static KeyStats of(KvStore store) {
-            return new KeyStats(store.revision(), store.compactedRevision(), store.historyBytes());
+            return new KeyStats(store.revision(), store.compactedRevision());
         }
 
         private long first() {
@@ -48,16 +44,7 @@ public final class CompactionPolicy {
 
     /// The revision to compact at. The store may already be compacted that far.
     long target(KeyStats keyStats, long now, boolean isLeader) {
-        var target = isLeader ? Math.max(byRevisions(keyStats), byTime(keyStats, now)) : 0;
-        return Math.max(target, byMemory(keyStats));
-    }
-
-    /// The sizes of individual revisions are unknown, so the older half is removed, repeatedly if
-    /// necessary.
-    private long byMemory(KeyStats keyStats) {
-        return keyStats.bytes() > retention.bytes()
-                ? keyStats.first() + Math.ceilDiv(keyStats.revision() - keyStats.first(), 2)
-                : 0;
+        return isLeader ? Math.max(byRevisions(keyStats), byTime(keyStats, now)) : 0;
     }
 
     private long byRevisions(KeyStats keyStats) {

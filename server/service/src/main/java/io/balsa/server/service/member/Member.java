@@ -24,6 +24,7 @@ import io.balsa.server.service.backup.BackupRequests;
 import io.balsa.server.service.backup.BackupSource;
 import io.balsa.server.service.backup.ScheduledBackups;
 import io.balsa.server.service.compaction.AutomaticCompaction;
+import io.balsa.server.service.compaction.CompactionLog;
 import io.balsa.server.service.health.ApplyProbe;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.health.LeaderPresence;
@@ -41,6 +42,7 @@ import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreQuota;
+import io.balsa.server.service.upkeep.UpkeepTask;
 import io.balsa.server.service.watch.WatchEvent;
 import io.balsa.server.service.watch.WatchHub;
 
@@ -84,13 +86,16 @@ public final class Member implements AutoCloseable {
     private final DiskProbe diskProbe;
     private final ApplyProbe applyProbe;
     private final @Nullable ScheduledBackups backups;
+    private final CompactionLog compactions;
+    private final UpkeepTask upkeep;
 
     /// The Raft node that the services are built on.
     private record Core(
             RaftSetup<LazyResult> setup,
             RaftNode<LazyResult> node,
             KvStore replica,
-            LeaseClock leaseClock) {}
+            LeaseClock leaseClock,
+            CompactionLog compactions) {}
 
     private Member(
             Core core,
@@ -127,6 +132,8 @@ public final class Member implements AutoCloseable {
         this.diskProbe = new DiskProbe(environment.disks().probe(), runtime);
         this.applyProbe = new ApplyProbe(store, scheduler);
         this.backups = startBackups();
+        this.compactions = core.compactions;
+        this.upkeep = startUpkeep(replica);
     }
 
     /// Starts a member, which restores its store from its snapshot and its log.
@@ -143,11 +150,13 @@ public final class Member implements AutoCloseable {
             MemberEnvironment environment) {
         var clock = environment.runtime().scheduler();
         var leaseClock = replica.newLeaseClock(() -> NANOSECONDS.toMillis(clock.nanoTime()));
+        var compactions = new CompactionLog();
+        replica.listenToCompactions(compactions);
         var node = RaftNode.start(raft);
         try {
             var member =
                     new Member(
-                            new Core(raft, node, replica, leaseClock),
+                            new Core(raft, node, replica, leaseClock, compactions),
                             events,
                             settings,
                             environment);
@@ -215,6 +224,13 @@ public final class Member implements AutoCloseable {
                         environment.runtime());
     }
 
+    private UpkeepTask startUpkeep(KvStore replica) {
+        return UpkeepTask.start(
+                new UpkeepTask.Parts(replica.upkeep(), store, node.trigger(), compactions),
+                settings.scrubIntervalNanos(),
+                environment.runtime());
+    }
+
     // ---- Life cycle ----
 
     /// The ports are open. A sole voter now leads without waiting for an election timeout.
@@ -229,7 +245,9 @@ public final class Member implements AutoCloseable {
     /// Completes with the cause as soon as the member can no longer serve. It must then be shut
     /// down, so that the others take over.
     public CompletableFuture<Throwable> failure() {
-        return node.failure().applyToEither(watches.failure(), cause -> cause);
+        return node.failure()
+                .applyToEither(watches.failure(), cause -> cause)
+                .applyToEither(upkeep.failure(), cause -> cause);
     }
 
     /// Shuts down gracefully, in this order:
@@ -290,6 +308,7 @@ public final class Member implements AutoCloseable {
     public void close() {
         endStreams();
         removal.close();
+        upkeep.close();
         node.close();
     }
 
@@ -368,6 +387,14 @@ public final class Member implements AutoCloseable {
 
     public ApplyProbe applyProbe() {
         return applyProbe;
+    }
+
+    public CompactionLog compactions() {
+        return compactions;
+    }
+
+    public UpkeepTask upkeep() {
+        return upkeep;
     }
 
     /// Null if it takes no scheduled backups.

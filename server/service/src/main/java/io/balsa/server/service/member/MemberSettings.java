@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param requests the size limits of requests
 /// @param quotaBytes the storage quota, which applies while this member is the leader
+/// @param scrubIntervalNanos how often the revision files are verified; `Long.MAX_VALUE` for never
 /// @param backups null for no scheduled backups
 /// @param transferNanos how long a shutdown waits for a leadership transfer; 0 for no transfer
 public record MemberSettings(
@@ -18,6 +19,7 @@ public record MemberSettings(
         WatchLimits watches,
         Retention history,
         long quotaBytes,
+        long scrubIntervalNanos,
         int leasesMax,
         @Nullable Schedule backups,
         Access access,

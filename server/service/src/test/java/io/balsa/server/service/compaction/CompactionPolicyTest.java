@@ -12,35 +12,25 @@ class CompactionPolicyTest {
 
     @Test
     void theLeaderRetainsTheConfiguredRevisions() {
-        var policy = new CompactionPolicy(new Retention(EVER, 100, EVER));
+        var policy = new CompactionPolicy(new Retention(EVER, 100));
 
-        assertThat(policy.target(new KeyStats(111, -1, 0), 0, true)).isZero();
-        assertThat(policy.target(new KeyStats(112, -1, 0), 0, true)).isEqualTo(12);
-        assertThat(policy.target(new KeyStats(112, 12, 0), 0, true)).isZero();
-        assertThat(policy.target(new KeyStats(500, 12, 0), 0, false)).isZero();
+        assertThat(policy.target(new KeyStats(111, -1), 0, true)).isZero();
+        assertThat(policy.target(new KeyStats(112, -1), 0, true)).isEqualTo(12);
+        assertThat(policy.target(new KeyStats(112, 12), 0, true)).isZero();
+        assertThat(policy.target(new KeyStats(500, 12), 0, false)).isZero();
     }
 
     @Test
     void theLeaderRetainsRevisionsForTheConfiguredTime() {
-        var policy = new CompactionPolicy(new Retention(100, EVER, EVER));
+        var policy = new CompactionPolicy(new Retention(100, EVER));
         var compactedAt = 0L;
         for (var now = 0L; now < 1_000; now++) {
-            var target = policy.target(new KeyStats(now, -1, 0), now, true);
+            var target = policy.target(new KeyStats(now, -1), now, true);
             if (target > 0) {
                 assertThat(now - target).isBetween(100L, 110L);
                 compactedAt = now;
             }
         }
         assertThat(compactedAt).isGreaterThan(980);
-    }
-
-    @Test
-    void anyMemberCompactsTheOlderHalfUnderMemoryPressure() {
-        var policy = new CompactionPolicy(new Retention(EVER, EVER, 1_000));
-
-        assertThat(policy.target(new KeyStats(101, -1, 1_000), 0, false)).isZero();
-        assertThat(policy.target(new KeyStats(101, -1, 1_001), 0, false)).isEqualTo(51);
-        assertThat(policy.target(new KeyStats(101, 100, 1_001), 0, false)).isEqualTo(101);
-        assertThat(policy.target(new KeyStats(101, 101, 1_001), 0, false)).isEqualTo(101);
     }
 }

@@ -61,6 +61,16 @@ public final class Upkeep implements Closeable {
         this.transfer = new FileTransfer(files);
     }
 
+    /// The size at which a file is finished.
+    public long fileBytes() {
+        return files.fileBytes;
+    }
+
+    /// See [io.balsa.raft.log.disk.Disk#freeBytes].
+    public long freeBytes() {
+        return files.disk.freeBytes();
+    }
+
     /// The files, for transfers between members.
     public StateFiles transfers() {
         return transfer;

@@ -1,0 +1,65 @@
+package io.balsa.server.config;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.StoreOptions;
+import io.balsa.server.config.ServerConfig.LogKind;
+import io.balsa.server.config.ServerConfig.Storage;
+import io.balsa.server.config.Settings.Bounds;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Reads the `storage` section.
+final class StorageConfigReader {
+    private static final long DAY_SECONDS = 86_400;
+    private static final long FILE_BYTES_MAX = 1 << 30;
+    private static final String COMPRESSION = "storage.enable_compression";
+    private static final String FLUSH_INTERVAL = "storage.flush_interval_ms";
+
+    private final Settings settings;
+
+    StorageConfigReader(Settings settings) {
+        this.settings = settings;
+    }
+
+    Storage storage() {
+        settings.rejectIfSet(
+                "storage.engine", "there is one storage engine, which keeps values on disk");
+        return new Storage(
+                settings.choice("storage.log", LogKind.SEGMENTED),
+                store(),
+                scrubIntervalNanos(),
+                unusedKeys());
+    }
+
+    private StoreOptions store() {
+        var defaults = StoreOptions.DEFAULT;
+        var cache = new Bounds(0, LimitConfigReader.BYTES_MAX, "cache_bytes cannot be negative");
+        var file = new Bounds(1, FILE_BYTES_MAX, "file_bytes must be greater than 0");
+        // A small heap cannot spare the default.
+        var cacheBytes = Math.min(defaults.cacheBytes(), Runtime.getRuntime().maxMemory() / 8);
+        return defaults.withCacheBytes(settings.number("storage.cache_bytes", cacheBytes, cache))
+                .withFileBytes(settings.number("storage.file_bytes", defaults.fileBytes(), file));
+    }
+
+    private long scrubIntervalNanos() {
+        var bounds =
+                new Bounds(
+                        0,
+                        366 * DAY_SECONDS,
+                        "scrub_interval_secs cannot be negative; 0 means never");
+        var seconds = settings.number("storage.scrub_interval_secs", DAY_SECONDS, bounds);
+        return seconds == 0 ? Long.MAX_VALUE : SECONDS.toNanos(seconds);
+    }
+
+    /// The configuration files of compatible servers have these keys.
+    private List<String> unusedKeys() {
+        settings.flag(COMPRESSION, true);
+        settings.number(
+                FLUSH_INTERVAL,
+                1_000,
+                new Bounds(1, 1_000 * DAY_SECONDS, "flush_interval_ms must be greater than 0"));
+        return Stream.of(COMPRESSION, FLUSH_INTERVAL).filter(settings::has).toList();
+    }
+}

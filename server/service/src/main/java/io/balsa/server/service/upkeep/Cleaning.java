@@ -1,0 +1,103 @@
+package io.balsa.server.service.upkeep;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.files.Upkeep;
+import io.balsa.kv.store.files.Upkeep.Statistics;
+import io.balsa.raft.node.Trigger;
+import io.balsa.server.service.compaction.CompactionLog;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+
+/// Frees the disk space of compacted history.
+///
+/// Cleaning cannot go beyond the latest checkpoint, so this requests one when compactions have
+/// removed enough to pay for writing the index.
+///
+/// Each run reads one step, about 20 MB/s, plus a multiple of what clients have written since the
+/// last run. The multiple grows with the dead share of the files, so cleaning overtakes any writer
+/// before half of the files is dead.
+final class Cleaning {
+    private static final Logger LOG = LoggerFactory.getLogger(Cleaning.class);
+
+    private static final int STEPS_PER_FILE = 64;
+
+    /// Freeing a byte takes reading `1 / share` bytes, which `5 * share` exceeds from 45% on.
+    private static final int READS_PER_WRITE = 5;
+
+    /// A checkpoint is worthwhile if it frees this fraction of the files, and of one full file.
+    private static final int WORTHWHILE_DIVISOR = 8;
+
+    private static final long CHECKPOINT_PAUSE_NANOS = SECONDS.toNanos(1);
+
+    private final Upkeep files;
+    private final Trigger trigger;
+    private final CompactionLog compactions;
+
+    private long lastLiveBytes = Long.MAX_VALUE;
+    private CompletableFuture<?> checkpoint = completedFuture(null);
+    private long checkpointAt;
+
+    /// The part of the compactions' total that a checkpoint covers, or has been requested for.
+    private long coveredBytes;
+
+    private long requestedBytes;
+
+    Cleaning(Upkeep files, Trigger trigger, CompactionLog compactions, long now) {
+        this.files = files;
+        this.trigger = trigger;
+        this.compactions = compactions;
+        this.checkpointAt = now;
+    }
+
+    /// Returns whether there is more to do.
+    boolean advance(Statistics statistics, long now) {
+        var isDiskShort = files.freeBytes() < statistics.bytes() / 2;
+        considerCheckpoint(statistics, isDiskShort, now);
+        var step = Math.ceilDiv(files.fileBytes(), STEPS_PER_FILE);
+        var allowance = step + extraBytes(statistics);
+        try {
+            for (var left = isDiskShort ? files.fileBytes() : allowance; left > 0; left -= step) {
+                if (!files.clean(step)) {
+                    return !checkpoint.isDone();
+                }
+            }
+        } catch (IOException problem) {
+            LOG.warn(
+                    "could not clean the revision files: {}. Retrying after the next snapshot",
+                    problem.getMessage());
+        }
+        return true;
+    }
+
+    private long extraBytes(Statistics statistics) {
+        var liveBytes = statistics.bytes() - statistics.deadBytes();
+        var written = Math.max(0, liveBytes - lastLiveBytes);
+        lastLiveBytes = Math.max(0, liveBytes);
+        var deadShare = (double) statistics.deadBytes() / Math.max(1, statistics.bytes());
+        return Math.min((long) (READS_PER_WRITE * deadShare * written), files.fileBytes());
+    }
+
+    private void considerCheckpoint(Statistics statistics, boolean isDiskShort, long now) {
+        if (!checkpoint.isDone() || now - checkpointAt < 0) {
+            return;
+        }
+        var compacted = compactions.totals();
+        if (statistics.checkpoint().compactedRevision() >= compacted.revision()) {
+            coveredBytes = compacted.bytes();
+        } else if (!checkpoint.isCompletedExceptionally()) {
+            coveredBytes = Math.max(coveredBytes, requestedBytes);
+        }
+        var base = Math.max(files.fileBytes(), isDiskShort ? 0 : statistics.bytes());
+        if (compacted.bytes() - coveredBytes > base / WORTHWHILE_DIVISOR) {
+            requestedBytes = compacted.bytes();
+            checkpointAt = now + CHECKPOINT_PAUSE_NANOS;
+            checkpoint = trigger.snapshot();
+        }
+    }
+}
