@@ -86,6 +86,11 @@ public final class ResponseReader implements AutoCloseable {
         return UTF_8.decode(chunk).toString();
     }
 
+    /// Whether the member has closed the connection in the middle of the body.
+    public boolean isAborted() {
+        return end.isCompletedExceptionally();
+    }
+
     /// Reads as fast as the member writes.
     CompletableFuture<Response> readAll() {
         isReadingAll = true;
@@ -128,6 +133,12 @@ public final class ResponseReader implements AutoCloseable {
         @Override
         public void end() {
             end.complete(null);
+        }
+
+        @Override
+        public void abort() {
+            end.completeExceptionally(new IllegalStateException("the body is incomplete"));
+            close();
         }
     }
 }

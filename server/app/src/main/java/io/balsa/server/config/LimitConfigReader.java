@@ -46,7 +46,7 @@ final class LimitConfigReader {
         return new Limits(
                 requests,
                 port(),
-                watches(requests.work().responseBytesMax()),
+                watches(),
                 new StoreLimits(storeBytes(), count("leases_max", LEASES_MAX)),
                 member());
     }
@@ -70,12 +70,11 @@ final class LimitConfigReader {
                         timeouts.drainTimeoutNanos()));
     }
 
-    private WatchLimits watches(long responseBytesMax) {
+    private WatchLimits watches() {
         var heapPercent = percent("watch_heap_percent", WatchLimits.HEAP_PERCENT);
         return new WatchLimits(
                 heapPercent * (Runtime.getRuntime().maxMemory() / 100),
                 count("watches_per_connection_max", WatchLimits.CONNECTION_WATCHES_MAX),
-                Math.min(responseBytesMax, 1 << 30),
                 millis("watch_progress_interval_ms", WatchLimits.PROGRESS_INTERVAL_NANOS));
     }
 

@@ -80,6 +80,11 @@ public final class CallCounts extends ServerStreamTracer.Factory {
         return sentBytes.sum();
     }
 
+    /// Counts bytes that were sent without gRPC's knowledge.
+    void countSent(long bytes) {
+        sentBytes.add(bytes);
+    }
+
     private final class Call extends ServerStreamTracer {
         private final long beganNanos = System.nanoTime();
         private volatile @Nullable Method method;

@@ -60,6 +60,7 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
     private @Nullable GrpcConnection connection;
     private @Nullable Classification owner;
     private boolean isAdmitted;
+    private int stream;
 
     /// Replaces `response` when slow readers have exhausted the shared response budget.
     private @Nullable Reservation fallbackResponse;
@@ -115,16 +116,19 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
 
     /// Admits the call by reserving its memory.
     ///
+    /// @param stream the id of its HTTP/2 stream
     /// @param isStream whether the client may send several messages
     /// @param end closes the call
     /// @return the rejection if the budget is exhausted, otherwise null
     synchronized @Nullable Status begin(
             GrpcConnection connection,
+            int stream,
             Classification owner,
             boolean isStream,
             Consumer<Status> end) {
         this.isStream = isStream;
         this.end = end;
+        this.stream = stream;
         this.connection = connection;
         this.owner = owner;
         request = connection.requests(owner).reservation();
@@ -136,6 +140,11 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         }
         connection.onAdmitted(owner);
         return null;
+    }
+
+    /// The id of the HTTP/2 stream of a call that has begun.
+    synchronized int stream() {
+        return stream;
     }
 
     /// The budget for the responses of a call that has begun.
@@ -275,8 +284,10 @@ final class CallMemory extends ServerStreamTracer implements RequestMemory {
         return Status.RESOURCE_EXHAUSTED.withDescription(memory.requestsFull());
     }
 
-    Status responsesFull(long bytes) {
-        return Status.RESOURCE_EXHAUSTED.withDescription(memory.responsesFull(bytes));
+    /// Clients retry a stream after `UNAVAILABLE`, but give up after other failures.
+    Status responsesFull(long bytes, boolean isUnary) {
+        var code = isUnary ? Status.RESOURCE_EXHAUSTED : Status.UNAVAILABLE;
+        return code.withDescription(memory.responsesFull(bytes));
     }
 
     /// Reserves memory for another response message, and returns whether that succeeded.

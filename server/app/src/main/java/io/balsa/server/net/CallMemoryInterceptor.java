@@ -22,8 +22,10 @@ final class CallMemoryInterceptor implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         var memory = (CallMemory) GrpcCalls.MEMORY.get();
         var connection = requireNonNull(call.getAttributes().get(GrpcConnection.KEY));
-        var guarded = new Guarded<>(call, memory);
-        var isStream = !call.getMethodDescriptor().getType().clientSendsOneMessage();
+        var stream = requireNonNull(call.getAttributes().get(FrameWriter.KEY)).lastStream();
+        var type = LargeUnaryMethods.type(call.getMethodDescriptor());
+        var guarded = new Guarded<>(call, type, memory);
+        var isStream = !type.clientSendsOneMessage();
         var method = call.getMethodDescriptor().getFullMethodName();
         var owner =
                 connection
@@ -31,13 +33,17 @@ final class CallMemoryInterceptor implements ServerInterceptor {
                         .classify(method, GrpcCalls.credentials(headers, call.getAttributes()));
         var full =
                 memory.begin(
-                        connection, owner, isStream, why -> guarded.close(why, new Metadata()));
+                        connection,
+                        stream,
+                        owner,
+                        isStream,
+                        why -> guarded.close(why, new Metadata()));
         if (full != null) {
             guarded.close(full, new Metadata());
             return new ServerCall.Listener<>() {};
         }
         connection.await(memory);
-        if (!call.getMethodDescriptor().getType().serverSendsOneMessage()) {
+        if (!type.serverSendsOneMessage()) {
             call.setOnReadyThreshold(1); // `isReady` now means that everything has been sent.
         }
         return new Arriving<>(next.startCall(guarded, headers), guarded, connection);
@@ -46,11 +52,13 @@ final class CallMemoryInterceptor implements ServerInterceptor {
     /// The call as its service sees it. Once the call has ended or a response was rejected, further
     /// messages from the service are dropped.
     private static final class Guarded<Q, A> extends SimpleForwardingServerCall<Q, A> {
+        private final MethodType type;
         private final CallMemory memory;
         private boolean isClosed;
 
-        Guarded(ServerCall<Q, A> call, CallMemory memory) {
+        Guarded(ServerCall<Q, A> call, MethodType type, CallMemory memory) {
             super(call);
+            this.type = type;
             this.memory = memory;
         }
 
@@ -58,7 +66,6 @@ final class CallMemoryInterceptor implements ServerInterceptor {
         /// has ended. A service finishes a unary call even if the client disconnects, but not a
         /// stream.
         synchronized boolean dispatch() {
-            var type = getMethodDescriptor().getType();
             if (!isClosed && type == MethodType.UNARY) {
                 memory.onRequestComplete();
             } else if (!isClosed && type == MethodType.SERVER_STREAMING && !memory.stayOpen()) {
@@ -92,16 +99,8 @@ final class CallMemoryInterceptor implements ServerInterceptor {
             if (memory.reserveResponse(bytes, super.isReady())) {
                 super.sendMessage(message);
             } else {
-                close(full(bytes), new Metadata());
+                close(memory.responsesFull(bytes, type.serverSendsOneMessage()), new Metadata());
             }
-        }
-
-        /// Clients retry a stream after `UNAVAILABLE`, but give up after other failures.
-        private Status full(long bytes) {
-            var full = memory.responsesFull(bytes);
-            return getMethodDescriptor().getType().serverSendsOneMessage()
-                    ? full
-                    : Status.UNAVAILABLE.withDescription(full.getDescription());
         }
 
         /// The size of the encoded message, computed without encoding it.

@@ -99,6 +99,14 @@ final class ChunkedResponse implements StreamedBody.Output {
         }
     }
 
+    @Override
+    public void abort() {
+        if (!isDone) {
+            stop();
+            context.close();
+        }
+    }
+
     private void checkProgress() {
         var waits = unsentParts.get() > 0;
         if (waits && waitedBefore && sentParts == sentBefore) {

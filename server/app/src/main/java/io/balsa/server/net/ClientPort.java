@@ -119,7 +119,7 @@ public final class ClientPort implements AutoCloseable {
         var shared = ClientConnection.Shared.of(classifier, limits);
         var memory = shared.memory();
         var calls = new CallCounts();
-        var choice = new ProtocolChoice(handlers.http(), limits, shared, tls);
+        var choice = new ProtocolChoice(handlers.http(), limits, shared, calls, tls);
         var builder =
                 NettyServerBuilder.forAddress(
                                 address, InternalNettyServerCredentials.create(choice))
@@ -137,8 +137,10 @@ public final class ClientPort implements AutoCloseable {
                         .intercept(new CallMemoryInterceptor());
         addresses.stream().skip(1).forEach(builder::addListenAddress);
         limit(builder, limits);
-        handlers.grpc()
-                .forEach(service -> builder.addService(CallErrorInterceptor.around(service)));
+        handlers.grpc().stream()
+                .map(CallErrorInterceptor::around)
+                .map(LargeUnaryMethods::redeclared)
+                .forEach(builder::addService);
         try {
             return new ClientPort(builder.build().start(), loops, limits, memory, calls);
         } catch (IOException failure) {

@@ -13,16 +13,19 @@ final class FrameWriter {
     private final Channel channel;
     private final GrpcHttp2ConnectionHandler grpc;
     private final PortMemory memory;
+    private final CallCounts calls;
 
     /// Only used on the event loop.
     private boolean isFlushDue;
 
     /// @param grpc gRPC's handler for the connection
     /// @param memory the port's memory budgets
-    FrameWriter(Channel channel, GrpcHttp2ConnectionHandler grpc, PortMemory memory) {
+    FrameWriter(
+            Channel channel, GrpcHttp2ConnectionHandler grpc, PortMemory memory, CallCounts calls) {
         this.channel = channel;
         this.grpc = grpc;
         this.memory = memory;
+        this.calls = calls;
     }
 
     Channel channel() {
@@ -42,6 +45,7 @@ final class FrameWriter {
     ///
     /// @param onEnd runs on the event loop once the write has succeeded or failed
     void write(int stream, ByteBuf data, Runnable onEnd) {
+        calls.countSent(data.readableBytes());
         channel.eventLoop()
                 .execute(() -> {
                     var context = channel.pipeline().context(grpc);

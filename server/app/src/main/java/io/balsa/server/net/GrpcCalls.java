@@ -1,11 +1,14 @@
 package io.balsa.server.net;
 
+import io.balsa.server.net.large.AssemblingSink;
+import io.balsa.server.net.large.MessageSink;
 import io.balsa.server.service.request.Credentials;
 import io.balsa.server.service.request.RequestMemory;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
+import io.grpc.ServerCall;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,5 +44,23 @@ public final class GrpcCalls {
     public static @Nullable Executor eventLoop(Attributes attributes) {
         var current = EventLoops.current();
         return current != null ? current : attributes.get(EVENT_LOOP);
+    }
+
+    /// Whether the current thread is this event loop of the client port.
+    public static boolean isOn(Executor eventLoop) {
+        return eventLoop.equals(EventLoops.current());
+    }
+
+    /// Where the large messages of a call go.
+    ///
+    /// @param memory the call's [#MEMORY]
+    public static MessageSink sink(ServerCall<?, ?> call, RequestMemory memory) {
+        var frames = call.getAttributes().get(FrameWriter.KEY);
+        if (frames != null) {
+            var isUnary = call.getMethodDescriptor().getType().serverSendsOneMessage();
+            return new FrameSink(frames, (CallMemory) memory, isUnary);
+        }
+        var own = call.getAttributes().get(MessageSink.KEY);
+        return own != null ? own : new AssemblingSink<>(call);
     }
 }

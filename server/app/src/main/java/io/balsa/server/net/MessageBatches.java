@@ -1,5 +1,6 @@
 package io.balsa.server.net;
 
+import io.balsa.server.net.large.GrpcEncoding;
 import io.balsa.server.net.limit.Reservation;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -20,10 +21,6 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// Any thread may use it, but only one at a time may send.
 public final class MessageBatches {
-    /// The bytes before each message: not compressed, and its length (gRPC over HTTP/2,
-    /// Length-Prefixed-Message).
-    private static final int PREFIX_BYTES = 5;
-
     /// A batch is sent when it reaches this size.
     private static final int BATCH_BYTES = 64 << 10;
 
@@ -80,7 +77,7 @@ public final class MessageBatches {
     public boolean add(List<byte[]> message) {
         var isFirst = batch.isEmpty();
         batch.add(message);
-        batchBytes = Math.addExact(batchBytes, PREFIX_BYTES + size(message));
+        batchBytes = Math.addExact(batchBytes, GrpcEncoding.PREFIX_BYTES + size(message));
         if (batchBytes >= BATCH_BYTES) {
             send();
         }
@@ -124,6 +121,11 @@ public final class MessageBatches {
                     unsent.addAndGet(-bytes);
                     onSent.run();
                 });
+    }
+
+    /// Whether the call has failed for lack of memory, so that nothing more may be sent.
+    public boolean isRejected() {
+        return isRejected;
     }
 
     private void reject() {

@@ -50,6 +50,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
     private final ClientPortLimits limits;
     private final ClientConnection.Shared shared;
     private final PortMemory memory;
+    private final CallCounts calls;
     private final @Nullable NettyTls tls;
 
     /// @param tls applies to all connections; null for plaintext
@@ -57,11 +58,13 @@ final class ProtocolChoice implements ProtocolNegotiator {
             HttpHandler handler,
             ClientPortLimits limits,
             ClientConnection.Shared shared,
+            CallCounts calls,
             @Nullable NettyTls tls) {
         this.handler = handler;
         this.limits = limits;
         this.shared = shared;
         this.memory = shared.memory();
+        this.calls = calls;
         this.tls = tls;
     }
 
@@ -156,7 +159,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
             var event = (ProtocolNegotiationEvent) requireNonNull(negotiation);
             var known = InternalProtocolNegotiationEvent.getAttributes(event).toBuilder();
             known.set(GrpcConnection.KEY, connection);
-            known.set(FrameWriter.KEY, new FrameWriter(context.channel(), grpc, memory));
+            known.set(FrameWriter.KEY, new FrameWriter(context.channel(), grpc, memory, calls));
             TlsPipeline.describe(context.pipeline(), known);
             context.fireUserEventTriggered(
                     InternalProtocolNegotiationEvent.withAttributes(event, known.build()));

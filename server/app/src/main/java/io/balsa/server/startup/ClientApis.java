@@ -83,7 +83,7 @@ public final class ClientApis implements AutoCloseable {
     public List<BindableService> grpc() {
         var pipeline = member.pipeline();
         var grpc = new ArrayList<>(etcd);
-        grpc.add(new KvService(member.requests(), errors).bind(pipeline));
+        grpc.add(new KvService(member.requests(), errors, responseTimeoutNanos()).bind(pipeline));
         grpc.add(new LeaseService(member.leases(), errors).bind(pipeline));
         grpc.replaceAll(this::traced);
         grpc.add(admin.bind(pipeline));
@@ -104,11 +104,13 @@ public final class ClientApis implements AutoCloseable {
         var pipeline = member.pipeline();
         var headers = new ResponseHeaders(member.environment().cluster(), config.node().id());
         var fragment = config.limits().requests().requestBytesMax() + FRAGMENT_MARGIN_BYTES;
+        var timeout = responseTimeoutNanos();
         var details = new ErrorDetailInterceptor(errors);
         var leader = new LeaderRequirement(member.leaderPresence());
         return Stream.of(
-                        new EtcdKv(requests, headers).bind(pipeline),
-                        new EtcdWatch(member.watches(), store, headers, fragment).bind(pipeline),
+                        new EtcdKv(requests, headers, timeout).bind(pipeline),
+                        new EtcdWatch(member.watches(), store, headers, fragment, timeout)
+                                .bind(pipeline),
                         new EtcdLease(member.leases(), headers).bind(pipeline),
                         new EtcdLock(member.locks(), headers).bind(pipeline),
                         new EtcdElection(new ClientElections(member.locks()), headers)
@@ -120,6 +122,10 @@ public final class ClientApis implements AutoCloseable {
                 .<BindableService>map(
                         service -> () -> ServerInterceptors.intercept(service, leader, details))
                 .toList();
+    }
+
+    private long responseTimeoutNanos() {
+        return config.limits().port().timeouts().responseTimeoutNanos();
     }
 
     private EtcdMaintenance maintenance(ResponseHeaders headers) {

@@ -429,7 +429,7 @@ class MemoryLimitsIT {
         var connection = connection(limits, shared);
         var tracer = CallMemory.factory(memory, MIB).newServerStreamTracer("any", new Metadata());
         var call = (CallMemory) tracer;
-        assertThat(call.begin(connection, OWNER, false, _ -> {})).isNull();
+        assertThat(call.begin(connection, 1, OWNER, false, _ -> {})).isNull();
 
         assertThat(call.reserveResponse(1_000, true)).isTrue();
         assertThat(call.reserveResponse(1_000, false)).isFalse();
@@ -445,7 +445,7 @@ class MemoryLimitsIT {
         var tracer =
                 CallMemory.factory(memory, 1 << 20).newServerStreamTracer("any", new Metadata());
         var call = (CallMemory) tracer;
-        assertThat(call.begin(connection(limits, shared), OWNER, false, _ -> {})).isNull();
+        assertThat(call.begin(connection(limits, shared), 1, OWNER, false, _ -> {})).isNull();
 
         call.streamClosed(Status.CANCELLED);
         call.reserveResponse(MIB / 2, true);

@@ -44,6 +44,10 @@ final class ClientSide<Q, A> extends ClientCall<Q, A> {
     private @Nullable Connection connection;
     private @Nullable ServerSide<?, ?> server;
     private @Nullable Runnable closeWhenRead;
+
+    /// Tells the member that the latest piece of a large response was taken.
+    private @Nullable Runnable pieceTaken;
+
     private long requested;
     private boolean isDelivering;
     private boolean isClosed;
@@ -114,7 +118,7 @@ final class ClientSide<Q, A> extends ClientCall<Q, A> {
     @Override
     public void request(int count) {
         requested += count;
-        if (!unread.isEmpty() && !isDelivering) {
+        if ((!unread.isEmpty() || pieceTaken != null) && !isDelivering) {
             process.execute(this::deliver);
         }
     }
@@ -148,6 +152,12 @@ final class ClientSide<Q, A> extends ClientCall<Q, A> {
         };
     }
 
+    /// @param taken runs on the member once the client reads
+    void onPiece(Runnable taken) {
+        pieceTaken = taken;
+        deliver();
+    }
+
     void onHeaders(Metadata headers) {
         if (!isClosed) {
             listener.onHeaders(headers);
@@ -177,6 +187,11 @@ final class ClientSide<Q, A> extends ClientCall<Q, A> {
             listener.onMessage(response.message);
         }
         isDelivering = false;
+        var taken = pieceTaken;
+        if (taken != null && requested > 0) {
+            pieceTaken = null;
+            toServer(_ -> taken.run());
+        }
         if (unread.isEmpty() && closeWhenRead != null) {
             closeWhenRead.run();
         }

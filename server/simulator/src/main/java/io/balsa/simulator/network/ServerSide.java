@@ -1,6 +1,10 @@
 package io.balsa.simulator.network;
 
 import io.balsa.server.net.GrpcCalls;
+import io.balsa.server.net.large.AssemblingSink;
+import io.balsa.server.net.large.MessageEncoding;
+import io.balsa.server.net.large.MessagePieces.Piece;
+import io.balsa.server.net.large.MessageSink;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -8,9 +12,11 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.grpc.StatusException;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 
 /// A call as the member sees it. Its listener runs on the event loop of the connection.
 final class ServerSide<Q, A> extends ServerCall<Q, A> {
@@ -41,6 +47,7 @@ final class ServerSide<Q, A> extends ServerCall<Q, A> {
                 Attributes.newBuilder()
                         .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, connection.from())
                         .set(GrpcCalls.EVENT_LOOP, connection.eventLoop())
+                        .set(MessageSink.KEY, new Pieces())
                         .build();
     }
 
@@ -155,5 +162,29 @@ final class ServerSide<Q, A> extends ServerCall<Q, A> {
     @Override
     public MethodDescriptor<Q, A> getMethodDescriptor() {
         return definition.getMethodDescriptor();
+    }
+
+    /// A piece is taken only while the client waits for a response, as with HTTP/2's flow control.
+    /// The message arrives with its last piece.
+    private final class Pieces implements MessageSink {
+        private final MessageSink whole = new AssemblingSink<>(ServerSide.this);
+
+        @Override
+        public MessageEncoding encoding() {
+            return whole.encoding();
+        }
+
+        @Override
+        public Runnable reserve(long bytes) {
+            return () -> {};
+        }
+
+        @Override
+        public CompletableFuture<?> write(Piece piece) throws StatusException {
+            var _ = whole.write(piece);
+            var taken = new CompletableFuture<Boolean>();
+            connection.toClient(() -> client.onPiece(() -> taken.complete(true)));
+            return taken;
+        }
     }
 }

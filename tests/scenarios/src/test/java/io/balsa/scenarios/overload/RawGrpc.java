@@ -6,8 +6,10 @@ import com.google.protobuf.Message;
 
 import io.grpc.MethodDescriptor;
 
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -19,6 +21,8 @@ final class RawGrpc {
     private static final int DATA = 0;
     private static final int HEADERS = 1;
     private static final int SETTINGS = 4;
+    private static final int WINDOW_UPDATE = 8;
+    private static final int INITIAL_WINDOW_BYTES = 65_535;
     private static final int END_STREAM = 1;
     private static final int END_HEADERS = 4;
 
@@ -45,6 +49,30 @@ final class RawGrpc {
     /// Sets the initial flow-control window to 0, so that the member cannot send any message.
     void closeWindow() throws IOException {
         writeFrame(SETTINGS, 0, 0, new byte[] {0, 4, 0, 0, 0, 0});
+    }
+
+    /// Lets the member send 2 GiB without waiting.
+    void openWindow() throws IOException {
+        var setting = ByteBuffer.allocate(6).putShort((short) 4).putInt(Integer.MAX_VALUE);
+        writeFrame(SETTINGS, 0, 0, setting.array());
+        var increment = ByteBuffer.allocate(4).putInt(Integer.MAX_VALUE - INITIAL_WINDOW_BYTES);
+        writeFrame(WINDOW_UPDATE, 0, 0, increment.array());
+    }
+
+    /// Discards what the member sends until it ends a call, and returns the bytes of its messages.
+    static long skipResponse(Socket socket) throws IOException {
+        var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+        var bytes = 0L;
+        while (true) {
+            var head = in.readInt();
+            var flags = in.read();
+            var type = head & 0xff;
+            in.skipNBytes(Integer.BYTES + (head >>> 8));
+            bytes += type == DATA ? head >>> 8 : 0;
+            if (type == HEADERS && (flags & END_STREAM) != 0) {
+                return bytes;
+            }
+        }
     }
 
     /// Opens the next stream. Header values are HPACK literals (RFC 7541 §6.2.2).

@@ -20,9 +20,8 @@ class WatchBugsTest {
                     "a watch skips compacted revisions",
                     "watch/EventDispatcher",
                     new Change(
-                            "if (watcher.next < compactedRevision) {",
-                            "watcher.next = Math.max(watcher.next, compactedRevision);"
-                                    + " if (false) {"));
+                            "if (watcher.next < revision) {",
+                            "watcher.next = Math.max(watcher.next, revision);" + " if (false) {"));
 
     @Test
     void eventsInKeyOrder() throws Exception {

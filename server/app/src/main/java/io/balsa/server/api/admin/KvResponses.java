@@ -3,10 +3,11 @@ package io.balsa.server.api.admin;
 import static io.balsa.server.service.codec.ByteStrings.string;
 
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.DeleteResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
-import io.balsa.server.service.store.StoreResult;
+import io.balsa.server.net.large.LazyMessage;
 import io.balsa.wire.v1.ExecuteRequest.CommandCase;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.GetResult;
@@ -19,10 +20,9 @@ import java.util.List;
 final class KvResponses {
     private KvResponses() {}
 
-    static ExecuteResponse.Builder of(CommandCase command, StoreResult builder) {
-        var result = builder.result();
-        var response =
-                ExecuteResponse.newBuilder().setTerm(builder.term()).setRevision(result.revision());
+    /// @param response has the fields that all responses have
+    static ExecuteResponse of(
+            ExecuteResponse.Builder response, CommandCase command, KvResult result) {
         switch (command) {
             case PUT -> response.setPut(put((PutResult) result));
             case DELETE -> response.setDelete(delete((DeleteResult) result));
@@ -31,7 +31,31 @@ final class KvResponses {
             case HISTORY -> response.setHistory(history((RangeResult) result));
             case COMMAND_NOT_SET -> throw new IllegalArgumentException("rejected earlier");
         }
-        return response;
+        return response.build();
+    }
+
+    /// The same for many key-values, which only a deletion and a history return.
+    static LazyMessage large(ExecuteResponse.Builder response, KvResult result) {
+        if (result instanceof DeleteResult(_, var deleted, var previous)) {
+            var head = io.balsa.wire.v1.DeleteResult.newBuilder().setDeleted(deleted).build();
+            var field = io.balsa.wire.v1.DeleteResult.PREVIOUS_FIELD_NUMBER;
+            var delete = LazyMessage.of(head, field, previous, KvResponses::lazy);
+            return LazyMessage.of(response.build(), ExecuteResponse.DELETE_FIELD_NUMBER, delete);
+        }
+        var changes = (RangeResult) result;
+        var head = HistoryResult.newBuilder().setMore(changes.more()).build();
+        var field = HistoryResult.CHANGES_FIELD_NUMBER;
+        var history = LazyMessage.of(head, field, changes.keyValues(), KvResponses::lazy);
+        return LazyMessage.of(response.build(), ExecuteResponse.HISTORY_FIELD_NUMBER, history);
+    }
+
+    private static LazyMessage lazy(KeyValue keyValue) {
+        var field = io.balsa.wire.v1.KeyValue.VALUE_FIELD_NUMBER;
+        var value = keyValue.valueSize();
+        var size =
+                keyValue(keyValue.withoutValue()).getSerializedSize()
+                        + (value == 0 ? 0 : LazyMessage.fieldSize(field, value));
+        return new LazyMessage.Leaf(size, () -> keyValue(keyValue));
     }
 
     private static io.balsa.wire.v1.PutResult put(PutResult result) {

@@ -2,6 +2,7 @@ package io.balsa.server.api.admin;
 
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.api.binding.Response;
 import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
@@ -14,24 +15,36 @@ import io.grpc.BindableService;
 import io.grpc.StatusException;
 
 /// Balsa's own key-value service: key history, sessions, and basic put, get and delete.
-public record KvService(StoreRequests requests, V1Errors errors) {
+///
+/// @param timeoutNanos how long a client may take nothing of a large response
+public record KvService(StoreRequests requests, V1Errors errors, long timeoutNanos) {
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(pipeline, KVServiceGrpc.getServiceDescriptor(), errors::of)
-                .unary(KVServiceGrpc.getExecuteMethod(), this::execute);
+                .unaryOfAnySize(
+                        KVServiceGrpc.getExecuteMethod(),
+                        (request, _) -> execute(request),
+                        timeoutNanos);
     }
 
-    private Request<ExecuteResponse> execute(ExecuteRequest request) throws StatusException {
+    private Request<Response<ExecuteResponse>> execute(ExecuteRequest request)
+            throws StatusException {
         var command = request.getCommandCase();
         try {
-            return request(request)
-                    .map(reply ->
-                            KvResponses.of(command, reply)
-                                    .setMemberId(requests.store().state().member().value())
-                                    .build());
+            return Response.to(
+                    request(request),
+                    reply -> KvResponses.of(head(reply), command, reply.result()),
+                    reply -> KvResponses.large(head(reply), reply.result()));
         } catch (IllegalArgumentException wrong) {
             throw errors.invalid(String.valueOf(wrong.getMessage()));
         }
+    }
+
+    private ExecuteResponse.Builder head(StoreResult reply) {
+        return ExecuteResponse.newBuilder()
+                .setMemberId(requests.store().state().member().value())
+                .setTerm(reply.term())
+                .setRevision(reply.result().revision());
     }
 
     private Request<StoreResult> request(ExecuteRequest request) {

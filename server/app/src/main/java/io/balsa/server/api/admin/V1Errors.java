@@ -87,7 +87,8 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
             case UNAUTHENTICATED -> Status.UNAUTHENTICATED;
             case PERMISSION_DENIED -> Status.PERMISSION_DENIED;
             case UNREADABLE_COMMAND -> Status.INTERNAL;
-            case NO_LEADER, NOT_LEADER, LEADER_CHANGED, LEADER_LOST, STOPPED -> Status.UNAVAILABLE;
+            case NO_LEADER, NOT_LEADER, LEADER_CHANGED, LEADER_LOST, VALUE_UNAVAILABLE, STOPPED ->
+                    Status.UNAVAILABLE;
             case OVERLOADED, DISK_FULL, STORE_FULL -> Status.RESOURCE_EXHAUSTED;
             case TIMED_OUT -> Status.DEADLINE_EXCEEDED;
         };
@@ -112,7 +113,7 @@ public record V1Errors(Supplier<RaftState> state, MemberAddressLookup addresses)
             case DISK_FULL -> Reason.REASON_DISK_FULL;
             case STORE_FULL -> Reason.REASON_STORE_FULL;
             case TIMED_OUT -> Reason.REASON_TIMED_OUT;
-            case STOPPED -> Reason.REASON_STOPPED;
+            case VALUE_UNAVAILABLE, STOPPED -> Reason.REASON_STOPPED;
         };
     }
 

@@ -1,6 +1,7 @@
 package io.balsa.server.api.binding;
 
 import io.balsa.server.net.GrpcCalls;
+import io.balsa.server.net.LargeUnaryMethods;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Endpoint;
 import io.balsa.server.service.pipeline.Endpoints;
@@ -22,6 +23,7 @@ import io.grpc.stub.ServerCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -77,12 +79,33 @@ public final class GrpcService implements BindableService {
     /// Adds a unary method whose handler reads the headers.
     public <Q, A> GrpcService unaryWithHeaders(
             MethodDescriptor<Q, A> method, HandlerWith<Q, Metadata, A> handler) {
+        return unary(method, handler, ServerStream::respond);
+    }
+
+    /// Adds a unary method whose response may be too large to hold in memory.
+    ///
+    /// @param timeoutNanos how long a client may take nothing of such a response
+    public <Q, A> GrpcService unaryOfAnySize(
+            MethodDescriptor<Q, A> method,
+            HandlerWith<Q, Metadata, Response<A>> handler,
+            long timeoutNanos) {
+        if (!LargeUnaryMethods.contains(method)) {
+            throw new IllegalStateException(
+                    "the port cannot stream the responses of " + method.getFullMethodName());
+        }
+        return unary(method, handler, (stream, response) -> stream.respond(response, timeoutNanos));
+    }
+
+    private <Q, A, R> GrpcService unary(
+            MethodDescriptor<Q, A> method,
+            HandlerWith<Q, Metadata, R> handler,
+            BiConsumer<ServerStream<A>, R> responder) {
         return add(
                 method,
-                (open, headers) ->
+                (open, grpc, headers) ->
                         ServerCalls.asyncUnaryCall((message, observer) -> {
                             var call = open.get();
-                            var stream = new ServerStream<A>(call, observer, errors);
+                            var stream = new ServerStream<A>(call, grpc, observer, errors);
                             var _ =
                                     pipeline.serve(
                                                     call,
@@ -92,7 +115,7 @@ public final class GrpcService implements BindableService {
                                                                     message.decode(), headers))
                                             .whenComplete((response, failure) -> {
                                                 if (failure == null) {
-                                                    stream.respond(response);
+                                                    responder.accept(stream, response);
                                                 } else {
                                                     stream.failLater(failure);
                                                 }
@@ -106,10 +129,10 @@ public final class GrpcService implements BindableService {
             MethodDescriptor<Q, A> method, HandlerWith<Q, ServerStream<A>, Object> handler) {
         return add(
                 method,
-                (open, _) ->
+                (open, grpc, _) ->
                         ServerCalls.asyncServerStreamingCall((message, observer) -> {
                             var call = open.get();
-                            var stream = new ServerStream<A>(call, observer, errors);
+                            var stream = new ServerStream<A>(call, grpc, observer, errors);
                             // The port can also close a stream, and its producer must then stop.
                             ((ServerCallStreamObserver<A>) observer)
                                     .setOnCloseHandler(call::cancel);
@@ -133,7 +156,7 @@ public final class GrpcService implements BindableService {
             MethodDescriptor<Q, A> method, int waitingMax, Handler<Q, A> handler) {
         return add(
                 method,
-                (open, _) ->
+                (open, _, _) ->
                         ServerCalls.asyncBidiStreamingCall(observer -> {
                             var call = open.get();
                             Function<EncodedRequest<Q>, CompletableFuture<A>> serve =
@@ -160,23 +183,28 @@ public final class GrpcService implements BindableService {
                             ServerCall<EncodedRequest<Q>, A>,
                             ServerCall.Listener<EncodedRequest<Q>>>
                     listener) {
-        return add(method, (open, _) -> (grpc, _) -> listener.apply(open.get(), grpc));
+        return add(method, (open, _, _) -> (grpc, _) -> listener.apply(open.get(), grpc));
     }
 
-    /// @param handlers creates the handler of a call, given a supplier that opens the call, and its
-    ///   headers
-    private <Q, A> GrpcService add(
-            MethodDescriptor<Q, A> method,
-            BiFunction<Supplier<Call>, Metadata, ServerCallHandler<EncodedRequest<Q>, A>>
-                    handlers) {
+    /// Creates the handler of one call.
+    @FunctionalInterface
+    private interface CallHandlers<Q, A> {
+        /// @param open opens the call in the pipeline
+        ServerCallHandler<EncodedRequest<Q>, A> create(
+                Supplier<Call> open, ServerCall<?, A> grpc, Metadata headers);
+    }
+
+    private <Q, A> GrpcService add(MethodDescriptor<Q, A> method, CallHandlers<Q, A> handlers) {
         var endpoint = Endpoints.named(method.getFullMethodName());
         var encoded =
                 method.toBuilder(EncodedRequest.Type.of(method), method.getResponseMarshaller())
                         .build();
         ServerCallHandler<EncodedRequest<Q>, A> handler =
                 (grpc, headers) -> {
-                    return handlers.apply(
-                                    () -> open(endpoint, headers, grpc.getAttributes()), headers)
+                    return handlers.create(
+                                    () -> open(endpoint, headers, grpc.getAttributes()),
+                                    grpc,
+                                    headers)
                             .startCall(grpc, headers);
                 };
         methods.add(ServerMethodDefinition.create(encoded, handler));

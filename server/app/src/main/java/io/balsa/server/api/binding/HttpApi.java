@@ -127,7 +127,7 @@ public record HttpApi(HttpRoutes routes, Pipeline pipeline, ErrorFormat errors) 
             case TOO_LARGE -> 413;
             case OVERLOADED -> 429;
             case UNREADABLE_COMMAND -> 500;
-            case NO_LEADER, NOT_LEADER, LEADER_CHANGED, STOPPED -> 503;
+            case NO_LEADER, NOT_LEADER, LEADER_CHANGED, VALUE_UNAVAILABLE, STOPPED -> 503;
             case LEADER_LOST, TIMED_OUT -> 504;
             case DISK_FULL, STORE_FULL -> 507;
         };

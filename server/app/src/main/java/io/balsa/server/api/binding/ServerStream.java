@@ -1,25 +1,36 @@
 package io.balsa.server.api.binding;
 
+import io.balsa.server.net.GrpcCalls;
 import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.ServiceRuntime;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The response stream of a gRPC call. Any thread may use it, but only one at a time may send.
 /// Messages sent after the client has disconnected are dropped.
 public final class ServerStream<A> {
     private final Call call;
+    private final ServerCall<?, A> grpc;
     private final ServerCallStreamObserver<A> client;
     private final Function<Throwable, StatusException> errors;
     private volatile Runnable onReady = () -> {};
 
     /// Must be called from gRPC's `startCall`.
     ServerStream(
-            Call call, StreamObserver<A> observer, Function<Throwable, StatusException> errors) {
+            Call call,
+            ServerCall<?, A> grpc,
+            StreamObserver<A> observer,
+            Function<Throwable, StatusException> errors) {
         this.call = call;
+        this.grpc = grpc;
         this.client = (ServerCallStreamObserver<A>) observer;
         this.errors = errors;
         client.setOnCancelHandler(call::cancel);
@@ -64,6 +75,60 @@ public final class ServerStream<A> {
     void respond(A response) {
         send(response);
         complete();
+    }
+
+    /// @param timeoutNanos how long the client may take nothing of a large response
+    void respond(Response<A> response, long timeoutNanos) {
+        switch (response) {
+            case Response.Whole<A>(var message, var isSmall) -> {
+                // gRPC flushes headers, message and trailers of these methods separately (see
+                // LargeUnaryMethods). On the event loop, they still share one system call.
+                var eventLoop = call.eventLoop();
+                if (isSmall && eventLoop != null && !GrpcCalls.isOn(eventLoop)) {
+                    eventLoop.execute(() -> respond(message));
+                } else {
+                    respond(message);
+                }
+            }
+            case Response.Large<A> large ->
+                    call.executor().execute(() -> stream(large, timeoutNanos));
+        }
+    }
+
+    /// Headers and trailers go through gRPC's write queue, and the pieces do not. Sending the
+    /// former from the event loop keeps them in order.
+    private void stream(Response.Large<A> response, long timeoutNanos) {
+        var result = response.result();
+        var _ =
+                CompletableFuture.completedFuture(new Metadata())
+                        .thenAccept(grpc::sendHeaders)
+                        .thenCompose(_ -> sendPieces(response, timeoutNanos))
+                        .whenComplete((_, _) -> result.release())
+                        .whenCompleteAsync(
+                                (_, failure) -> {
+                                    if (failure == null) {
+                                        complete();
+                                    } else {
+                                        fail(
+                                                result.isWrite()
+                                                        ? RequestFailure.afterWrite(failure)
+                                                        : failure);
+                                    }
+                                },
+                                call.executor());
+    }
+
+    private CompletableFuture<?> sendPieces(Response.Large<A> response, long timeoutNanos) {
+        var sink = GrpcCalls.sink(grpc, call.memory());
+        try {
+            var release = sink.reserve(response.heapBytes());
+            var message = Stream.generate(response.message()).limit(1).iterator();
+            return new LargeMessageSender(call, sink, message, timeoutNanos)
+                    .start()
+                    .whenComplete((_, _) -> release.run());
+        } catch (StatusException full) {
+            return CompletableFuture.failedFuture(full);
+        }
     }
 
     /// Keeps the cost of building the error off the apply thread.

@@ -91,6 +91,7 @@ final class EtcdErrors {
             case DISK_FULL, STORE_FULL ->
                     etcd(Status.RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
             case TIMED_OUT -> etcd(Status.UNAVAILABLE, TIMED_OUT);
+            case VALUE_UNAVAILABLE -> Status.UNAVAILABLE.withDescription("balsa: " + message);
             case STOPPED -> SERVER_STOPPED;
         };
     }

@@ -7,6 +7,7 @@ import io.balsa.kv.store.model.KvResult.PutResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.server.api.binding.GrpcService;
+import io.balsa.server.api.binding.Response;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.pipeline.Pipeline;
@@ -29,21 +30,26 @@ import io.grpc.Metadata;
 import io.grpc.StatusException;
 
 /// etcd's key-value service. Clients can make their writes idempotent: see [SessionHeader].
-public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
+///
+/// @param timeoutNanos how long a client may take nothing of a large response
+public record EtcdKv(StoreRequests requests, ResponseHeaders headers, long timeoutNanos) {
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(pipeline, KVGrpc.getServiceDescriptor(), EtcdErrors::exception)
-                .unary(KVGrpc.getRangeMethod(), this::range)
+                .unaryOfAnySize(
+                        KVGrpc.getRangeMethod(), (request, _) -> range(request), timeoutNanos)
                 .serverStreaming(KVGrpc.getRangeStreamMethod(), this::rangeStream)
                 .unaryWithHeaders(KVGrpc.getPutMethod(), this::put)
-                .unaryWithHeaders(KVGrpc.getDeleteRangeMethod(), this::deleteRange)
-                .unaryWithHeaders(KVGrpc.getTxnMethod(), this::txn)
+                .unaryOfAnySize(KVGrpc.getDeleteRangeMethod(), this::deleteRange, timeoutNanos)
+                .unaryOfAnySize(KVGrpc.getTxnMethod(), this::txn, timeoutNanos)
                 .unary(KVGrpc.getCompactMethod(), this::compact);
     }
 
-    private Request<RangeResponse> range(RangeRequest request) throws StatusException {
-        return requests.read(EtcdRequests.range(request), EtcdRequests.consistency(request))
-                .map(reply -> EtcdResponses.range(headers.of(reply), (RangeResult) reply.result()));
+    private Request<Response<RangeResponse>> range(RangeRequest request) throws StatusException {
+        return Response.to(
+                requests.read(EtcdRequests.range(request), EtcdRequests.consistency(request)),
+                reply -> EtcdResponses.range(headers.of(reply), (RangeResult) reply.result()),
+                reply -> LargeResponses.range(headers.of(reply), (RangeResult) reply.result()));
     }
 
     private Request<RangeStream> rangeStream(
@@ -55,7 +61,10 @@ public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
                 .withAction(call -> {
                     var stream =
                             new RangeStream(
-                                    (chunk, how) -> call.run(requests.read(chunk, how)),
+                                    (chunk, how) ->
+                                            call.run(
+                                                    requests.read(chunk, how)
+                                                            .map(RangeStream::loadChunk)),
                                     call.runtime().background(),
                                     headers,
                                     query,
@@ -70,22 +79,26 @@ public record EtcdKv(StoreRequests requests, ResponseHeaders headers) {
                 .map(reply -> EtcdResponses.put(headers.of(reply), (PutResult) reply.result()));
     }
 
-    private Request<DeleteRangeResponse> deleteRange(DeleteRangeRequest request, Metadata metadata)
-            throws StatusException {
-        return requests.write(EtcdRequests.delete(request), SessionHeader.number(metadata))
-                .map(reply ->
-                        EtcdResponses.delete(headers.of(reply), (DeleteResult) reply.result()));
+    private Request<Response<DeleteRangeResponse>> deleteRange(
+            DeleteRangeRequest request, Metadata metadata) throws StatusException {
+        return Response.to(
+                requests.write(EtcdRequests.delete(request), SessionHeader.number(metadata)),
+                reply -> EtcdResponses.delete(headers.of(reply), (DeleteResult) reply.result()),
+                reply -> LargeResponses.delete(headers.of(reply), (DeleteResult) reply.result()));
     }
 
     /// A transaction that can never write is a read.
-    private Request<TxnResponse> txn(TxnRequest request, Metadata metadata) throws StatusException {
+    private Request<Response<TxnResponse>> txn(TxnRequest request, Metadata metadata)
+            throws StatusException {
         var txn = EtcdRequests.txn(request);
         var executed =
                 txn.isReadOnly()
                         ? requests.read(txn, EtcdRequests.consistency(request))
                         : requests.write(txn, SessionHeader.number(metadata));
-        return executed.map(
-                reply -> EtcdResponses.txn(headers.of(reply), (TxnResult) reply.result()));
+        return Response.to(
+                executed,
+                reply -> EtcdResponses.txn(headers.of(reply), (TxnResult) reply.result()),
+                reply -> LargeResponses.txn(headers.of(reply), (TxnResult) reply.result()));
     }
 
     private Request<CompactionResponse> compact(CompactionRequest request) {

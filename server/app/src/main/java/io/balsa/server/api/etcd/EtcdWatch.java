@@ -12,10 +12,17 @@ public final class EtcdWatch {
     private final WatchHub hub;
 
     private final WatchResponses responses;
+    private final long timeoutNanos;
 
     /// @param fragmentBytesMax larger responses are fragmented, if the client allows it
+    /// @param timeoutNanos how long a client may take nothing of a large response
     public EtcdWatch(
-            WatchHub hub, ReplicatedStore store, ResponseHeaders headers, int fragmentBytesMax) {
+            WatchHub hub,
+            ReplicatedStore store,
+            ResponseHeaders headers,
+            int fragmentBytesMax,
+            long timeoutNanos) {
+        this.timeoutNanos = timeoutNanos;
         this.hub = hub;
 
         this.responses = new WatchResponses(headers, () -> store.state().term(), fragmentBytesMax);
@@ -29,6 +36,8 @@ public final class EtcdWatch {
         return new GrpcService(pipeline, WatchGrpc.getServiceDescriptor(), EtcdErrors::exception)
                 .stream(
                         method,
-                        (caller, call) -> WatchCall.begin(call, responses, hub, pipeline, caller));
+                        (caller, call) ->
+                                new WatchCall(call, caller, responses, hub, timeoutNanos)
+                                        .begin(pipeline));
     }
 }

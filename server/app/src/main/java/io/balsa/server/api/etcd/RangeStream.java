@@ -4,11 +4,9 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.RangeResult;
-import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.ServerStream;
-import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.RangeStreamResponse;
@@ -16,6 +14,7 @@ import io.balsa.wire.etcd.ResponseHeader;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -84,23 +83,25 @@ final class RangeStream {
                                     if (failure == null) {
                                         send(reply);
                                         readNext(Consistency.LOCAL);
-                                    } else if (RequestFailure.problem(failure)
-                                                    == Problem.RESPONSE_TOO_LARGE
-                                            && shrink()) {
-                                        readNext(consistency);
                                     } else {
                                         fail(failure);
                                     }
                                 }));
     }
 
-    /// Reduces the chunk size after the values have turned out much larger than before.
-    ///
-    /// @return false if a single key was too large
-    private synchronized boolean shrink() {
-        chunkKeys = Math.min(FIRST_KEYS, chunkKeys / 2);
-        isReading = chunkKeys == 0;
-        return !isReading;
+    /// Loads the values of a chunk. If they have turned out much larger than before, the rest is
+    /// left for the next chunk.
+    static StoreResult loadChunk(StoreResult reply) {
+        var all = (RangeResult) reply.result();
+        var chunk = new ArrayList<KeyValue>();
+        var bytes = 0L;
+        while (chunk.size() < all.keyValues().size() && bytes <= 2 * CHUNK_BYTES) {
+            chunk.add(all.keyValues().get(chunk.size()).loaded());
+            bytes += chunk.getLast().bytes();
+        }
+        var more = all.more() || chunk.size() < all.keyValues().size();
+        return new StoreResult(
+                reply.at(), new RangeResult(all.revision(), chunk, more, all.count()));
     }
 
     private synchronized void fail(Throwable reason) {
@@ -159,11 +160,11 @@ final class RangeStream {
                         rest.sort(),
                         limit,
                         rest.projection());
-        var bytes = chunk.stream().mapToLong(it -> it.key().size() + it.value().size()).sum();
+        var bytes = chunk.stream().mapToLong(KeyValue::bytes).sum();
         if (bytes < CHUNK_BYTES / 2) {
             chunkKeys *= 2;
         } else if (bytes > 2 * CHUNK_BYTES) {
-            chunkKeys = Math.max(1, chunkKeys / 2);
+            chunkKeys = Math.max(1, chunk.size() / 2);
         }
     }
 }

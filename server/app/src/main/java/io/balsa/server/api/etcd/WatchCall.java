@@ -2,10 +2,16 @@ package io.balsa.server.api.etcd;
 
 import static io.balsa.server.service.codec.ByteStrings.bytes;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.server.api.binding.EncodedRequest;
+import io.balsa.server.api.binding.LargeMessageSender;
+import io.balsa.server.net.GrpcCalls;
 import io.balsa.server.net.MessageBatches;
+import io.balsa.server.net.large.LazyMessage;
+import io.balsa.server.net.large.MessageSink;
 import io.balsa.server.service.pipeline.AuditEvent;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Pipeline;
@@ -28,15 +34,22 @@ import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import io.grpc.StatusException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Sends the responses of one stream of watches, and reads its requests.
 ///
 /// While a client does not read responses, the server does not read its requests. So the memory for
 /// a slow client is limited.
+///
+/// The events of a large revision are sent by workers. Meanwhile the stream is not ready, so its
+/// watches pause, and the few other responses are held back.
 final class WatchCall implements WatchClient {
     /// A larger request is charged to its stream's memory budget until the next one arrives.
     private static final int UNCHARGED_BYTES = 1 << 10;
@@ -47,6 +60,9 @@ final class WatchCall implements WatchClient {
     private final ServerCall<?, EncodedResponse> call;
     private final WatchResponses responses;
     private final WatchHub hub;
+    private final Call caller;
+    private final MessageSink sink;
+    private final long timeoutNanos;
 
     /// Sends the responses; null if the client is in this process.
     private final @Nullable MessageBatches batches;
@@ -57,39 +73,51 @@ final class WatchCall implements WatchClient {
     /// Whether the next request must be read when the connection becomes ready.
     private final AtomicBoolean isRequestPaused = new AtomicBoolean();
 
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    private volatile boolean isSendingLarge;
+
+    /// The responses that follow the large one. Only the hub's thread uses it.
+    private final List<EncodedResponse> heldBack = new ArrayList<>();
+
     private @Nullable WatchStream stream;
 
-    private WatchCall(ServerCall<?, EncodedResponse> call, WatchResponses responses, WatchHub hub) {
-        this.call = call;
-        this.responses = responses;
-        this.hub = hub;
-        this.batches = MessageBatches.of(call, this::resumeIfReady);
-    }
-
-    /// Starts serving a call. Each of its requests goes through the pipeline.
-    static ServerCall.Listener<EncodedRequest<WatchRequest>> begin(
+    /// @param timeoutNanos how long the client may take nothing of a large response
+    WatchCall(
             ServerCall<?, EncodedResponse> call,
+            Call caller,
             WatchResponses responses,
             WatchHub hub,
-            Pipeline pipeline,
-            Call caller) {
-        var client = new WatchCall(call, responses, hub);
+            long timeoutNanos) {
+        this.call = call;
+        this.caller = caller;
+        this.responses = responses;
+        this.hub = hub;
+        this.timeoutNanos = timeoutNanos;
+        this.batches = MessageBatches.of(call, this::resumeIfReady);
+        this.sink = GrpcCalls.sink(call, caller.memory());
+    }
+
+    /// Starts serving the call. Each of its requests goes through the pipeline.
+    ServerCall.Listener<EncodedRequest<WatchRequest>> begin(Pipeline pipeline) {
         var connection = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        var stream =
+        var opened =
                 hub.open(
-                        client,
+                        this,
                         caller.owner(),
-                        connection == null ? client : connection,
+                        connection == null ? this : connection,
                         caller::checkWatch);
-        client.stream = stream;
+        stream = opened;
         call.sendHeaders(new Metadata());
         call.request(1);
-        return client.new Requests(stream, pipeline, caller);
+        return new Requests(opened, pipeline);
     }
 
     @Override
     public boolean isReady() {
-        if (!isPaused && (batches == null ? call.isReady() : !batches.isSlow())) {
+        if (!isPaused
+                && !isSendingLarge
+                && (batches == null ? call.isReady() : !batches.isSlow())) {
             return true;
         }
         isPaused = true;
@@ -97,7 +125,7 @@ final class WatchCall implements WatchClient {
     }
 
     private boolean canResume() {
-        return batches == null ? call.isReady() : batches.hasCaughtUp();
+        return !isSendingLarge && (batches == null ? call.isReady() : batches.hasCaughtUp());
     }
 
     /// The connection is ready again, or some responses were sent.
@@ -144,7 +172,44 @@ final class WatchCall implements WatchClient {
 
     @Override
     public void onEvents(Watcher watcher, EventBatch events, long revision) {
-        responses.of(revision, watcher, events).forEach(this::send);
+        if (events.isLarge(watcher.options().previous())) {
+            sendLarge(responses.ofLarge(revision, watcher, events), events);
+        } else {
+            responses.of(revision, watcher, events).forEach(this::send);
+        }
+    }
+
+    /// After a failure the stream never becomes ready again, so no event is skipped.
+    private void sendLarge(Iterator<LazyMessage> messages, EventBatch events) {
+        isSendingLarge = true;
+        sendBatch();
+        if (isClosed.get() || (batches != null && batches.isRejected())) {
+            return;
+        }
+        try {
+            events.retain(sink::reserve);
+        } catch (StatusException full) {
+            close(full.getStatus());
+            return;
+        }
+        var _ =
+                new LargeMessageSender(caller, sink, messages, timeoutNanos)
+                        .start()
+                        .whenComplete((_, failure) -> {
+                            events.release();
+                            if (failure == null) {
+                                requireNonNull(stream).execute(this::onLargeSent);
+                            } else {
+                                close(EtcdErrors.exception(failure).getStatus());
+                            }
+                        });
+    }
+
+    private void onLargeSent() {
+        isSendingLarge = false;
+        heldBack.forEach(this::send);
+        heldBack.clear();
+        resumeIfReady();
     }
 
     @Override
@@ -173,14 +238,31 @@ final class WatchCall implements WatchClient {
     }
 
     @Override
+    public void onFailed(RequestFailure failure) {
+        sendBatch();
+        close(EtcdErrors.of(failure));
+    }
+
+    @Override
     public void onStopped() {
-        if (batches != null) {
-            batches.send();
-        }
+        sendBatch();
         close(EtcdErrors.SERVER_STOPPED);
     }
 
+    private void sendBatch() {
+        if (batches != null) {
+            batches.send();
+        }
+    }
+
+    /// The watches end at once, although a slow client may never read the reason.
     private void close(Status reason) {
+        if (!isClosed.compareAndSet(false, true)) {
+            return;
+        }
+        if (stream != null) {
+            stream.close();
+        }
         if (batches == null) {
             call.close(reason, new Metadata());
         } else {
@@ -193,6 +275,13 @@ final class WatchCall implements WatchClient {
     }
 
     private void send(EncodedResponse response) {
+        if (isClosed.get()) {
+            return;
+        }
+        if (isSendingLarge) {
+            heldBack.add(response);
+            return;
+        }
         if (batches == null) {
             call.sendMessage(response);
             return;
@@ -206,15 +295,13 @@ final class WatchCall implements WatchClient {
     private final class Requests extends ServerCall.Listener<EncodedRequest<WatchRequest>> {
         private final WatchStream stream;
         private final Pipeline pipeline;
-        private final Call caller;
 
         /// Whether the request in progress creates a watch. The next request is read only after it.
         private volatile boolean isCreating;
 
-        Requests(WatchStream stream, Pipeline pipeline, Call caller) {
+        Requests(WatchStream stream, Pipeline pipeline) {
             this.stream = stream;
             this.pipeline = pipeline;
-            this.caller = caller;
         }
 
         @Override
@@ -260,7 +347,6 @@ final class WatchCall implements WatchClient {
             if (isCreating && problem != null) {
                 stream.reject("etcdserver: " + problem.message());
             } else {
-                stream.close();
                 // Clients resume their watches after UNAVAILABLE, but give up after other errors.
                 var status = EtcdErrors.exception(failure).getStatus();
                 close(

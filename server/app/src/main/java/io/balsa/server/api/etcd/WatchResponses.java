@@ -3,6 +3,7 @@ package io.balsa.server.api.etcd;
 import com.google.protobuf.CodedOutputStream;
 
 import io.balsa.kv.store.model.KeyChange;
+import io.balsa.server.net.large.LazyMessage;
 import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.server.service.watch.EventBatch;
 import io.balsa.server.service.watch.WatchEvent;
@@ -14,6 +15,7 @@ import io.balsa.wire.etcd.WatchResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -45,6 +47,10 @@ public final class WatchResponses {
     ///
     /// @param previous whether to include the previous key-value
     public static byte[] encode(KeyChange change, boolean previous) {
+        return bytes(WatchResponse.newBuilder().addEvents(event(change, previous)));
+    }
+
+    private static Event event(KeyChange change, boolean previous) {
         var event = Event.newBuilder().setKv(EtcdMessages.keyValue(change.keyValue()));
         if (change.isDelete()) {
             event.setType(EventType.DELETE);
@@ -53,7 +59,24 @@ public final class WatchResponses {
         if (previous && before != null) {
             event.setPrevKv(EtcdMessages.keyValue(before));
         }
-        return bytes(WatchResponse.newBuilder().addEvents(event));
+        return event.build();
+    }
+
+    /// The same event, with its size computed without reading its values.
+    private static LazyMessage lazyEvent(KeyChange change, boolean previous) {
+        var size =
+                LazyMessage.fieldSize(
+                        Event.KV_FIELD_NUMBER, LargeResponses.size(change.keyValue()));
+        if (change.isDelete()) {
+            size +=
+                    CodedOutputStream.computeEnumSize(
+                            Event.TYPE_FIELD_NUMBER, EventType.DELETE_VALUE);
+        }
+        var before = change.previous();
+        if (previous && before != null) {
+            size += LazyMessage.fieldSize(Event.PREV_KV_FIELD_NUMBER, LargeResponses.size(before));
+        }
+        return new LazyMessage.Leaf(size, () -> event(change, previous));
     }
 
     /// A response without events.
@@ -93,6 +116,61 @@ public final class WatchResponses {
         }
         responses.add(new EncodedResponse(parts));
         return responses;
+    }
+
+    /// Like [#of(long, Watcher, EventBatch)], for a large batch. Another thread may iterate.
+    Iterator<LazyMessage> ofLarge(long revision, Watcher watcher, EventBatch events) {
+        var head =
+                WatchResponse.newBuilder()
+                        .setHeader(headers.of(term.getAsLong(), revision))
+                        .setWatchId(watcher.id());
+        var options = watcher.options();
+        var bytesMax = options.fragments() ? fragmentBytesMax : Long.MAX_VALUE;
+        return new Fragments(head, events.events(), options.previous(), bytesMax);
+    }
+
+    /// Splits events into responses of at most `bytesMax`, with at least one event each.
+    private static final class Fragments implements Iterator<LazyMessage> {
+        private final WatchResponse.Builder head;
+        private final List<WatchEvent> events;
+        private final boolean previous;
+        private final long bytesMax;
+        private int end;
+
+        Fragments(
+                WatchResponse.Builder head,
+                List<WatchEvent> events,
+                boolean previous,
+                long bytesMax) {
+            this.head = head;
+            this.events = events;
+            this.previous = previous;
+            this.bytesMax = bytesMax;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return end < events.size();
+        }
+
+        @Override
+        public LazyMessage next() {
+            var from = end;
+            var bytes = size(events.get(end++));
+            while (hasNext() && (bytes += size(events.get(end))) <= bytesMax) {
+                end++;
+            }
+            return LazyMessage.of(
+                    head.setFragment(hasNext()).build(),
+                    WatchResponse.EVENTS_FIELD_NUMBER,
+                    events.subList(from, end),
+                    event -> lazyEvent(event.change(), previous));
+        }
+
+        private long size(WatchEvent event) {
+            return LazyMessage.fieldSize(
+                    WatchResponse.EVENTS_FIELD_NUMBER, lazyEvent(event.change(), previous).size());
+        }
     }
 
     private static EncodedResponse response(List<byte[]> begin, List<byte[]> events) {

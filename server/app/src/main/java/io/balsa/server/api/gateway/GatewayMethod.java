@@ -67,8 +67,9 @@ record GatewayMethod<Q, A>(
         }
         InProcessCall.Client<A> client =
                 method.getType().serverSendsOneMessage()
-                        ? new SingleResponse<>(writer, caller)
-                        : new ResponseStream<>(writer, caller, http.connection());
+                        ? new SingleResponse<>(writer, caller, http.connection())
+                        : new ResponseStream<>(
+                                writer, JsonEncoding.LINES, caller, http.connection());
         new InProcessCall<>(method, http.connection(), requests, client)
                 .start(definition.getServerCallHandler(), metadata(http));
         return client.response().toCompletableFuture();

@@ -3,6 +3,7 @@ package io.balsa.server.api.gateway;
 import io.balsa.server.net.GrpcCalls;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.large.MessageSink;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Grpc;
@@ -38,6 +39,9 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
         }
 
         void onMessage(A message);
+
+        /// Receives the responses that are too large for [#onMessage].
+        MessageSink sink();
 
         /// The service has ended the call. Nothing follows.
         void onEnd(Status status);
@@ -185,7 +189,7 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
 
     @Override
     public Attributes getAttributes() {
-        var attributes = Attributes.newBuilder();
+        var attributes = Attributes.newBuilder().set(MessageSink.KEY, client.sink());
         if (connection.client() != null) {
             attributes.set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, connection.client());
         }

@@ -1,6 +1,5 @@
 package io.balsa.server.api.gateway;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.server.api.gateway.InProcessCall.Service;
@@ -9,10 +8,14 @@ import io.balsa.server.net.UnexpectedErrorLog;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.StreamedBody;
+import io.balsa.server.net.large.MessageEncoding;
+import io.balsa.server.net.large.MessagePieces.Piece;
+import io.balsa.server.net.large.MessageSink;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;
+import io.grpc.StatusException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -25,10 +28,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// The HTTP response to a server-streaming call. Each message is one line, such as
 /// `{"result":{"created":true}}`, and one chunk, because some clients parse each chunk separately.
+/// Only a message that is too large to hold in memory takes several chunks. A unary call with such
+/// a response uses this class too.
 ///
 /// The HTTP status is sent with the first message, so a call that fails immediately gets the status
 /// of its error.
-final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
+final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody, MessageSink {
     private static final UnexpectedErrorLog UNEXPECTED =
             new UnexpectedErrorLog(LoggerFactory.getLogger(ResponseStream.class));
 
@@ -42,28 +47,37 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
                             + " (limits.response_heap_percent): retry later, or use another"
                             + " member");
 
-    private static final byte[] BEFORE = "{\"result\":".getBytes(US_ASCII);
-    private static final byte[] AFTER = "}\n".getBytes(US_ASCII);
-
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
 
     /// Completes once the response head has been written.
     private final CompletableFuture<Output> body = new CompletableFuture<>();
 
     private final ResponseWriter<A> writer;
+    private final JsonEncoding encoding;
     private final CallerContext caller;
     private final HttpConnection connection;
     private final AtomicLong pendingBytes = new AtomicLong();
     private volatile boolean isServiceWaiting;
+    private volatile boolean hasPieces;
     private volatile @Nullable Service service;
 
     /// The tail of the chain of send steps, which run one after the other.
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
-    /// Used by these steps only.
-    private boolean isDone;
+    /// Completes when the latest piece of a large message has been written, and there is capacity.
+    private volatile CompletableFuture<Boolean> pieceTaken =
+            CompletableFuture.completedFuture(true);
 
-    ResponseStream(ResponseWriter<A> writer, CallerContext caller, HttpConnection connection) {
+    // Used by these steps only.
+    private boolean isDone;
+    private boolean isWithinMessage;
+
+    ResponseStream(
+            ResponseWriter<A> writer,
+            JsonEncoding encoding,
+            CallerContext caller,
+            HttpConnection connection) {
+        this.encoding = encoding;
         this.connection = connection;
         this.caller = caller;
         this.writer = writer;
@@ -85,9 +99,13 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
     }
 
     /// The connection has closed, so the body is no longer needed.
+    void onBodyLost() {
+        body.cancel(false);
+    }
+
     @Override
     public void onLost() {
-        body.cancel(false);
+        onBodyLost();
         response.complete(GatewayErrors.response(Status.CANCELLED));
     }
 
@@ -107,6 +125,10 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
 
     @Override
     public void onWritable() {
+        var taken = pieceTaken;
+        if (!taken.isDone() && hasCapacity()) {
+            taken.complete(true);
+        }
         if (isServiceWaiting && hasCapacity()) {
             isServiceWaiting = false;
             requireNonNull(service).resume();
@@ -126,7 +148,7 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         then(
                 () -> {
                     response.complete(HttpResponse.streamed(200, "application/json", this));
-                    var line = line(caller.await(writer.json(message, caller)));
+                    var line = encoding.enclose(caller.await(writer.json(message, caller)));
                     release.run();
                     if (!caller.await(body).write(line)) {
                         endWithoutMemory();
@@ -137,14 +159,49 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
                 release);
     }
 
+    @Override
+    public MessageSink sink() {
+        return this;
+    }
+
+    @Override
+    public MessageEncoding encoding() {
+        return encoding;
+    }
+
+    @Override
+    public Runnable reserve(long bytes) throws StatusException {
+        return connection.reserve().apply(bytes).orElseThrow(NO_MEMORY::asException);
+    }
+
+    @Override
+    public CompletableFuture<?> write(Piece piece) {
+        var chunk = ByteBuffer.allocate(piece.size());
+        piece.parts().forEach(chunk::put);
+        var taken = new CompletableFuture<Boolean>();
+        hasPieces = true;
+        response.complete(HttpResponse.streamed(200, "application/json", this));
+        then(() -> {
+            isWithinMessage = true;
+            if (caller.await(body).write(chunk.flip())) {
+                isWithinMessage = !piece.isLast();
+                pieceTaken = taken;
+                onWritable();
+            } else {
+                endWithoutMemory();
+            }
+        });
+        return taken;
+    }
+
+    /// Whether a large message has begun.
+    boolean hasPieces() {
+        return hasPieces;
+    }
+
     private void endWithoutMemory() {
         requireNonNull(service).cancel();
         end(NO_MEMORY);
-    }
-
-    private static ByteBuffer line(byte[] message) {
-        var line = ByteBuffer.allocate(BEFORE.length + message.length + AFTER.length);
-        return line.put(BEFORE).put(message).put(AFTER).flip();
     }
 
     @Override
@@ -157,6 +214,10 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody {
         if (!response.isDone()) {
             response.complete(
                     status.isOk() ? HttpResponse.json(200, "") : GatewayErrors.response(status));
+            return;
+        }
+        if (isWithinMessage) {
+            caller.await(body).abort();
             return;
         }
         if (!status.isOk()) {

@@ -44,8 +44,12 @@ record ResponseWriter<A>(MethodDescriptor<?, A> method, Descriptor type) {
     }
 
     private byte[] encoded(A message) {
+        return print(message(message)).getBytes(UTF_8);
+    }
+
+    static String print(Message message) {
         try {
-            return JSON.print(message(message)).getBytes(UTF_8);
+            return JSON.print(message);
         } catch (InvalidProtocolBufferException impossible) {
             throw new UncheckedIOException(impossible);
         }

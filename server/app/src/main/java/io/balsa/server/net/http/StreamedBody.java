@@ -25,5 +25,8 @@ public interface StreamedBody {
 
         /// The body is complete.
         void end();
+
+        /// Closes the connection, so that the client cannot take the body for complete.
+        void abort();
     }
 }

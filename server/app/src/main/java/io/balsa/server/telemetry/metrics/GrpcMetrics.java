@@ -5,6 +5,7 @@ import static io.balsa.server.telemetry.metrics.PrometheusValues.point;
 import static io.balsa.server.telemetry.metrics.PrometheusValues.times;
 
 import io.balsa.server.net.CallCounts;
+import io.balsa.server.net.LargeUnaryMethods;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -23,7 +24,7 @@ record GrpcMetrics(CallCounts calls) implements MultiCollector {
         var handled = CounterSnapshot.builder().name("grpc_server_handled");
         var times = HistogramSnapshot.builder().name("grpc_server_handling_seconds");
         for (var method : calls.methods()) {
-            var type = method.descriptor().getType();
+            var type = LargeUnaryMethods.type(method.descriptor());
             var labels =
                     Labels.of(
                             "grpc_method",

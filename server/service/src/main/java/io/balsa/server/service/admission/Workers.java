@@ -3,6 +3,8 @@ package io.balsa.server.service.admission;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
 
@@ -96,6 +98,8 @@ final class Workers {
     private static <T> void call(Callable<T> task, CompletableFuture<T> result) {
         try {
             result.complete(task.call());
+        } catch (ValueUnavailableException damaged) {
+            result.completeExceptionally(RequestFailure.of(damaged));
         } catch (Exception | Error failure) {
             result.completeExceptionally(failure);
         }

@@ -89,6 +89,11 @@ final class DeletionWatch implements WatchClient {
     }
 
     @Override
+    public void onFailed(RequestFailure failure) {
+        notifyAttempt();
+    }
+
+    @Override
     public void onStopped() {
         if (end()) {
             attempt.onStopped();

@@ -164,6 +164,11 @@ public final class ElectionObservation implements WatchClient {
     }
 
     @Override
+    public void onFailed(RequestFailure failure) {
+        end(failure);
+    }
+
+    @Override
     public void onStopped() {
         end(RequestFailure.rejected(FailureCategory.STOPPED, "this member is shutting down"));
     }

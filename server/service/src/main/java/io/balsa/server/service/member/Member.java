@@ -121,7 +121,9 @@ public final class Member implements AutoCloseable {
         this.login = new Login(store, passwords, tokens);
         this.pipeline = new Pipeline(accessControl(tokens), admission, runtime);
         this.membership = membership(electionNanos);
-        this.watches = WatchHub.start(replica.changes(), events, settings.watches(), runtime);
+        this.watches =
+                WatchHub.start(
+                        replica.changes(), replica::pin, events, settings.watches(), runtime);
         this.removal = node.watchGroup(this::closeWatchesIfRemoved);
         var leaseLimits = Leases.Limits.of(electionNanos, settings.leasesMax());
         this.leases = Leases.start(requests, core.leaseClock, leaseLimits, runtime);

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// A client request, independent of the API that it arrived through. Creating one has no effect:
@@ -88,19 +89,44 @@ public record Request<T>(
     /// Encodes the result, on a worker unless it is small. Encoding counts against the request's
     /// budget.
     public <R> Request<R> map(Encoder<? super T, R> encoder, Predicate<? super T> isSmall) {
-        var isChange = event != null && event.isChange();
+        return withAction(call ->
+                action.execute(call)
+                        .thenCompose(
+                                result -> encode(call, result, encoder, isSmall.test(result))));
+    }
+
+    /// Like [#map(Encoder)], but a large [StoreResult] goes to `large`, which must be cheap and see
+    /// to its release.
+    public <R> Request<R> mapUnlessLarge(
+            Encoder<? super T, R> encoder, Function<StoreResult, R> large) {
         return withAction(call ->
                 action.execute(call)
                         .thenCompose(result -> {
-                            Callable<R> encoding = () -> encoder.encode(result);
-                            if (isSmall.test(result)) {
-                                return call.encodeSmall(encoding);
+                            if (!(result instanceof StoreResult stored) || stored.isSmall()) {
+                                return encode(call, result, encoder, true);
                             }
-                            var encoded = call.encode(encoding);
-                            return isChange
-                                    ? encoded.exceptionallyCompose(failure ->
-                                            failedFuture(RequestFailure.afterWrite(failure)))
-                                    : encoded;
+                            return stored.isLarge()
+                                    ? completedFuture(large.apply(stored))
+                                    : encode(call, result, encoder, false);
                         }));
+    }
+
+    private <R> CompletableFuture<R> encode(
+            Call call, T result, Encoder<? super T, R> encoder, boolean isSmall) {
+        Callable<R> encoding = () -> encoder.encode(result);
+        if (isSmall) {
+            return call.encodeSmall(encoding);
+        }
+        var encoded =
+                call.encode(encoding)
+                        .whenComplete((_, _) -> {
+                            if (result instanceof StoreResult stored) {
+                                stored.release();
+                            }
+                        });
+        return event != null && event.isChange()
+                ? encoded.exceptionallyCompose(
+                        failure -> failedFuture(RequestFailure.afterWrite(failure)))
+                : encoded;
     }
 }

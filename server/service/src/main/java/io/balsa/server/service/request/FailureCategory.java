@@ -44,6 +44,8 @@ public enum FailureCategory {
     STORE_FULL,
     /// The request did not finish in time.
     TIMED_OUT,
+    /// This member cannot read a value from its disk. Other members can.
+    VALUE_UNAVAILABLE,
     /// This member is shutting down, or has failed.
     STOPPED;
 

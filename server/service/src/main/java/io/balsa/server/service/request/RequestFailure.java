@@ -2,6 +2,7 @@ package io.balsa.server.service.request;
 
 import io.balsa.kv.store.SizeViolation;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.RaftException;
@@ -67,6 +68,14 @@ public final class RequestFailure extends Exception {
     public static RequestFailure of(Problem problem) {
         return new RequestFailure(
                 FailureCategory.of(problem), problem.message(), Outcome.REJECTED, problem);
+    }
+
+    /// The failure of a request that needs a value from a damaged block.
+    public static RequestFailure of(ValueUnavailableException failure) {
+        return dropped(
+                FailureCategory.VALUE_UNAVAILABLE,
+                "this member cannot read a value (%s): use another member"
+                        .formatted(failure.getMessage()));
     }
 
     /// A failure that names the configuration key of the exceeded limit.

@@ -1,5 +1,6 @@
 package io.balsa.server.service.request;
 
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.node.RaftException;
 import io.balsa.server.service.request.RequestFailure.Outcome;
@@ -117,6 +118,7 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
                 onFailure(reason, isRetryable(reason));
             }
             case RequestFailure rejection -> onFailure(rejection, false);
+            case ValueUnavailableException damaged -> onFailure(RequestFailure.of(damaged), false);
             case Throwable unexpected -> {
                 deadlines.remove(this);
                 response.completeExceptionally(unexpected);

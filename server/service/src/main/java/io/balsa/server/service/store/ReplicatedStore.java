@@ -58,6 +58,9 @@ import java.util.function.Supplier;
 /// If there is no leader or the leader is lost, a request is retried as long as that cannot apply a
 /// write twice. Futures fail with a [RequestFailure], including when the store rejects a request.
 /// They may complete on the apply thread. Thread-safe; nothing here blocks.
+///
+/// A value that is not cached is read on one of the caller's workers, under a [Pin]. The pin of a
+/// large result passes to the [StoreResult].
 public final class ReplicatedStore {
     /// Each command is encoded for one proposal, so its memory need not be copied.
     private static final RequestOptions UNCOPIED = DEFAULT.uncopied();
@@ -95,22 +98,46 @@ public final class ReplicatedStore {
     public CompletableFuture<StoreResult> write(
             CallerContext caller, Operation operation, @Nullable IdempotencyToken number) {
         if (number == null) {
-            return submit(caller, new Execute(operation, null, options.limits), Kind.WRITE, false);
+            return submitPinned(
+                    caller, new Execute(operation, null, options.limits), Kind.WRITE, false);
         }
         var command = new Execute(operation, number.serial(), options.limits);
-        return submit(caller, command, Kind.DEDUPLICATED_WRITE, !number.isFirstAttempt());
+        return submitPinned(caller, command, Kind.DEDUPLICATED_WRITE, !number.isFirstAttempt());
     }
 
     /// Like [#write], for a transaction that does no harm if it is applied a second time. It is
     /// retried when the leader is lost, so the response may be that of the second attempt.
     public CompletableFuture<StoreResult> writeIdempotent(CallerContext caller, Operation.Txn txn) {
-        return submit(
+        return submitPinned(
                 caller, new Execute(txn, null, options.limits), Kind.DEDUPLICATED_WRITE, false);
     }
 
     /// Executes a command other than a key-value operation.
     public CompletableFuture<StoreResult> execute(CallerContext caller, Command command) {
         return submit(caller, command, Kind.WRITE, false);
+    }
+
+    /// What a write returns may be compacted as soon as it is applied, so the pin comes first.
+    private CompletableFuture<StoreResult> submitPinned(
+            CallerContext caller, Execute command, Kind kind, boolean isRetry) {
+        var mayReturnValues =
+                switch (command.operation()) {
+                    case Operation.Put put -> put.previous();
+                    case Operation.DeleteRange delete -> delete.previous();
+                    case Operation.Txn _, RangeQuery _ -> true;
+                };
+        if (!mayReturnValues) {
+            return submit(caller, command, kind, isRetry);
+        }
+        var pin = store.pin();
+        return completedFuture(command)
+                .thenCompose(_ -> submit(caller, command, kind, isRetry))
+                .whenComplete((_, failure) -> {
+                    if (failure != null) {
+                        pin.close();
+                    }
+                })
+                .thenApply(result -> result.keepingIfLarge(pin));
     }
 
     private CompletableFuture<StoreResult> submit(
@@ -142,7 +169,7 @@ public final class ReplicatedStore {
             return;
         }
         var _ =
-                caller.compute(applied.result()::result)
+                caller.compute(() -> StoreResult.compute(applied.result()))
                         .whenComplete((result, failure) -> {
                             if (failure == null) {
                                 complete(response, applied.id(), result);
@@ -163,6 +190,14 @@ public final class ReplicatedStore {
         var eventLoop = caller.eventLoop();
         var isQuick = query instanceof RangeQuery range && range.keys().isSingle();
         var requestOptions = eventLoop != null && isQuick ? DEFAULT.readingOn(eventLoop) : DEFAULT;
+        return read(caller, reader, consistency, requestOptions);
+    }
+
+    private CompletableFuture<StoreResult> read(
+            CallerContext caller,
+            Function<KvStore, LazyResult> reader,
+            Consistency consistency,
+            RequestOptions requestOptions) {
         return retry(
                 () ->
                         unlessCancelled(
@@ -184,15 +219,30 @@ public final class ReplicatedStore {
             Function<KvStore, LazyResult> reader,
             CompletableFuture<StoreResult> response) {
         var _ =
-                caller.compute(() ->
-                                caller.await(queryAsCluster(reader, Consistency.LOCAL)).result())
+                caller.compute(() -> readPinned(caller, reader))
                         .whenComplete((result, failure) -> {
-                            if (failure == null) {
-                                complete(response, now(), result);
-                            } else {
+                            if (failure != null) {
                                 response.completeExceptionally(failure);
+                            } else if (!response.complete(result)) { // It has timed out.
+                                result.release();
                             }
                         });
+    }
+
+    private StoreResult readPinned(CallerContext caller, Function<KvStore, LazyResult> reader)
+            throws RequestFailure {
+        var pin = store.pin();
+        try {
+            var result =
+                    StoreResult.compute(caller.await(queryAsCluster(reader, Consistency.LOCAL)));
+            if (result instanceof Rejected(_, var problem)) {
+                throw RequestFailure.of(problem);
+            }
+            return new StoreResult(now(), result).keepingIfLarge(pin);
+        } catch (RequestFailure | RuntimeException | Error failure) {
+            pin.close();
+            throw failure;
+        }
     }
 
     private Function<KvStore, LazyResult> permitted(
@@ -210,20 +260,12 @@ public final class ReplicatedStore {
     /// The changes of a key since the last compaction: see [KvStore#history].
     public CompletableFuture<StoreResult> history(
             CallerContext caller, Bytes key, int changesMax, Consistency consistency) {
-        return query(
+        var reader =
+                permitted(
                         caller,
                         PermissionCheck.toRead(KeyRange.of(key)),
-                        replica -> replica.history(key, changesMax, options.limits),
-                        consistency)
-                .thenCompose(lazy ->
-                        lazy instanceof KvResult ready
-                                ? completedFuture(ready)
-                                : caller.compute(lazy::result))
-                .thenCompose(result -> {
-                    var response = new CompletableFuture<StoreResult>();
-                    complete(response, now(), result);
-                    return response;
-                });
+                        replica -> replica.history(key, changesMax, options.limits));
+        return read(caller, reader, consistency, DEFAULT);
     }
 
     /// Reads the store with any function, if the caller meets `requirement` in the same state.
@@ -248,14 +290,25 @@ public final class ReplicatedStore {
     /// Scans this member's latest key-values on a worker, from a point-in-time view.
     public <T> CompletableFuture<T> scan(
             CallerContext caller, PermissionCheck requirement, Function<OrderedKeyValues, T> scan) {
-        return caller.compute(() ->
-                scan.apply(
+        return caller.compute(() -> {
+            try (var _ = store.pin()) {
+                return scan.apply(
                         caller.await(
                                 query(
                                         caller,
                                         requirement,
                                         KvStore::frozenKeyValues,
-                                        Consistency.LOCAL))));
+                                        Consistency.LOCAL)));
+            }
+        });
+    }
+
+    /// Keeps the values that `request` finds readable until it completes.
+    public <T> CompletableFuture<T> pinned(Supplier<CompletableFuture<T>> request) {
+        var pin = store.pin();
+        return completedFuture(request)
+                .thenCompose(Supplier::get)
+                .whenComplete((_, _) -> pin.close());
     }
 
     private Consistency forClient(Consistency wanted) {

@@ -1,5 +1,6 @@
 package io.balsa.server.service.store;
 
+import io.balsa.kv.store.files.Pin;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.AuthResult;
@@ -11,20 +12,37 @@ import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.LazyResult;
+import io.balsa.kv.store.txn.ValueLoading;
 import io.balsa.raft.core.EntryId;
 import io.balsa.server.service.request.RequestFailure;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /// The result of a request that the store has executed.
 ///
+/// Its values are in memory unless it [#isLarge]. Then only a worker may read them, and whatever
+/// consumes the result must [#release] it.
+///
 /// @param at the entry of a write; for a read, its term with index 0
 /// @param result never [KvResult.Rejected], which is a [RequestFailure]
-public record StoreResult(EntryId at, KvResult result) {
+/// @param pin keeps the values of a large result readable; null if all are in memory
+public record StoreResult(EntryId at, KvResult result, @Nullable Pin pin) {
     private static final int SMALL_BYTES_MAX = 64 << 10;
+
+    /// The heap size of a key-value without its key, which the index shares, and its value.
+    private static final int REFERENCE_BYTES = 80;
 
     /// Encoding a key-value or a result costs about as much as copying this many bytes.
     private static final int PART_BYTES = 400;
+
+    /// A result whose values are all in memory.
+    public StoreResult(EntryId at, KvResult result) {
+        this(at, result, null);
+    }
 
     /// The term of the leader that served it.
     public long term() {
@@ -36,12 +54,65 @@ public record StoreResult(EntryId at, KvResult result) {
         return cost(result) <= SMALL_BYTES_MAX;
     }
 
+    /// Whether it must be sent piece by piece. A single key-value never is.
+    public boolean isLarge() {
+        return isLarge(result);
+    }
+
+    private static boolean isLarge(KvResult result) {
+        return cost(result) > ValueLoading.LOADED_BYTES_MAX && sum(result, _ -> 1) > 1;
+    }
+
+    public boolean isWrite() {
+        return at.index() != 0;
+    }
+
+    /// About how much memory it holds.
+    public long heapBytes() {
+        var values = sum(result, KeyValue::valueSize);
+        return sum(result, _ -> REFERENCE_BYTES)
+                + (values > ValueLoading.LOADED_BYTES_MAX ? 0 : values);
+    }
+
+    /// No more values will be read.
+    public void release() {
+        if (pin != null) {
+            pin.close();
+        }
+    }
+
+    /// Computes a result, with its values in memory unless it is large. May read the disk.
+    static KvResult compute(LazyResult lazy) {
+        var result = lazy.result();
+        return isLarge(result) ? result : ValueLoading.all(result);
+    }
+
+    /// Hands `taken` to a large result whose values are not in memory, and otherwise closes it.
+    StoreResult keepingIfLarge(Pin taken) {
+        if (isLarge() && sum(result, KeyValue::valueSize) > ValueLoading.LOADED_BYTES_MAX) {
+            return new StoreResult(at, result, taken);
+        }
+        taken.close();
+        return this;
+    }
+
+    /// A sum over all key-values of a result.
+    private static long sum(KvResult result, ToLongFunction<KeyValue> term) {
+        return switch (result) {
+            case RangeResult range -> range.keyValues().stream().mapToLong(term).sum();
+            case DeleteResult delete -> delete.previous().stream().mapToLong(term).sum();
+            case TxnResult txn -> txn.results().stream().mapToLong(each -> sum(each, term)).sum();
+            case PutResult(_, var previous) when previous != null -> term.applyAsLong(previous);
+            default -> 0;
+        };
+    }
+
     private static long cost(KvResult result) {
         return PART_BYTES
                 + switch (result) {
                     case RangeResult range -> cost(range.keyValues());
                     case DeleteResult delete -> cost(delete.previous());
-                    case TxnResult txn -> txn.results().stream().mapToLong(StoreResult::cost).sum();
+                    case TxnResult txn -> costOfAll(txn.results());
                     case PutResult(_, var previous) -> previous == null ? 0 : previous.bytes();
                     case AuthResult _,
                             CompactResult _,
@@ -52,9 +123,18 @@ public record StoreResult(EntryId at, KvResult result) {
                 };
     }
 
+    private static long costOfAll(List<KvResult> results) {
+        var cost = 0L;
+        for (var i = 0; i < results.size(); i++) {
+            cost += cost(results.get(i));
+        }
+        return cost;
+    }
+
+    /// Stops counting once the result is large.
     private static long cost(List<KeyValue> keyValues) {
         var cost = (long) PART_BYTES * keyValues.size();
-        for (var i = 0; i < keyValues.size() && cost <= SMALL_BYTES_MAX; i++) {
+        for (var i = 0; i < keyValues.size() && cost <= ValueLoading.LOADED_BYTES_MAX; i++) {
             cost += keyValues.get(i).bytes();
         }
         return cost;

@@ -8,17 +8,28 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /// Events that are sent together. All watches of the same keys share them, so they are encoded
-/// once.
+/// once, unless they are too large for memory ([#isLarge]).
 public final class EventBatch {
+    /// More than a delivery and an update of the largest size, so that only a revision that changes
+    /// many keys is large.
+    static final long ENCODED_BYTES_MAX = 4 << 20;
+
     /// Up to this size, the events are joined into one array that all watches' responses share.
     private static final int JOINED_BYTES_MAX = 1 << 20;
 
     private final List<WatchEvent> events;
+    private final SharedPin pin;
     private @Nullable Encoding plain;
     private @Nullable Encoding withPrevious;
 
+    // Guarded by this.
+    private int holders;
+    private Runnable releaseMemory = () -> {};
+
     /// @param events at least one, ordered by revision
-    EventBatch(List<WatchEvent> events) {
+    /// @param pin keeps their values readable during the delivery
+    EventBatch(List<WatchEvent> events, SharedPin pin) {
+        this.pin = pin;
         this.events = events;
     }
 
@@ -37,14 +48,40 @@ public final class EventBatch {
                 events.stream()
                         .filter(event -> event.revision() >= next && filter.passes(event.change()))
                         .toList();
-        return selected.isEmpty() ? null : new EventBatch(selected);
+        return selected.isEmpty() ? null : new EventBatch(selected, pin);
     }
 
-    /// The approximate encoded size of the largest revision.
+    /// Whether the events must not be [#encoded] all at once. A client that needs their values
+    /// calls [#retain], and reads them one by one on another thread.
     ///
     /// @param previous whether to include the previous key-values
-    long revisionBytesMax(boolean previous) {
-        return encoding(previous).revisionBytesMax;
+    public boolean isLarge(boolean previous) {
+        return encoding(previous).bytes > ENCODED_BYTES_MAX;
+    }
+
+    /// The memory of a client.
+    @FunctionalInterface
+    public interface Budget<E extends Exception> {
+        /// Returns what releases the bytes, or throws if the budget is exhausted.
+        Runnable reserve(long bytes) throws E;
+    }
+
+    /// Keeps the values readable until [#release]. Call it from [WatchClient#onEvents]. All clients
+    /// of a batch have the same owner, so only the first is charged for its memory.
+    public synchronized <E extends Exception> void retain(Budget<E> budget) throws E {
+        if (holders == 0) {
+            releaseMemory = budget.reserve(events.stream().mapToLong(WatchEvent::heapBytes).sum());
+        }
+        holders++;
+        pin.retain();
+    }
+
+    /// May be called from any thread.
+    public synchronized void release() {
+        pin.release();
+        if (--holders == 0) {
+            releaseMemory.run();
+        }
     }
 
     /// Encodes the next event, so that [#encoded] need not encode them all in one step.
@@ -81,25 +118,18 @@ public final class EventBatch {
 
     /// The encoding of the events, with or without the previous key-values.
     private final class Encoding {
-        final long revisionBytesMax;
+        final long bytes;
         int encodedEvents;
         private final boolean previous;
         private @Nullable List<byte[]> encoded;
 
         Encoding(boolean previous) {
             this.previous = previous;
-            var max = 0L;
-            var revision = 0L;
-            var bytes = 0L;
+            var sum = 0L;
             for (var event : events) {
-                if (event.revision() != revision) {
-                    revision = event.revision();
-                    bytes = 0;
-                }
-                bytes += event.bytes(previous);
-                max = Math.max(max, bytes);
+                sum += event.bytes(previous);
             }
-            this.revisionBytesMax = max;
+            this.bytes = sum;
         }
 
         List<byte[]> encoded() {
@@ -107,8 +137,8 @@ public final class EventBatch {
                 encoded = List.of(events.getFirst().encoded(previous));
             } else if (encoded == null) {
                 var parts = events.stream().map(event -> event.encoded(previous)).toList();
-                var bytes = parts.stream().mapToLong(part -> part.length).sum();
-                encoded = bytes > JOINED_BYTES_MAX ? parts : List.of(join(parts, (int) bytes));
+                var size = parts.stream().mapToLong(part -> part.length).sum();
+                encoded = size > JOINED_BYTES_MAX ? parts : List.of(join(parts, (int) size));
             }
             return encoded;
         }

@@ -4,6 +4,7 @@ import static io.balsa.server.service.watch.JobStack.once;
 
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 
 import org.jspecify.annotations.Nullable;
@@ -34,11 +35,17 @@ final class EventDelivery {
     private final WatcherGroup group;
     private final List<RevisionChanges> revisions;
     private final EventEncoder encoder;
-    private final Receiver receiver;
+    private final SharedPin pin;
     private final JobStack jobs;
+
+    /// Whether any watch gets previous key-values.
+    private final boolean previous;
 
     /// In log order while they are collected, then in key order.
     private final List<WatchEvent> events = new ArrayList<>();
+
+    /// The size of the events, and of what is sent to all watches.
+    private long eventBytes;
 
     private long bytes;
     private int revisionIndex;
@@ -60,20 +67,40 @@ final class EventDelivery {
             WatcherGroup group,
             List<RevisionChanges> revisions,
             EventEncoder encoder,
-            Receiver receiver,
+            SharedPin pin,
             JobStack jobs) {
         this.group = group;
         this.revisions = revisions;
         this.encoder = encoder;
-        this.receiver = receiver;
+        this.pin = pin;
+        this.previous = group.wantsPrevious();
         this.jobs = jobs;
     }
 
-    void start() {
+    /// Whether the collected events should be loaded before they are sent. Those of a large
+    /// revision are read one by one instead.
+    boolean needsLoading() {
+        return !isLarge() && !events.stream().allMatch(event -> event.isLoaded(previous));
+    }
+
+    private boolean isLarge() {
+        return eventBytes > EventBatch.ENCODED_BYTES_MAX;
+    }
+
+    /// Reads the values of the collected events. Runs on another thread, while the delivery waits.
+    void load() {
+        try {
+            events.forEach(event -> event.load(previous));
+        } catch (ValueUnavailableException _) {
+            // Sending the event fails again, and then only for the watches that need it.
+        }
+    }
+
+    /// Starts to send the collected events.
+    void send(Receiver receiver) {
         jobs.start(
-                this::collect,
                 once(() -> events.sort(Comparator.comparing(WatchEvent::key))),
-                this::visit,
+                () -> visit(receiver),
                 once(() -> group.next = lastRevision() + 1));
     }
 
@@ -81,14 +108,17 @@ final class EventDelivery {
         return revisions.get(revisionIndex - 1).revision();
     }
 
-    private boolean collect() {
+    /// Collects the next event, and returns whether more follow. Until the events are sent, no
+    /// watch may join the group.
+    boolean collect() {
         var changes = revisions.get(revisionIndex).list();
         var event = new WatchEvent(changes.get(changeIndex++), events.size(), encoder);
-        var size = event.bytes(false);
+        var size = event.bytes(previous);
         // Once over the limit, counting the watches would be slow and pointless.
         var watchers = bytes >= BYTES_MAX ? 1 : group.count(event.key(), BYTES_MAX / size + 1);
         if (watchers > 0) {
             events.add(event);
+            eventBytes += size;
             bytes += size * watchers;
         }
         if (changeIndex < changes.size()) {
@@ -100,7 +130,7 @@ final class EventDelivery {
 
     /// Serves the next range that contains the current key, or else the watches of the key itself.
     /// Ranges are sorted by their first key, so each is found at the first event that it contains.
-    private boolean visit() {
+    private boolean visit(Receiver receiver) {
         if (keyIndex == events.size()) {
             return false;
         }
@@ -108,7 +138,7 @@ final class EventDelivery {
         var range = group.nextRange(key, lastRange);
         if (range != null) {
             lastRange = range.keys();
-            send(range.value(), endOf(range.keys()));
+            send(range.value(), endOf(range.keys()), receiver);
             return true;
         }
         var end = keyIndex + 1;
@@ -117,7 +147,7 @@ final class EventDelivery {
         }
         var watchers = group.ofKey(key);
         if (watchers != null) {
-            send(watchers, end);
+            send(watchers, end, receiver);
         }
         keyIndex = end;
         return true;
@@ -138,12 +168,15 @@ final class EventDelivery {
         return low;
     }
 
-    private void send(WatcherList watchers, int end) {
+    private void send(WatcherList watchers, int end, Receiver receiver) {
         var cut = batch;
         if (cut == null || batchFrom != keyIndex || batchEnd != end) {
+            if (cut != null && isLarge()) {
+                cut.events().forEach(WatchEvent::forgetEncodings);
+            }
             var some = new ArrayList<>(events.subList(keyIndex, end));
             some.sort(Comparator.comparingInt(WatchEvent::position));
-            cut = new EventBatch(some);
+            cut = new EventBatch(some, pin);
             batch = cut;
             batchFrom = keyIndex;
             batchEnd = end;

@@ -4,8 +4,11 @@ import static io.balsa.server.service.watch.JobStack.once;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 import io.balsa.server.service.watch.Watcher.State;
 
@@ -14,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// Reads changes from the change log, and sends them to the watches of one owner.
@@ -22,6 +27,11 @@ import java.util.random.RandomGenerator;
 /// that start in the past or had a slow client catch up in groups. Each group reads the log
 /// independently, a little per round, so it does not delay the others. A paused watch keeps only
 /// its next revision, and no events.
+///
+/// A group whose changes are on the disk leaves the round while another thread reads them, and so
+/// does a group that is behind and needs values from the disk. For the watches that are up to date,
+/// such a detour would cost more than the read: a previous value that is not in memory is read
+/// here, one per step.
 ///
 /// Anything that touches many watches runs as one of the owner's [JobStack]. Confined to one
 /// thread.
@@ -40,7 +50,8 @@ final class EventDispatcher {
 
     private final KeyChangeLog log;
     private final EventEncoder encoder;
-    private final long responseBytesMax;
+    private final DiskReads disk;
+    private final Executor hub;
     private final JobStack jobs;
     private final RandomGenerator random;
     private final WatcherGroup upToDate;
@@ -48,22 +59,29 @@ final class EventDispatcher {
     private final Queue<Watcher> waiting = new ArrayDeque<>();
     private KeyRange span = KeyRange.ALL;
 
+    /// The groups that are behind and not in [#behind], because they are reading.
+    private int readingGroups;
+
+    private boolean isUpToDateReading;
+
+    /// How many waiting watches may find a group now. The others wait for a group to finish a read.
+    private int unexamined;
+
     // What is left to do in this round.
     private int watchersLeft;
     private int groupsLeft;
 
-    /// @param responseBytesMax a watch is cancelled if its events for one revision exceed this
-    EventDispatcher(
-            KeyChangeLog log,
-            EventEncoder encoder,
-            long responseBytesMax,
-            JobStack jobs,
-            RandomGenerator random) {
-        this.log = log;
-        this.encoder = encoder;
-        this.responseBytesMax = responseBytesMax;
+    /// What the dispatchers of all owners share.
+    record Shared(KeyChangeLog log, EventEncoder encoder, DiskReads disk, RandomGenerator random) {}
+
+    /// @param hub runs a task as a request of the owner; any thread may call it
+    EventDispatcher(Shared shared, JobStack jobs, Executor hub) {
+        this.log = shared.log;
+        this.encoder = shared.encoder;
+        this.disk = shared.disk;
+        this.hub = hub;
         this.jobs = jobs;
-        this.random = random;
+        this.random = shared.random;
         this.upToDate = new WatcherGroup(log.lastRevision() + 1, random);
     }
 
@@ -118,6 +136,7 @@ final class EventDispatcher {
     /// Sends a watch the changes that it has missed, until it is up to date.
     void catchUp(Watcher watcher) {
         waiting.add(watcher);
+        unexamined = waiting.size();
     }
 
     void remove(Watcher watcher) {
@@ -131,9 +150,17 @@ final class EventDispatcher {
         return upToDate.next - 1;
     }
 
-    /// Whether every unpaused watch has reached the end of the log.
+    /// Whether every unpaused watch has reached the end of the log, or waits for the disk.
     boolean isDone() {
-        return behind.isEmpty() && waiting.isEmpty() && (upToDate.isEmpty() || isAtEnd());
+        return behind.isEmpty()
+                && unexamined == 0
+                && (upToDate.isEmpty() || isAtEnd() || isUpToDateReading);
+    }
+
+    /// Whether the watches that are up to date wait for the disk, so that new changes are of no
+    /// use.
+    boolean awaitsDisk() {
+        return isUpToDateReading;
     }
 
     private boolean isAtEnd() {
@@ -147,7 +174,7 @@ final class EventDispatcher {
 
     /// Starts the jobs that let every group read its next changes.
     void startRound() {
-        if (!waiting.isEmpty() || !behind.isEmpty()) {
+        if (unexamined > 0 || !behind.isEmpty()) {
             jobs.start(
                     once(this::regroup),
                     once(() -> groupsLeft = behind.size()),
@@ -155,8 +182,9 @@ final class EventDispatcher {
         }
         if (upToDate.isEmpty()) {
             skipTo(log.lastRevision() + 1);
-        } else {
-            read(upToDate, Long.MAX_VALUE);
+        } else if (!isUpToDateReading && !isAtEnd()) {
+            isUpToDateReading = true;
+            new Read(upToDate).start();
         }
     }
 
@@ -165,7 +193,8 @@ final class EventDispatcher {
     private void regroup() {
         var near = new WatcherGroup(upToDate.next, random);
         var far = new WatcherGroup(upToDate.next, random);
-        watchersLeft = Math.min(waiting.size(), GROUP_WATCHERS_MAX);
+        watchersLeft = Math.min(unexamined, GROUP_WATCHERS_MAX);
+        unexamined -= watchersLeft;
         jobs.start(
                 () -> assignNext(near, far),
                 once(() -> List.of(near, far).forEach(this::keepUnlessEmpty)));
@@ -178,7 +207,7 @@ final class EventDispatcher {
         var watcher = waiting.remove();
         if (watcher.state != State.ENDED) {
             var isNear = watcher.next >= upToDate.next - ROUND_CHANGES;
-            if (isNear || behind.size() < GROUPS_MAX) {
+            if (isNear || behind.size() + readingGroups < GROUPS_MAX) {
                 var group = isNear ? near : far;
                 group.next = Math.min(group.next, watcher.next);
                 group.add(watcher);
@@ -199,11 +228,8 @@ final class EventDispatcher {
         if (groupsLeft-- == 0) {
             return false;
         }
-        var group = behind.remove();
-        jobs.start(
-                once(() -> read(group, upToDate.next)),
-                () -> group.next >= upToDate.next && joinNext(group),
-                once(() -> keepUnlessEmpty(group)));
+        readingGroups++;
+        new Read(behind.remove()).start();
         return true;
     }
 
@@ -216,27 +242,6 @@ final class EventDispatcher {
         return watcher != null;
     }
 
-    /// Starts to send a group its next changes.
-    ///
-    /// @param end the revision before which the group stops
-    private void read(WatcherGroup group, long end) {
-        try {
-            var last = log.lastRevision();
-            var revisions = log.since(group.next, ROUND_CHANGES);
-            if (!revisions.isEmpty() && revisions.getLast().revision() >= end) {
-                revisions = revisions.stream().takeWhile(each -> each.revision() < end).toList();
-            }
-            if (revisions.isEmpty()) { // The first revision has no changes.
-                group.next = Math.max(group.next, Math.min(end, last + 1));
-            } else {
-                new EventDelivery(group, revisions, encoder, this::offer, jobs).start();
-            }
-        } catch (CompactedRevisionException compacted) {
-            var revision = compacted.compactedRevision();
-            jobs.start(() -> dissolveNext(group, revision), once(() -> group.next = revision));
-        }
-    }
-
     /// Starts sending events, or pauses the watch if its client is not ready. A paused watch reads
     /// them again later.
     private void offer(Watcher watcher, EventBatch all, long revision) {
@@ -245,37 +250,149 @@ final class EventDispatcher {
         if (events == null) {
             return;
         }
-        var stream = watcher.stream;
-        var bytes = events.revisionBytesMax(options.previous());
-        if (bytes > responseBytesMax) {
-            if (stream.isPermitted(watcher)) {
-                stream.endAsTooLarge(watcher, bytes);
-            }
-        } else if (!stream.client().isReady()) {
+        if (!watcher.stream.client().isReady()) {
             remove(watcher);
-            stream.enter(watcher, State.PAUSED);
-        } else if (events.encodeNext(options.previous())) {
-            jobs.start(
-                    () -> events.encodeNext(options.previous()),
-                    once(() -> stream.send(watcher, events, revision)));
-        } else {
-            stream.send(watcher, events, revision);
+            watcher.stream.enter(watcher, State.PAUSED);
+        } else if (sendStep(watcher, events, revision)) {
+            jobs.start(() -> sendStep(watcher, events, revision));
         }
     }
 
-    /// Removes a watch from a group whose next changes are compacted. The watch is cancelled,
-    /// unless it starts after the compaction.
-    private boolean dissolveNext(WatcherGroup group, long compactedRevision) {
-        var watcher = group.poll();
-        if (watcher == null) {
-            return false;
+    /// Encodes the next event, and sends all after the last. Returns whether more steps remain.
+    private static boolean sendStep(Watcher watcher, EventBatch events, long revision) {
+        var previous = watcher.options().previous();
+        try {
+            if (!events.isLarge(previous) && events.encodeNext(previous)) {
+                return true;
+            }
+            watcher.stream.send(watcher, events, revision);
+        } catch (ValueUnavailableException damaged) {
+            watcher.stream.fail(RequestFailure.of(damaged));
         }
-        if (watcher.next < compactedRevision) {
-            watcher.stream.endAsCompacted(watcher, compactedRevision);
-        } else {
-            watcher.stream.enter(watcher, State.CATCHING_UP);
-            catchUp(watcher);
+        return false;
+    }
+
+    /// Sends one group its next changes. Every path through it ends in [#finish].
+    private final class Read {
+        private final WatcherGroup group;
+        private final long from;
+        private final SharedPin pin = disk.pin();
+
+        Read(WatcherGroup group) {
+            this.group = group;
+            this.from = group.next;
         }
-        return true;
+
+        void start() {
+            if (log.isInMemory(from)) {
+                fetch().run();
+                return;
+            }
+            disk.execute(this::fetch, next -> hub.execute(() -> resume(next)));
+        }
+
+        /// The group of the watches that are up to date skips ahead whenever it is empty.
+        private void resume(Runnable next) {
+            if (group.next == from) {
+                next.run();
+            } else {
+                finish();
+            }
+        }
+
+        /// Runs on any thread, and returns how the hub's thread continues.
+        private Runnable fetch() {
+            try {
+                var last = log.lastRevision();
+                var revisions = log.since(from, ROUND_CHANGES);
+                return () -> collect(revisions, last);
+            } catch (CompactedRevisionException compacted) {
+                var revision = compacted.compactedRevision();
+                return () ->
+                        dissolve(
+                                revision,
+                                watcher -> watcher.stream.endAsCompacted(watcher, revision));
+            } catch (ValueUnavailableException damaged) {
+                return () ->
+                        dissolve(
+                                from + 1,
+                                watcher -> watcher.stream.fail(RequestFailure.of(damaged)));
+            }
+        }
+
+        /// A group that is behind stops where the watches that are up to date begin.
+        private void collect(List<RevisionChanges> found, long last) {
+            var end = isBehind() ? upToDate.next : Long.MAX_VALUE;
+            var revisions =
+                    found.isEmpty() || found.getLast().revision() < end
+                            ? found
+                            : found.stream().takeWhile(each -> each.revision() < end).toList();
+            if (revisions.isEmpty()) { // The first revision has no changes.
+                group.next = Math.max(from, Math.min(end, last + 1));
+                finish();
+                return;
+            }
+            var delivery = new EventDelivery(group, revisions, encoder, pin, jobs);
+            jobs.start(delivery::collect, once(() -> load(delivery)));
+        }
+
+        private void load(EventDelivery delivery) {
+            if (!isBehind() || !delivery.needsLoading()) {
+                send(delivery);
+                return;
+            }
+            disk.execute(
+                    () -> {
+                        delivery.load();
+                        return () -> send(delivery);
+                    },
+                    hub);
+        }
+
+        private void send(EventDelivery delivery) {
+            jobs.start(once(() -> delivery.send(EventDispatcher.this::offer)), once(this::finish));
+        }
+
+        /// Empties a group whose next changes cannot be read.
+        ///
+        /// @param revision the watches that start here or later try again in another group
+        /// @param end ends any other watch
+        private void dissolve(long revision, Consumer<Watcher> end) {
+            jobs.start(
+                    () -> dissolveNext(revision, end),
+                    once(() -> group.next = revision),
+                    once(this::finish));
+        }
+
+        private boolean dissolveNext(long revision, Consumer<Watcher> end) {
+            var watcher = group.poll();
+            if (watcher == null) {
+                return false;
+            }
+            if (watcher.next < revision) {
+                end.accept(watcher);
+            } else {
+                watcher.stream.enter(watcher, State.CATCHING_UP);
+                catchUp(watcher);
+            }
+            return true;
+        }
+
+        private void finish() {
+            disk.unpin(pin);
+            if (!isBehind()) {
+                isUpToDateReading = false;
+                return;
+            }
+            readingGroups--;
+            unexamined = waiting.size();
+            jobs.start(
+                    () -> group.next >= upToDate.next && joinNext(group),
+                    once(() -> keepUnlessEmpty(group)));
+        }
+
+        private boolean isBehind() {
+            return !group.equals(upToDate);
+        }
     }
 }

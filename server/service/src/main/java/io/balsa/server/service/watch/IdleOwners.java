@@ -62,11 +62,16 @@ final class IdleOwners {
         return !isEmpty() && next <= log.lastRevision();
     }
 
-    /// Reads the next changes, and wakes the owners that they may match.
+    /// Reads the next changes, and wakes the owners that they may match. Changes that are not in
+    /// memory wake all, because each owner reads the disk at its own expense.
     void step() {
         try {
             var last = log.lastRevision();
-            var revisions = log.since(next, STEP_CHANGES);
+            var revisions = log.sinceIfInMemory(next, STEP_CHANGES);
+            if (revisions == null) {
+                wakeAll();
+                return;
+            }
             if (revisions.isEmpty()) { // The first revision has no changes.
                 next = Math.max(next, last + 1);
             }
@@ -75,8 +80,12 @@ final class IdleOwners {
                 next = changes.revision() + 1;
             }
         } catch (CompactedRevisionException _) {
-            List.copyOf(keysOf.keySet()).forEach(this::wake);
+            wakeAll();
         }
+    }
+
+    private void wakeAll() {
+        List.copyOf(keysOf.keySet()).forEach(this::wake);
     }
 
     private void wake(Bytes key) {

@@ -1,5 +1,7 @@
 package io.balsa.server.service.watch;
 
+import io.balsa.server.service.request.RequestFailure;
+
 /// Receives the events of a [WatchStream]. All calls come from the hub's thread, and must not
 /// block.
 public interface WatchClient {
@@ -18,7 +20,8 @@ public interface WatchClient {
     /// @param revision of the store
     void onRejected(String reason, long revision);
 
-    /// Receives the next events of a watch: all events of one or more revisions.
+    /// Receives the next events of a watch: all events of one or more revisions. Their values may
+    /// be on the disk, and stay readable until it returns: see also [EventBatch#isLarge].
     ///
     /// @param revision the watch has now sent everything up to this revision
     void onEvents(Watcher watcher, EventBatch events, long revision);
@@ -41,6 +44,9 @@ public interface WatchClient {
 
     /// The last request is handled. The client may send the next one.
     void onRequestDone();
+
+    /// The stream has ended because its next events cannot be read. Nothing follows.
+    void onFailed(RequestFailure failure);
 
     /// The member is shutting down.
     void onStopped();

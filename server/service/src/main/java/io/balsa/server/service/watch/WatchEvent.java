@@ -11,7 +11,10 @@ public final class WatchEvent {
     /// The approximate encoded size of its numeric fields.
     private static final long BYTES = 50;
 
-    private final KeyChange change;
+    /// The heap size of an event and its two key-values, without the key and the values.
+    private static final long HEAP_BYTES = 200;
+
+    private KeyChange change;
     private final int position;
     private final EventEncoder encoder;
 
@@ -26,7 +29,7 @@ public final class WatchEvent {
 
     /// Encodes events for clients.
     public interface EventEncoder {
-        /// The bytes of an event.
+        /// The bytes of an event. Reads the values that are not in memory.
         ///
         /// @param previous whether to include the previous key-value
         byte[] encode(KeyChange change, boolean previous);
@@ -56,8 +59,33 @@ public final class WatchEvent {
         var before = change.previous();
         return BYTES
                 + change.key().size()
-                + change.keyValue().value().size()
-                + (previous && before != null ? change.key().size() + before.value().size() : 0L);
+                + change.keyValue().valueSize()
+                + (previous && before != null ? before.bytes() : 0L);
+    }
+
+    /// About how much memory it holds while it is neither loaded nor encoded.
+    long heapBytes() {
+        return HEAP_BYTES + key().size();
+    }
+
+    /// Whether it can be encoded without the disk.
+    boolean isLoaded(boolean previous) {
+        var before = change.previous();
+        return change.keyValue().isLoaded() && (!previous || before == null || before.isLoaded());
+    }
+
+    /// Reads its values from the disk, and keeps them.
+    void load(boolean previous) {
+        var before = change.previous();
+        change =
+                new KeyChange(
+                        change.keyValue().loaded(),
+                        previous && before != null ? before.loaded() : before);
+    }
+
+    void forgetEncodings() {
+        plain = null;
+        withPrevious = null;
     }
 
     /// The encoded event. The bytes must not be modified.

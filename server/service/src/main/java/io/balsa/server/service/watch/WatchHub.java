@@ -1,5 +1,6 @@
 package io.balsa.server.service.watch;
 
+import io.balsa.kv.store.files.Pin;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
@@ -25,6 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Delivers the changes of this member's store to all watches.
@@ -43,6 +45,11 @@ import java.util.random.RandomGenerator;
 /// hub is closed; then the closing thread notifies the remaining clients. Other threads only open
 /// streams and enqueue requests. The apply thread only wakes the hub's thread.
 ///
+/// **Disk.** Old changes and their values are read by other threads ([EventDispatcher]), and so are
+/// the values of a revision that is too large for memory ([EventBatch#isLarge]). Each read holds a
+/// pin. If a value cannot be read, the streams that need it fail, and their clients resume on
+/// another member.
+///
 /// **Fairness.** Each principal is a [WatchOwner] with its own request queue, watch index and
 /// position in the log, so it can fall behind without delaying others.
 ///
@@ -56,7 +63,7 @@ import java.util.random.RandomGenerator;
 /// - No owner holds more memory for watches than remains for the others ([WatchBudget]).
 ///
 /// **Invariant.** An owner that has a watch is in exactly one place: running, in the run queue,
-/// among the idle owners or, if all its watches are paused, waiting for a request.
+/// among the idle owners or, if its watches are paused or wait for the disk, waiting for a request.
 ///
 /// **Crashes.** Nothing here is durable. After a crash, clients recreate their watches on any
 /// member, from the next revision that they need. An unexpected exception on the hub's thread
@@ -74,9 +81,12 @@ public final class WatchHub implements AutoCloseable {
 
     private static final long COLLECT_NANOS = 2_000_000;
 
+    /// The threads that read the disk for watches.
+    private static final int READER_THREADS = 2;
+
     private final KeyChangeLog log;
     private final EventEncoder encoder;
-    private final long responseBytesMax;
+    private final DiskReads disk;
     private final LongSupplier clock;
     private final ConcurrentMap<Object, WatchOwner> owners = new ConcurrentHashMap<>();
     private final Set<WatchStream> streams = Collections.synchronizedSet(new LinkedHashSet<>());
@@ -112,7 +122,10 @@ public final class WatchHub implements AutoCloseable {
     /// @param random need not be thread-safe
     /// @param lanes creates the hub's lane for its task
     record Environment(
-            LongSupplier clock, RandomGenerator random, Function<Runnable, Lane> lanes) {}
+            LongSupplier clock,
+            RandomGenerator random,
+            Function<Runnable, Lane> lanes,
+            DiskReads disk) {}
 
     /// @param price see [OwnerQueue]
     WatchHub(
@@ -123,7 +136,7 @@ public final class WatchHub implements AutoCloseable {
             Environment environment) {
         this.log = log;
         this.encoder = encoder;
-        this.responseBytesMax = limits.responseBytesMax();
+        this.disk = environment.disk;
         this.clock = environment.clock;
         this.random = environment.random;
         this.budget = new WatchBudget(limits);
@@ -137,14 +150,19 @@ public final class WatchHub implements AutoCloseable {
 
     /// Starts a hub, which becomes the only listener of the log.
     public static WatchHub start(
-            KeyChangeLog log, EventEncoder encoder, WatchLimits limits, ServiceRuntime runtime) {
+            KeyChangeLog log,
+            Supplier<Pin> pins,
+            EventEncoder encoder,
+            WatchLimits limits,
+            ServiceRuntime runtime) {
         var isSmall = runtime.cpus().count() <= SMALL_MACHINE_CPUS;
         var price = isSmall ? SMALL_MACHINE_PRICE : 1;
         var environment =
                 new Environment(
                         runtime.scheduler()::nanoTime,
                         new SplittableRandom(runtime.random().nextLong()),
-                        task -> runtime.lane("watches", task));
+                        task -> runtime.lane("watches", task),
+                        new DiskReads(pins, runtime.pool("watch-reader-", READER_THREADS)));
         var hub = new WatchHub(log, encoder, limits, price, environment);
         log.listen(hub::onChanges);
 
@@ -177,7 +195,8 @@ public final class WatchHub implements AutoCloseable {
     private WatchOwner retain(Object principal, @Nullable WatchOwner known) {
         var owner = known;
         if (owner == null) {
-            owner = new WatchOwner(principal, log, this::encode, responseBytesMax, random);
+            var shared = new EventDispatcher.Shared(log, this::encode, disk, random);
+            owner = new WatchOwner(principal, shared, this::submit);
             queue.grantInitialCredit(owner, clock.getAsLong());
         }
         owner.streams++;
@@ -221,6 +240,7 @@ public final class WatchHub implements AutoCloseable {
     public void close() {
         isClosed = true;
         lane.close();
+        disk.close();
         List.copyOf(streams).forEach(this::stop);
     }
 

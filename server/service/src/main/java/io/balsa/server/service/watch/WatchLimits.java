@@ -7,15 +7,9 @@ import java.util.concurrent.TimeUnit;
 /// @param heapBytesMax the memory for all watches; each needs about 300 bytes plus its keys. One
 ///   owner gets at most half
 /// @param connectionWatchesMax the maximum number of watches per connection
-/// @param responseBytesMax the approximate maximum size of a response. A watch is cancelled if its
-///   events for one revision exceed it
 /// @param progressIntervalNanos the interval between progress notifications, for watches that
 ///   request them
-public record WatchLimits(
-        long heapBytesMax,
-        int connectionWatchesMax,
-        long responseBytesMax,
-        long progressIntervalNanos) {
+public record WatchLimits(long heapBytesMax, int connectionWatchesMax, long progressIntervalNanos) {
     public static final int HEAP_PERCENT = 10;
     public static final int CONNECTION_WATCHES_MAX = 200_000;
 

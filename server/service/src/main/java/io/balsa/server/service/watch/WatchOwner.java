@@ -3,9 +3,7 @@ package io.balsa.server.service.watch;
 import static io.balsa.server.service.watch.JobStack.once;
 
 import io.balsa.kv.store.model.KeyRange;
-import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.server.service.watch.JobStack.Job;
-import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +12,7 @@ import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.random.RandomGenerator;
+import java.util.function.BiConsumer;
 
 /// The requests and watches of one principal, across all its streams.
 ///
@@ -50,14 +48,10 @@ final class WatchOwner {
     private int requestsLeft;
     private int streamsLeft;
 
-    WatchOwner(
-            Object principal,
-            KeyChangeLog log,
-            EventEncoder encoder,
-            long responseBytesMax,
-            RandomGenerator random) {
+    /// @param hub queues a request of an owner, and wakes the hub
+    WatchOwner(Object principal, EventDispatcher.Shared shared, BiConsumer<WatchOwner, Job> hub) {
         this.principal = principal;
-        this.dispatcher = new EventDispatcher(log, encoder, responseBytesMax, jobs, random);
+        this.dispatcher = new EventDispatcher(shared, jobs, task -> hub.accept(this, once(task)));
     }
 
     /// Queues a request. May be called from any thread.
@@ -112,6 +106,9 @@ final class WatchOwner {
 
     /// The keys whose changes may give it work, or null if there are none.
     @Nullable KeyRange interest() {
+        if (dispatcher.awaitsDisk()) {
+            return null;
+        }
         return awaitingProgress.isEmpty() ? dispatcher.span() : KeyRange.ALL;
     }
 }

@@ -4,6 +4,7 @@ import static io.balsa.server.service.watch.JobStack.once;
 
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.watch.JobStack.Job;
 import io.balsa.server.service.watch.Watcher.State;
 
@@ -32,7 +33,7 @@ public final class WatchStream {
     private final Object connection;
     private final Function<KeyRange, @Nullable Problem> accessCheck;
 
-    /// Whether the client has called [#close].
+    /// Whether the client has called [#close], or was told of a failure.
     private volatile boolean isAbandoned;
 
     // Only the hub's thread uses the fields below.
@@ -108,6 +109,11 @@ public final class WatchStream {
     /// Continues after the client was not ready.
     public void resume() {
         hub.submit(owner, once(this::catchUp));
+    }
+
+    /// Runs a task of the client on the hub's thread.
+    public void execute(Runnable task) {
+        hub.submit(owner, once(task));
     }
 
     /// Cancels all watches without notifying the client.
@@ -190,6 +196,9 @@ public final class WatchStream {
 
     /// Whether the client may still read the keys of a watch. If not, the watch is cancelled.
     boolean isPermitted(Watcher watcher) {
+        if (isClosed) {
+            return false;
+        }
         var denial = denial(watcher.options().keys());
         if (denial == null) {
             return true;
@@ -231,7 +240,22 @@ public final class WatchStream {
     private void end() {
         if (!isClosed) {
             isClosed = true;
-            owner.jobs.start(forEachWatcher(this::end), once(() -> hub.remove(this)));
+            endWatches();
+        }
+    }
+
+    private void endWatches() {
+        owner.jobs.start(forEachWatcher(this::end), once(() -> hub.remove(this)));
+    }
+
+    /// Ends the stream, which sends nothing more. Its watches are removed later, because a delivery
+    /// may be iterating over them.
+    void fail(RequestFailure failure) {
+        if (!isClosed) {
+            isClosed = true;
+            isAbandoned = true;
+            client.onFailed(failure);
+            execute(this::endWatches);
         }
     }
 
@@ -244,19 +268,9 @@ public final class WatchStream {
 
     void endAsCompacted(Watcher watcher, long compactedRevision) {
         end(watcher);
-        client.onCompacted(watcher.id(), compactedRevision);
-    }
-
-    void endAsTooLarge(Watcher watcher, long bytes) {
-        end(watcher);
-        client.onCancelled(
-                watcher.id(),
-                ("balsa: the events of one revision take %d bytes, which exceeds"
-                                        + " the response limit")
-                                .formatted(bytes)
-                        + " (limits.response_bytes_max): read the keys, then watch from"
-                        + " that revision",
-                hub.revision());
+        if (!isClosed) {
+            client.onCompacted(watcher.id(), compactedRevision);
+        }
     }
 
     WatchOwner owner() {

@@ -17,6 +17,7 @@ final class WatcherGroup {
     private final SequencedMap<Bytes, WatcherList> ofKeys = new LinkedHashMap<>();
     private final RangeTree<WatcherList> ofRanges;
     private int size;
+    private int withPrevious;
 
     WatcherGroup(long next, RandomGenerator random) {
         this.next = next;
@@ -25,6 +26,11 @@ final class WatcherGroup {
 
     boolean isEmpty() {
         return size == 0;
+    }
+
+    /// Whether any of its watches gets previous key-values.
+    boolean wantsPrevious() {
+        return withPrevious > 0;
     }
 
     void add(Watcher watcher) {
@@ -36,6 +42,7 @@ final class WatcherGroup {
         }
         watcher.group = this;
         size++;
+        withPrevious += watcher.options().previous() ? 1 : 0;
     }
 
     /// Removes a watch that is in this group, and stores in it the next revision to read.
@@ -50,6 +57,7 @@ final class WatcherGroup {
         watcher.next = Math.max(watcher.next, next);
         watcher.group = null;
         size--;
+        withPrevious -= watcher.options().previous() ? 1 : 0;
     }
 
     /// Removes a watch from its list, and says whether that is empty now.

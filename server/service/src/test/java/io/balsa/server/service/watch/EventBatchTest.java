@@ -2,6 +2,7 @@ package io.balsa.server.service.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
@@ -15,7 +16,9 @@ import java.util.List;
 class EventBatchTest {
     private int encodings;
 
-    private final EventBatch batch = new EventBatch(List.of(event(5), event(5), event(6)));
+    private final EventBatch batch =
+            new EventBatch(
+                    List.of(event(5), event(5), event(6)), new SharedPin(new KvStore().pin()));
 
     @Test
     void watchesThatWantEverythingShareTheBatch() {

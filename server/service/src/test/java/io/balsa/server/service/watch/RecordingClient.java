@@ -1,6 +1,7 @@
 package io.balsa.server.service.watch;
 
 import io.balsa.kv.store.model.KeyChange;
+import io.balsa.server.service.request.RequestFailure;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,6 +67,11 @@ final class RecordingClient implements WatchClient {
     @Override
     public void onRequestDone() {
         requestsDone++;
+    }
+
+    @Override
+    public void onFailed(RequestFailure failure) {
+        configured.add("failed: " + failure.category());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.balsa.server.service.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
@@ -28,12 +29,13 @@ class WatchFairnessTest {
             new WatchHub(
                     changes.log(),
                     (_, _) -> encode(),
-                    new WatchLimits(1 << 30, 200_000, 1 << 30, Long.MAX_VALUE / 2),
+                    new WatchLimits(1 << 30, 200_000, Long.MAX_VALUE / 2),
                     4,
                     new WatchHub.Environment(
                             () -> now += MICROSECOND,
                             new SplittableRandom(1),
-                            _ -> new IdleLane()));
+                            _ -> new IdleLane(),
+                            new DiskReads(new KvStore()::pin, Runnable::run)));
     private final RecordingClient honest = new RecordingClient();
     private final RecordingClient hostile = new RecordingClient();
     private final WatchStream attack = open(hostile, "hostile");

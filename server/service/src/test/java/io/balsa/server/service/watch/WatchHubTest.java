@@ -2,6 +2,7 @@ package io.balsa.server.service.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
@@ -48,7 +49,8 @@ class WatchHubTest {
                 new WatchHub.Environment(
                         () -> now.addAndGet(stepNanos),
                         new SplittableRandom(1),
-                        _ -> new IdleLane()));
+                        _ -> new IdleLane(),
+                        new DiskReads(new KvStore()::pin, Runnable::run)));
     }
 
     private WeakReference<WatchClient> openForOtherOwner() {
@@ -110,23 +112,6 @@ class WatchHubTest {
         changes.put("a");
         settle();
         assertThat(revisions(0)).containsExactly(2L);
-    }
-
-    @Test
-    void cancelsAWatchWhoseRevisionExceedsTheResponseLimit() {
-        for (var i = 0; i < 200; i++) {
-            changes.put("a" + i);
-        }
-        stream.create(WatchOptions.of(KeyRange.ALL, 0), 0);
-        stream.create(watch("a1", 0), 0);
-        settle();
-        changes.delete(KeyRange.ALL);
-        settle();
-
-        assertThat(client.configured.getLast())
-                .startsWith("0 cancelled")
-                .contains("limits.response_bytes_max");
-        assertThat(revisions(1)).containsExactly(202L);
     }
 
     @Test
@@ -315,7 +300,7 @@ class WatchHubTest {
 
     @Test
     void regularProgressIncludesOtherKeysAndEndsWithThePermission() {
-        var talkative = hub(new WatchLimits(1 << 20, 10, 10_000, 100));
+        var talkative = hub(new WatchLimits(1 << 20, 10, 100));
         var options = new WatchOptions(watch("a", 0).keys(), 0, Filter.NOTHING, false, true, false);
         talkative.open(client, "owner", "connection", _ -> denial).create(options, 0);
         talkative.turn();
@@ -387,7 +372,7 @@ class WatchHubTest {
     }
 
     private static WatchLimits limits(long heapBytes, int ofConnection) {
-        return new WatchLimits(heapBytes, ofConnection, 10_000, Long.MAX_VALUE / 2);
+        return new WatchLimits(heapBytes, ofConnection, Long.MAX_VALUE / 2);
     }
 
     private void settle() {

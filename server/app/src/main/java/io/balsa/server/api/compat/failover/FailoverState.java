@@ -1,5 +1,7 @@
 package io.balsa.server.api.compat.failover;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -7,7 +9,6 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.RangeResult;
-import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
@@ -20,7 +21,6 @@ import io.balsa.server.net.http.RoleNames;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.StoreResult;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,10 +37,16 @@ record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi
     @Override
     public Request<HttpResponse> request(HttpRequest request) {
         return Request.of(call ->
+                store.pinned(() ->
                         store.queryAsCluster(
-                                kv -> first(kv, mayReadAll(kv, call) ? KEYS_MAX : 0),
-                                Consistency.LOCAL))
-                .map(this::render, range -> new StoreResult(EntryId.NONE, range).isSmall());
+                                        kv -> first(kv, mayReadAll(kv, call) ? KEYS_MAX : 0),
+                                        Consistency.LOCAL)
+                                .thenComposeAsync(
+                                        range ->
+                                                range.keyValues().isEmpty()
+                                                        ? completedFuture(render(range))
+                                                        : call.encode(() -> render(range)),
+                                        call.executor())));
     }
 
     /// The route is public, so the pipeline has not waited for this member to catch up.

@@ -1,0 +1,37 @@
+package io.balsa.server.api.binding;
+
+import io.balsa.server.net.large.LazyMessage;
+import io.balsa.server.service.pipeline.Request;
+import io.balsa.server.service.store.StoreResult;
+
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// The response to a unary call that returns any number of key-values.
+///
+/// @param <A> the response type
+public sealed interface Response<A> {
+
+    /// A response that has been built.
+    ///
+    /// @param isSmall whether it is cheap enough to serialize on an event loop
+    record Whole<A>(A message, boolean isSmall) implements Response<A> {}
+
+    /// A response that is built as it is sent.
+    ///
+    /// @param result must be released afterwards
+    /// @param heapBytes what `result` holds until then
+    /// @param message called on a worker
+    record Large<A>(StoreResult result, long heapBytes, Supplier<LazyMessage> message)
+            implements Response<A> {}
+
+    /// Responds to a request of the store. Both functions must describe the same message.
+    static <A> Request<Response<A>> to(
+            Request<StoreResult> request,
+            Function<StoreResult, A> whole,
+            Function<StoreResult, LazyMessage> large) {
+        return request.mapUnlessLarge(
+                result -> new Whole<>(whole.apply(result), result.isSmall()),
+                result -> new Large<>(result, result.heapBytes(), () -> large.apply(result)));
+    }
+}

@@ -1,0 +1,58 @@
+package io.balsa.server.net;
+
+import io.balsa.server.net.large.GrpcEncoding;
+import io.balsa.server.net.large.MessageEncoding;
+import io.balsa.server.net.large.MessagePieces.Piece;
+import io.balsa.server.net.large.MessageSink;
+import io.grpc.StatusException;
+
+import java.util.concurrent.CompletableFuture;
+
+/// Sends large messages as HTTP/2 frames, under the flow control of their stream.
+final class FrameSink implements MessageSink {
+    private final FrameWriter frames;
+    private final CallMemory memory;
+    private final boolean isUnary;
+
+    /// Completes when the latest piece has left.
+    private CompletableFuture<Boolean> latest = CompletableFuture.completedFuture(true);
+
+    FrameSink(FrameWriter frames, CallMemory memory, boolean isUnary) {
+        this.frames = frames;
+        this.memory = memory;
+        this.isUnary = isUnary;
+    }
+
+    @Override
+    public MessageEncoding encoding() {
+        return new GrpcEncoding();
+    }
+
+    @Override
+    public Runnable reserve(long bytes) throws StatusException {
+        var reservation = memory.responses().reservation();
+        if (!reservation.add(bytes)) {
+            throw memory.responsesFull(bytes, isUnary).asException();
+        }
+        return reservation::release;
+    }
+
+    /// The next piece is encoded while this one is being sent, so two are in memory at most.
+    @Override
+    public CompletableFuture<?> write(Piece piece) throws StatusException {
+        var release = reserve(piece.size());
+        var data = frames.channel().alloc().directBuffer(piece.size(), piece.size());
+        piece.parts().forEach(data::writeBytes);
+        var previous = latest;
+        var sent = new CompletableFuture<Boolean>();
+        latest = sent;
+        frames.write(
+                memory.stream(),
+                data,
+                () -> {
+                    release.run();
+                    sent.complete(true);
+                });
+        return previous;
+    }
+}

@@ -1,0 +1,75 @@
+package io.balsa.server.net.large;
+
+import static com.google.protobuf.CodedOutputStream.computeTagSize;
+import static com.google.protobuf.CodedOutputStream.computeUInt64SizeNoTag;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+
+import java.util.AbstractList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// A protobuf message as a tree, whose leaves are built only when it is their turn to be encoded.
+public sealed interface LazyMessage {
+
+    /// The size of its protobuf encoding in bytes.
+    long size();
+
+    /// A message that fits in memory.
+    ///
+    /// @param content may read the disk
+    record Leaf(long size, Supplier<Message> content) implements LazyMessage {}
+
+    /// A message with one large field.
+    ///
+    /// @param head has all other fields
+    /// @param children the values of `field`; exactly one unless it is repeated
+    record Parent(long size, Message head, FieldDescriptor field, List<LazyMessage> children)
+            implements LazyMessage {}
+
+    /// A message that has been built already.
+    static LazyMessage of(Message message) {
+        return new Leaf(message.getSerializedSize(), () -> message);
+    }
+
+    /// `head`, with `child` as the value of the field with this number.
+    static LazyMessage of(Message head, int field, LazyMessage child) {
+        return of(head, field, List.of(child), same -> same);
+    }
+
+    /// `head`, with a value for each item in the repeated field with this number.
+    ///
+    /// @param child must be cheap: it is called again when the item is encoded, so that the message
+    ///   needs no memory per item
+    static <T> LazyMessage of(
+            Message head, int field, List<T> items, Function<T, LazyMessage> child) {
+        if (items.isEmpty()) {
+            return of(head);
+        }
+        var children =
+                new AbstractList<LazyMessage>() {
+                    @Override
+                    public LazyMessage get(int index) {
+                        return child.apply(items.get(index));
+                    }
+
+                    @Override
+                    public int size() {
+                        return items.size();
+                    }
+                };
+        long size = head.getSerializedSize();
+        for (var each : children) {
+            size += fieldSize(field, each.size());
+        }
+        var descriptor = head.getDescriptorForType().findFieldByNumber(field);
+        return new Parent(size, head, descriptor, children);
+    }
+
+    /// The encoded size of a field that holds a message or bytes of this size.
+    static long fieldSize(int field, long size) {
+        return computeTagSize(field) + computeUInt64SizeNoTag(size) + size;
+    }
+}
