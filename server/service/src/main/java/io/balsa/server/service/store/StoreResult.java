@@ -13,7 +13,7 @@ import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.kv.store.model.LazyResult;
-import io.balsa.kv.store.txn.ValueLoading;
+import io.balsa.kv.store.model.ValueLoading;
 import io.balsa.raft.core.EntryId;
 import io.balsa.server.service.request.RequestFailure;
 

@@ -8,8 +8,8 @@ import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.ValueLoading;
 import io.balsa.kv.store.mvcc.StateChecksum;
-import io.balsa.kv.store.txn.ValueLoading;
 
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,7 @@
-package io.balsa.kv.store.txn;
+package io.balsa.kv.store.model;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.AuthResult;
 import io.balsa.kv.store.model.KvResult.CompactResult;
 import io.balsa.kv.store.model.KvResult.DeleteResult;
@@ -13,7 +11,6 @@ import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
-import io.balsa.kv.store.model.LazyResult;
 
 import org.jspecify.annotations.Nullable;
 
