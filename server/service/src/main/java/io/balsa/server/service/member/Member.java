@@ -323,6 +323,7 @@ public final class Member implements AutoCloseable {
         budgets.put("requests in flight", (long) deadlines.inFlight());
         budgets.put("lock waiters", (long) locks.waiting());
         budgets.put("lock cleanup bytes", (long) locks.retryBytes());
+        budgets.put("pins", (long) store.pins());
         budgets.put("watch streams", watches.statistics().streams());
         budgets.put("watches", watches.statistics().watches());
         budgets.put("backup downloads", backupRequests.isDownloading() ? 1L : 0L);

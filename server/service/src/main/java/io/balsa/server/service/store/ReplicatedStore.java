@@ -400,6 +400,11 @@ public final class ReplicatedStore {
         return store.isFull();
     }
 
+    /// The number of open pins.
+    public int pins() {
+        return store.upkeep().statistics().pins();
+    }
+
     /// The state of the cluster, as this member knows it.
     public RaftState state() {
         return node.state();

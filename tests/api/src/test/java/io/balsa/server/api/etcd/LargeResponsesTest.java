@@ -313,7 +313,7 @@ class LargeResponsesTest {
     }
 
     private long pins() {
-        return server.running().member().budgetsInUse().getOrDefault("pins", 0L);
+        return server.running().member().budgetsInUse().get("pins");
     }
 
     private static RangeRequest single(int index) {
