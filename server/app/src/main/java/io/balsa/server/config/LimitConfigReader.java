@@ -41,8 +41,7 @@ final class LimitConfigReader {
                         count("value_bytes_max", request),
                         count("txn_operations_max", defaults.operationsMax()),
                         new WorkLimits(
-                                count("txn_keys_max", (int) defaults.work().transactionKeysMax()),
-                                bytes("response_bytes_max", defaults.work().responseBytesMax())));
+                                count("txn_keys_max", (int) defaults.work().transactionKeysMax())));
         return new Limits(
                 requests,
                 port(),

@@ -503,8 +503,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// and `modRevision`, and version 0.
     ///
     /// @param changesMax maximum number of changes, at most [#HISTORY_MAX]
-    public LazyResult history(Bytes key, int changesMax, WorkLimits limits) {
-        return ValueLoading.of(QueryExecution.history(store, key, changesMax, limits));
+    public LazyResult history(Bytes key, int changesMax) {
+        return ValueLoading.of(QueryExecution.history(store, key, changesMax));
     }
 
     /// The users and roles. Thread-safe.

@@ -56,7 +56,7 @@ class WorkLimitsTest {
         var rejected = 0;
         for (var seed = 0; seed < 100; seed++) {
             var random = new RandomCommands(seed);
-            var limits = new WorkLimits(1 + seed * 100L, 1 + seed * 5_000L);
+            var limits = new WorkLimits(1 + seed * 100L);
             var eager = filled();
             var lazy = filled();
             var unevaluated = filled();
@@ -91,9 +91,9 @@ class WorkLimitsTest {
         var delete = new DeleteRange(KeyRange.ALL, false);
         var txn = new Txn(List.of(), List.of(delete, count, count, count), List.of());
 
-        assertThat(apply(txn, new WorkLimits(2 * KEYS, 1 << 20)))
+        assertThat(apply(txn, new WorkLimits(2 * KEYS)))
                 .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
-        assertThat(apply(txn, new WorkLimits(4 * KEYS, 1 << 20))).isInstanceOf(TxnResult.class);
+        assertThat(apply(txn, new WorkLimits(4 * KEYS))).isInstanceOf(TxnResult.class);
     }
 
     @Test
@@ -131,7 +131,7 @@ class WorkLimitsTest {
                 List.of(
                         new Txn(Collections.nCopies(10, compare), List.of(PUT), List.of()),
                         txn(keys, 10))) {
-            assertThat(apply(txn, new WorkLimits(1_000, 1 << 20))).isInstanceOf(TxnResult.class);
+            assertThat(apply(txn, new WorkLimits(1_000))).isInstanceOf(TxnResult.class);
         }
     }
 
@@ -149,19 +149,17 @@ class WorkLimitsTest {
     }
 
     private static boolean isOverLimit(KvResult result) {
-        return result instanceof Rejected(_, var problem)
-                && (problem == Problem.TOO_MANY_KEYS || problem == Problem.RESPONSE_TOO_LARGE);
+        return result instanceof Rejected(_, var problem) && problem == Problem.TOO_MANY_KEYS;
     }
 
     @Test
     void aTransactionThatReadsTooManyKeysWritesNothing() {
         var before = store.digest();
 
-        assertThat(apply(txn(LATEST, 3), new WorkLimits(3 * KEYS, 1 << 20)))
+        assertThat(apply(txn(LATEST, 3), new WorkLimits(3 * KEYS)))
                 .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
         assertThat(store.digest()).isEqualTo(before);
-        assertThat(apply(txn(LATEST, 3), new WorkLimits(4 * KEYS, 1 << 20)))
-                .isInstanceOf(TxnResult.class);
+        assertThat(apply(txn(LATEST, 3), new WorkLimits(4 * KEYS))).isInstanceOf(TxnResult.class);
     }
 
     @Test
@@ -169,9 +167,9 @@ class WorkLimitsTest {
         var compare = new Compare.OfValue(KeyRange.ALL, Relation.NOT_EQUAL, Bytes.of("x"));
         var txn = new Txn(Collections.nCopies(3, compare), List.of(PUT), List.of());
 
-        assertThat(apply(txn, new WorkLimits(3 * KEYS, 1)))
+        assertThat(apply(txn, new WorkLimits(3 * KEYS)))
                 .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
-        assertThat(apply(txn, new WorkLimits(4 * KEYS, 1))).isInstanceOf(TxnResult.class);
+        assertThat(apply(txn, new WorkLimits(4 * KEYS))).isInstanceOf(TxnResult.class);
     }
 
     @Test
@@ -184,19 +182,20 @@ class WorkLimitsTest {
                         List.of(PUT),
                         List.of());
 
-        assertThat(apply(txn, new WorkLimits(100, 1)))
+        assertThat(apply(txn, new WorkLimits(100)))
                 .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
-        assertThat(apply(txn, new WorkLimits(500, 1))).isInstanceOf(TxnResult.class);
+        assertThat(apply(txn, new WorkLimits(500))).isInstanceOf(TxnResult.class);
     }
 
     @Test
-    void aTransactionWhoseResponseWouldBeTooLargeWritesNothing() {
-        var all = RangeQuery.of(KeyRange.ALL);
+    void onlyAResponseThatASessionStoresIsLimitedInSize() {
+        var key = Bytes.of("long");
+        apply(new Put(key, Bytes.owning(new byte[1 << 20]), false), WorkLimits.DEFAULT);
+        var txn = txn(RangeQuery.of(KeyRange.of(key)), 70);
 
-        assertThat(apply(txn(all, 2), new WorkLimits(1 << 20, KEYS * 100)))
+        assertThat(applyInSession(txn))
                 .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
-        assertThat(apply(txn(all.projected(Projection.COUNT), 2), new WorkLimits(10, 1)))
-                .isInstanceOf(TxnResult.class);
+        assertThat(apply(txn, WorkLimits.DEFAULT)).isInstanceOf(TxnResult.class);
     }
 
     /// Otherwise a 2 KB request could keep every member busy for seconds.
@@ -205,57 +204,50 @@ class WorkLimitsTest {
         var future = new RevisionFilter(new Span(1 << 30, 0), Span.ANY);
         var nothing = RangeQuery.of(KeyRange.ALL).filtered(future).limited(1);
 
-        assertThat(apply(txn(nothing, 3), new WorkLimits(3 * KEYS, 1 << 20)))
+        assertThat(apply(txn(nothing, 3), new WorkLimits(3 * KEYS)))
                 .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
     }
 
     @Test
     void whatATransactionPutsCountsAsOftenAsItReadsIt() {
-        var put = new Put(Bytes.of("new"), Bytes.of("v".repeat(10_000)), false);
+        var put = new Put(Bytes.of("new"), Bytes.owning(new byte[1 << 20]), false);
         var operations = new ArrayList<Operation>(List.of(put));
-        operations.addAll(Collections.nCopies(20, RangeQuery.of(KeyRange.of(put.key()))));
+        operations.addAll(Collections.nCopies(70, RangeQuery.of(KeyRange.of(put.key()))));
         var txn = new Txn(List.of(), operations, List.of());
 
-        assertThat(apply(txn, new WorkLimits(1_000, 100_000)))
+        assertThat(applyInSession(txn))
                 .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
-        assertThat(apply(txn, new WorkLimits(1_000, 300_000))).isInstanceOf(TxnResult.class);
+        assertThat(apply(txn, WorkLimits.DEFAULT)).isInstanceOf(TxnResult.class);
     }
 
     @Test
     void onlyKeysUpToTheLimitOfARangeCount() {
         var first = RangeQuery.of(KeyRange.ALL).limited(2);
 
-        assertThat(apply(txn(first, 1), new WorkLimits(10, 200))).isInstanceOf(TxnResult.class);
+        assertThat(apply(txn(first, 1), new WorkLimits(10))).isInstanceOf(TxnResult.class);
     }
 
     @Test
-    void aDeleteWhoseResponseWouldBeTooLargeDeletesNothing() {
-        var limits = new WorkLimits(1, KEYS);
+    void aDeleteWhoseResponseASessionCannotStoreDeletesNothing() {
+        var value = Bytes.owning(new byte[1 << 20]);
+        for (var i = 0; i < 64; i++) {
+            apply(new Put(Bytes.of("long" + i), value, false), WorkLimits.DEFAULT);
+        }
+        var delete = new DeleteRange(KeyRange.ALL, true);
 
-        assertThat(apply(new DeleteRange(KeyRange.ALL, true), limits))
+        assertThat(applyInSession(delete))
                 .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
-        assertThat(apply(new DeleteRange(KeyRange.ALL, false), limits))
-                .isEqualTo(new DeleteResult(store.revision(), KEYS, List.of()));
-    }
-
-    @Test
-    void aReadIsRejectedBeforeItsResponseGrowsTooLarge() {
-        var all = RangeQuery.of(KeyRange.ALL);
-        var limits = new WorkLimits(1, KEYS * 50);
-
-        assertThat(store.read(all, limits).result())
-                .isEqualTo(new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE));
-        assertThat(store.read(all.limited(10), limits).result()).isInstanceOf(RangeResult.class);
-        assertThat(store.read(LATEST, limits).result()).isInstanceOf(RangeResult.class);
+        assertThat(((DeleteResult) apply(delete, WorkLimits.DEFAULT)).previous().size())
+                .isEqualTo(KEYS + 64);
     }
 
     @Test
     void aTransactionThatOnlyReadsHasTheSameLimits() {
         var txn = new Txn(List.of(), Collections.nCopies(3, LATEST), List.of());
 
-        assertThat(store.read(txn, new WorkLimits(2 * KEYS, 1 << 20)).result())
+        assertThat(store.read(txn, new WorkLimits(2 * KEYS)).result())
                 .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
-        assertThat(store.read(txn, new WorkLimits(4 * KEYS, 1 << 20)).result())
+        assertThat(store.read(txn, new WorkLimits(4 * KEYS)).result())
                 .isInstanceOf(TxnResult.class);
     }
 
@@ -263,9 +255,7 @@ class WorkLimitsTest {
     @Test
     void aResponseStoredInASessionCostsMore() {
         var sessionSerial = new SessionSerial(Bytes.of("s"), 1, true, 0);
-        var command =
-                CommandFormat.encode(
-                        txn(LATEST, 1), sessionSerial, new WorkLimits(2 * KEYS, 1 << 20));
+        var command = CommandFormat.encode(txn(LATEST, 1), sessionSerial, new WorkLimits(2 * KEYS));
 
         assertThat(apply(store, command).result())
                 .isEqualTo(new Rejected(store.revision(), Problem.TOO_MANY_KEYS));
@@ -274,15 +264,20 @@ class WorkLimitsTest {
     /// Otherwise its cost would be unbounded.
     @Test
     void aTransactionWithoutLimitsIsMalformed() {
-        var limits = new WorkLimits(1, 1);
+        var limits = new WorkLimits(1);
         var hex =
                 HexFormat.of()
                         .formatHex(CommandFormat.encode(txn(LATEST, 1), null, limits).array());
-        assertThat(hex).startsWith("02230202");
-        var unlimited = HexFormat.of().parseHex("0203" + hex.substring("02230202".length()));
+        assertThat(hex).startsWith("022302");
+        var unlimited = HexFormat.of().parseHex("0203" + hex.substring("022302".length()));
 
         assertThat(apply(store, ByteBuffer.wrap(unlimited)).result())
                 .isEqualTo(new Rejected(store.revision(), Problem.MALFORMED_COMMAND));
+    }
+
+    private KvResult applyInSession(Operation command) {
+        var serial = new SessionSerial(Bytes.of("s"), 1, true, 0);
+        return apply(store, CommandFormat.encode(command, serial)).result();
     }
 
     private KvResult apply(Operation command, WorkLimits limits) {

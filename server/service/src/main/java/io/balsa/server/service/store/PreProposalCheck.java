@@ -112,7 +112,7 @@ record PreProposalCheck(
         return switch (operation) {
             case Operation.Put(_, var value, var lease, _) ->
                     value != null && lease != null && lease == 0;
-            case Operation.DeleteRange(var keys, var previous) -> keys.isSingle() || !previous;
+            case Operation.DeleteRange _ -> true;
             case RangeQuery query -> query.keys().isSingle() && query.revision() <= 0;
             case Operation.Txn(var compares, var success, var failure) ->
                     compares.size() <= FEW

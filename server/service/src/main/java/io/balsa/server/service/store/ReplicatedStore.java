@@ -264,7 +264,7 @@ public final class ReplicatedStore {
                 permitted(
                         caller,
                         PermissionCheck.toRead(KeyRange.of(key)),
-                        replica -> replica.history(key, changesMax, options.limits));
+                        replica -> replica.history(key, changesMax));
         return read(caller, reader, consistency, DEFAULT);
     }
 

@@ -43,8 +43,8 @@ import java.util.List;
 ///     trace      = traceId:16 spanId:8
 ///     session    = flags:1 name:bytes serial:number acknowledgedBelow:number
 ///                  [seenRevision:number]                       present if flags has 0x02
-///     limits     = transactionKeysMax:number responseBytesMax:number
-///                  present for a txn, and for a delete of a range that returns its key-values
+///     limits     = transactionKeysMax:number
+///                  present for a txn
 ///
 /// Bodies that wrap another command, which has no trace of its own:
 ///
@@ -275,16 +275,14 @@ public final class CommandFormat {
         }
         if (isLimited) {
             writer.number(limits.transactionKeysMax());
-            writer.number(limits.responseBytesMax());
         }
         body(writer, command);
     }
 
-    /// Only potentially expensive commands carry limits.
+    /// Only transactions carry limits.
     static boolean carriesLimits(Operation command) {
         return switch (command) {
-            case Put _ -> false;
-            case DeleteRange(var keys, var previous) -> previous && !keys.isSingle();
+            case Put _, DeleteRange _ -> false;
             case Txn _ -> true;
             case RangeQuery _ ->
                     throw new IllegalArgumentException("a read cannot be written to the log");

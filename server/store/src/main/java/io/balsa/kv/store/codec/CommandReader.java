@@ -146,9 +146,8 @@ public final class CommandReader {
 
     private WorkLimits limits() throws MalformedCommandException {
         var keys = number();
-        var responseBytes = number();
-        require(keys > 0 && responseBytes > 0);
-        return new WorkLimits(keys, responseBytes);
+        require(keys > 0);
+        return new WorkLimits(keys);
     }
 
     /// The trace context does not affect the command.

@@ -14,8 +14,9 @@ public enum Problem {
             Category.INVALID,
             "transaction visits too many keys: use smaller ranges, or read"
                     + " outside the transaction"),
-    /// More than [WorkLimits#responseBytesMax].
-    RESPONSE_TOO_LARGE(Category.INVALID, "response is too large: use a limit or a smaller range"),
+    /// More than [SessionLimits#STORED_RESPONSE_BYTES_MAX], in an idempotent write.
+    RESPONSE_TOO_LARGE(
+            Category.INVALID, "response is too large for an idempotent write: use a smaller range"),
     /// See `KvStore.isFull`.
     STORE_FULL(Category.STORE_FULL, "mvcc: database space exceeded"),
     DUPLICATE_KEY(Category.INVALID, "duplicate key given in txn request"),

@@ -15,6 +15,11 @@ package io.balsa.kv.store.model;
 /// @param responseBytesMax approximate bytes of all responses; beyond it, those of the least
 ///   recently used sessions are discarded. The sessions remain
 public record SessionLimits(int sessionsMax, int responsesMax, long responseBytesMax) {
+
+    /// A command whose response a session stores is rejected if that may be larger, because every
+    /// member would hold it in memory. Part of the format: must never differ between members.
+    public static final long STORED_RESPONSE_BYTES_MAX = 64 << 20;
+
     public static final SessionLimits DEFAULT = new SessionLimits(10_000, 256, 64L << 20);
 
     public SessionLimits {

@@ -8,16 +8,15 @@ package io.balsa.kv.store.model;
 ///
 /// @param transactionKeysMax keys that all compares and ranges of a transaction may visit; counting
 ///   keys is free, and comparing 256 bytes of values counts as one key
-/// @param responseBytesMax approximate size of a response
-public record WorkLimits(long transactionKeysMax, long responseBytesMax) {
-    public static final WorkLimits DEFAULT = new WorkLimits(250_000, 64L << 20);
+public record WorkLimits(long transactionKeysMax) {
+    public static final WorkLimits DEFAULT = new WorkLimits(250_000);
 
     /// No limits: for commands that carry none, and for work that has already been checked.
-    public static final WorkLimits NONE = new WorkLimits(Long.MAX_VALUE, Long.MAX_VALUE);
+    public static final WorkLimits NONE = new WorkLimits(Long.MAX_VALUE);
 
     public WorkLimits {
-        if (transactionKeysMax <= 0 || responseBytesMax <= 0) {
-            throw new IllegalArgumentException("every limit must be positive");
+        if (transactionKeysMax <= 0) {
+            throw new IllegalArgumentException("the limit must be positive");
         }
     }
 }

@@ -1,27 +1,27 @@
 package io.balsa.kv.store.mvcc;
 
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.WorkLimits;
 
 import org.jspecify.annotations.Nullable;
 
-/// What remains of a request's [WorkLimits].
+/// What remains of a request's [WorkLimits], and of the space for a response that a session stores.
 public final class WorkBudget {
 
     /// The overhead of a key-value in a response.
     private static final long KEY_VALUE_BYTES = 64;
 
     private long keys;
-    private long responseBytes;
+    private long responseBytes = SessionLimits.STORED_RESPONSE_BYTES_MAX;
 
-    public WorkBudget(long keys, long responseBytes) {
+    public WorkBudget(long keys) {
         this.keys = keys;
-        this.responseBytes = responseBytes;
     }
 
     /// For a transaction.
     public static WorkBudget of(WorkLimits limits) {
-        return new WorkBudget(limits.transactionKeysMax(), limits.responseBytesMax());
+        return new WorkBudget(limits.transactionKeysMax());
     }
 
     /// For requests that have already been checked.
@@ -35,16 +35,9 @@ public final class WorkBudget {
         return this.keys >= 0;
     }
 
-    /// Charges for returned key-values. Returns false once the limit is exceeded.
-    public boolean chargeResponse(long keyValues, long bytes) {
+    /// Charges for key-values that a session would store.
+    public void chargeResponse(long keyValues, long bytes) {
         responseBytes = left(responseBytes, keyValues * KEY_VALUE_BYTES + bytes);
-        return responseBytes >= 0;
-    }
-
-    /// Refunds a key-value that was dropped from the response. Valid only while no limit is
-    /// exceeded.
-    public void refund(long bytes) {
-        responseBytes += KEY_VALUE_BYTES + bytes;
     }
 
     private static long left(long before, long cost) {

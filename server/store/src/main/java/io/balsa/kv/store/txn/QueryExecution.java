@@ -2,7 +2,6 @@ package io.balsa.kv.store.txn;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
-import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
@@ -37,29 +36,23 @@ public final class QueryExecution {
     }
 
     public static KvResult run(Operation query, ReadView view, WorkLimits limits) {
-        var budget =
-                query instanceof Txn
-                        ? WorkBudget.of(limits)
-                        : new WorkBudget(Long.MAX_VALUE, limits.responseBytesMax());
+        var budget = query instanceof Txn ? WorkBudget.of(limits) : WorkBudget.unlimited();
         var result = new QueryExecution(view, budget).run(query);
         var problem = budget.problem();
         return problem == null ? result : new Rejected(view.revision(), problem);
     }
 
     /// The latest changes of a key; see `KvStore.history`.
-    public static KvResult history(MvccStore store, Bytes key, int changesMax, WorkLimits limits) {
+    public static KvResult history(MvccStore store, Bytes key, int changesMax) {
         var changes = store.history(key, changesMax + 1);
         var more = changes.size() > changesMax;
         var some = more ? changes.subList(0, changesMax) : changes;
-        if (some.stream().mapToLong(KeyValue::bytes).sum() > limits.responseBytesMax()) {
-            return new Rejected(store.revision(), Problem.RESPONSE_TOO_LARGE);
-        }
         return new RangeResult(store.revision(), some, more, some.size());
     }
 
     /// Whether a query visits few keys on every branch. Cheap.
     public static boolean isQuick(Operation query, ReadView view) {
-        return fits(query, view, new WorkBudget(QUICK_KEYS_MAX, Long.MAX_VALUE));
+        return fits(query, view, new WorkBudget(QUICK_KEYS_MAX));
     }
 
     private static boolean fits(Operation query, ReadView view, WorkBudget budget) {

@@ -68,14 +68,17 @@ final class RangeExecution {
     /// Charges the worst-case cost of the query to `budget` without executing it. An earlier
     /// revision costs more, because its keys must be read to be counted.
     ///
-    /// @param weight the cost of one key
+    /// @param weight the cost of one key; above 1 if a session stores the response, whose size is
+    ///   then charged too
     static void reserve(
             OrderedKeyValues keyValues, RangeQuery query, int weight, WorkBudget budget) {
         var keys = keysToVisit(keyValues, query);
         if (query.projection() == Projection.COUNT && keyValues instanceof HistoricalKeyValues) {
             var _ = keyValues.count(query.keys()); // Charges the budget for each key read.
         }
-        if (!budget.chargeKeys(keys * weight) || query.projection() == Projection.COUNT) {
+        if (!budget.chargeKeys(keys * weight)
+                || query.projection() == Projection.COUNT
+                || weight == 1) {
             return;
         }
         var most = query.limit() > 0 ? Math.min(keys, query.limit()) : keys;
@@ -125,11 +128,8 @@ final class RangeExecution {
                 keyValue -> {
                     if (query.filter().passes(keyValue)) {
                         found.add(needed(query, keyValue));
-                        budget.chargeResponse(1, found.getLast().bytes());
                     }
-                    return found.size() <= limit
-                            && budget.chargeKeys(1)
-                            && budget.problem() == null;
+                    return found.size() <= limit && budget.chargeKeys(1);
                 });
         if (!isInKeyOrder(query.sort())) {
             found.sort(order(query.sort()));
@@ -149,13 +149,11 @@ final class RangeExecution {
                             && (best.size() <= limit
                                     || order.compare(keyValue, best.element()) < 0)) {
                         if (best.size() > limit) {
-                            budget.refund(best.remove().bytes());
+                            best.remove();
                         }
-                        var kept = needed(query, keyValue);
-                        best.add(kept);
-                        budget.chargeResponse(1, kept.bytes());
+                        best.add(needed(query, keyValue));
                     }
-                    return budget.chargeKeys(1) && budget.problem() == null;
+                    return budget.chargeKeys(1);
                 });
         var found = new ArrayList<KeyValue>(best);
         found.sort(order);

@@ -34,8 +34,8 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
             var budget = WorkBudget.of(limits);
             return problem(ChosenBranch.of(txn, view.latest(), budget), budget);
         }
-        if (command instanceof DeleteRange(_, var previous) && previous) {
-            var budget = new WorkBudget(Long.MAX_VALUE, limits.responseBytesMax());
+        if (command instanceof DeleteRange(_, var previous) && previous && isStored()) {
+            var budget = WorkBudget.unlimited();
             reserve(command, budget);
             return budget.problem();
         }
@@ -52,7 +52,7 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
                 var keys = RangeExecution.keysToRead(view.at(query, WorkBudget.unlimited()), query);
                 // Only the caller's member computes a large result, unless a session stores it. But
                 // every member reads up to the query's limit to size the result.
-                yield readWeight == 1 && query.revision() <= 0 && !RangeExecution.endsAtLimit(query)
+                yield !isStored() && query.revision() <= 0 && !RangeExecution.endsAtLimit(query)
                         ? Math.min(keys, QueryExecution.QUICK_KEYS_MAX)
                         : keys;
             }
@@ -89,8 +89,13 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
                 });
     }
 
+    /// Whether a session stores the response, which limits its size.
+    private boolean isStored() {
+        return readWeight > 1;
+    }
+
     /// Charges for key-values that the transaction itself puts and then reads.
-    private static void reserveOwnPuts(List<Operation> path, WorkBudget budget) {
+    private void reserveOwnPuts(List<Operation> path, WorkBudget budget) {
         var puts = new ArrayList<Put>();
         for (var operation : path) {
             if (operation instanceof Put put && put.value() != null) {
@@ -98,7 +103,8 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
             } else if (operation instanceof RangeQuery query
                     && query.projection() != Projection.COUNT
                     && query.revision() <= 0
-                    && budget.chargeKeys(puts.size())) {
+                    && budget.chargeKeys(puts.size())
+                    && isStored()) {
                 puts.stream()
                         .filter(put -> query.keys().contains(put.key()))
                         .forEach(put ->
@@ -148,9 +154,9 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
                 RangeExecution.reserve(past, query, readWeight, budget);
             }
             case RangeQuery query -> RangeExecution.reserve(latest, query, readWeight, budget);
-            case DeleteRange(var keys, var previous) when previous ->
+            case DeleteRange(var keys, var previous) when previous && isStored() ->
                     budget.chargeResponse(latest.count(keys), latest.bytes(keys));
-            case Put(var key, _, _, var previous) when previous ->
+            case Put(var key, _, _, var previous) when previous && isStored() ->
                     budget.chargeResponse(1, latest.bytes(KeyRange.of(key)));
             case Put _, DeleteRange _, Txn _ -> budget.chargeKeys(1);
         }

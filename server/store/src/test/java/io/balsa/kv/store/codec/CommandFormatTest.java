@@ -48,11 +48,11 @@ class CommandFormatTest {
     void everyPartOfTheFormatKeepsItsBytes() {
         assertThat(hex(new Put(Bytes.of("k"), null, true))).isEqualTo("020103026b");
         assertThat(hex(new DeleteRange(KeyRange.from(Bytes.of("k")), true)))
-                .isEqualTo("0222" + "a0c21e80808040" + "01026b0200");
+                .isEqualTo("0202" + "01026b0200");
         assertThat(hex(txn()))
                 .isEqualTo(
                         "0223"
-                                + "a0c21e80808040"
+                                + "a0c21e"
                                 + "04"
                                 + "22026b00c801"
                                 + "3f026b000276"

@@ -93,7 +93,7 @@ class EtcdKvTest {
 
     @Test
     void rejectsTooExpensiveRequestsWithoutWriting() {
-        var limits = Map.of("limits.txn_keys_max", "9", "limits.response_bytes_max", "500");
+        var limits = Map.of("limits.txn_keys_max", "9");
         server.configure(VirtualMembers.settings(1, 1, limits));
         members.restart(server);
         for (var key = 0; key < 6; key++) {
@@ -121,8 +121,6 @@ class EtcdKvTest {
                                                         .setResult(CompareResult.GREATER))
                                         .build()))
                 .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: transaction visits too");
-        assertThatThrownBy(() -> kv.range(all.build()))
-                .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: response is too large");
         assertThat(kv.range(range("k0").build()).getKvs(0).getVersion()).isEqualTo(1);
     }
 

@@ -25,7 +25,6 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
-import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
@@ -80,8 +79,8 @@ class SnapshotFileTest {
 
         assertThatTheSame(restored);
         for (var key = 0; key < KEYS; key++) {
-            assertThat(restored.history(key(key), KvStore.HISTORY_MAX, WorkLimits.DEFAULT))
-                    .isEqualTo(store.history(key(key), KvStore.HISTORY_MAX, WorkLimits.DEFAULT));
+            assertThat(restored.history(key(key), KvStore.HISTORY_MAX))
+                    .isEqualTo(store.history(key(key), KvStore.HISTORY_MAX));
         }
     }
 
