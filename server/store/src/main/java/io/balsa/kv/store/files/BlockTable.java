@@ -15,7 +15,7 @@ import java.util.Arrays;
 /// Thread-safe, because the table of the last file is read while it grows.
 final class BlockTable {
     private static final int VERSION = 1;
-    private static final int BLOCK_BYTES_MAX = 32 << 10;
+    private static final int BLOCK_BYTES_MAX = 8 << 10;
     private static final int BLOCK_RECORDS_MAX = 32;
     private static final int ENTRY_BYTES = 2 * Long.BYTES + Integer.BYTES;
     private static final int TRAILER_BYTES = Long.BYTES + 3 * Integer.BYTES;
@@ -25,25 +25,15 @@ final class BlockTable {
 
     // A block's revision and sub revision are at most those of its first put, and greater than
     // those of every earlier put.
-    private long[] revisions;
-    private int[] subRevisions;
-    private long[] positions;
+    private final Column revisions = new Column();
+    private final Column subRevisions = new Column();
+    private final Column positions = new Column();
     private int blocks;
     private long end;
 
     private int recordsInBlock;
     private long lastRevision;
     private int nextSubRevision;
-
-    BlockTable() {
-        this(0);
-    }
-
-    private BlockTable(int capacity) {
-        revisions = new long[capacity];
-        subRevisions = new int[capacity];
-        positions = new long[capacity];
-    }
 
     /// Registers the next record.
     ///
@@ -52,7 +42,7 @@ final class BlockTable {
         nextSubRevision = revision == lastRevision ? nextSubRevision : 0;
         if (blocks == 0
                 || recordsInBlock == BLOCK_RECORDS_MAX
-                || end + bytes - positions[blocks - 1] > BLOCK_BYTES_MAX) {
+                || end + bytes - positions.get(blocks - 1) > BLOCK_BYTES_MAX) {
             addBlock(revision, nextSubRevision, end);
             recordsInBlock = 0;
         }
@@ -63,15 +53,9 @@ final class BlockTable {
     }
 
     private void addBlock(long revision, int subRevision, long position) {
-        if (blocks == positions.length) {
-            var capacity = 8 + blocks + blocks / 2;
-            revisions = Arrays.copyOf(revisions, capacity);
-            subRevisions = Arrays.copyOf(subRevisions, capacity);
-            positions = Arrays.copyOf(positions, capacity);
-        }
-        revisions[blocks] = revision;
-        subRevisions[blocks] = subRevision;
-        positions[blocks++] = position;
+        revisions.set(blocks, revision);
+        subRevisions.set(blocks, subRevision);
+        positions.set(blocks++, position);
     }
 
     synchronized int blocks() {
@@ -80,7 +64,7 @@ final class BlockTable {
 
     /// The position of a block, or for [#blocks] the end of the records.
     synchronized long position(int block) {
-        return block < blocks ? positions[block] : end;
+        return block < blocks ? positions.get(block) : end;
     }
 
     /// A buffer of the size of a block.
@@ -105,8 +89,9 @@ final class BlockTable {
         var high = blocks;
         while (low < high) {
             var middle = (low + high) >>> 1;
-            if (revisions[middle] < revision
-                    || (revisions[middle] == revision && subRevisions[middle] <= subRevision)) {
+            if (revisions.get(middle) < revision
+                    || (revisions.get(middle) == revision
+                            && subRevisions.get(middle) <= subRevision)) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -118,7 +103,9 @@ final class BlockTable {
     synchronized ByteBuffer encode() {
         var bytes = ByteBuffer.allocate(blocks * ENTRY_BYTES + TRAILER_BYTES);
         for (var i = 0; i < blocks; i++) {
-            bytes.putLong(revisions[i]).putInt(subRevisions[i]).putLong(positions[i]);
+            bytes.putLong(revisions.get(i))
+                    .putInt((int) subRevisions.get(i))
+                    .putLong(positions.get(i));
         }
         bytes.putLong(end).putInt(blocks).putInt(VERSION);
         return bytes.putInt(ChangeFormat.checksum(bytes, 0, bytes.position())).flip();
@@ -146,11 +133,41 @@ final class BlockTable {
             throw new IOException(
                     "its format is not supported: use the version of Balsa that wrote it");
         }
-        var table = new BlockTable(blocks);
+        var table = new BlockTable();
         for (bytes.rewind(); table.blocks < blocks; ) {
             table.addBlock(bytes.getLong(), bytes.getInt(), bytes.getLong());
         }
         table.end = end;
         return table;
+    }
+
+    /// Numbers that are usually all zero, or close to the first, and then take little memory.
+    private static final class Column {
+        private long first;
+
+        // The halves of each number's difference from the first. Missing ones are zero.
+        private int[] low = {};
+        private int[] high = {};
+
+        void set(int index, long number) {
+            first = index == 0 ? number : first;
+            low = with(low, index, (int) (number - first));
+            high = with(high, index, (int) ((number - first) >>> Integer.SIZE));
+        }
+
+        private static int[] with(int[] halves, int index, int half) {
+            if (half == 0) {
+                return halves;
+            }
+            var grown =
+                    index < halves.length ? halves : Arrays.copyOf(halves, 8 + index + index / 16);
+            grown[index] = half;
+            return grown;
+        }
+
+        long get(int index) {
+            var lowHalf = index < low.length ? Integer.toUnsignedLong(low[index]) : 0;
+            return first + (index < high.length ? (long) high[index] << Integer.SIZE : 0) + lowHalf;
+        }
     }
 }

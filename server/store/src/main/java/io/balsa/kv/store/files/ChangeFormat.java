@@ -10,8 +10,8 @@ import java.util.zip.CRC32C;
 /// The record of one change in a revision file; [ChangeReader] decodes it.
 ///
 ///     record   = length of the metadata u32, its CRC-32C u32, metadata, value
-///     metadata = flags u8, revision, subRevision, valueSize, CRC-32C of the value u32, keySize, key,
-///                the new version if it is a put, the previous version if there was one
+///     metadata = flags u8, revision, subRevision, valueSize, CRC-32C of the value u32,
+///                keySize, key, the new version if it is a put, the previous one if any
 ///
 /// Other numbers and the versions are in [VersionFormat]. The value has a checksum of its own, so
 /// that a reader can skip it, and so that a put computes only one.
