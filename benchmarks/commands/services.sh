@@ -9,7 +9,6 @@ option writes 64 'writes in flight'
 option rounds 3 'rounds for each workload'
 option seconds 5 'length of a round, per server'
 option warmup 60 'seconds of load per server before the first round'
-option engine memory "Balsa's storage engine: memory or rocksdb"
 etcd_option
 
 main() {
@@ -22,7 +21,7 @@ main() {
   build_benchmarks
   build_etcd
   start_etcd "$port" --enable-pprof
-  start_balsa "$second_port" "storage.engine=${opt[engine]}"
+  start_balsa "$second_port"
   await_ready "127.0.0.1:$port,127.0.0.1:$second_port"
   echo "$(etcd_version); $(machine)"
   java_benchmark service.ServiceComparison \

@@ -8,7 +8,7 @@
 #   gets       with 64 clients
 #   backup     `etcdctl snapshot save`
 
-option systems balsa,balsa-rocksdb,etcd 'systems to measure'
+option systems balsa,etcd 'systems to measure'
 option mib 1024 'size of the store'
 option starts 5 'starts from a snapshot'
 option seconds 20 'length of the put measurement'
@@ -18,8 +18,7 @@ etcd_option
 start() {
   local snapshots=("snapshot.entries_max=$2" snapshot.bytes_max=0)
   case $1 in
-    balsa) log_level=info start_balsa "$port" storage.engine=memory "${snapshots[@]}" ;;
-    balsa-rocksdb) log_level=info start_balsa "$port" storage.engine=rocksdb "${snapshots[@]}" ;;
+    balsa) log_level=info start_balsa "$port" "${snapshots[@]}" ;;
     etcd) start_etcd "$port" --quota-backend-bytes $((8 << 30)) --snapshot-count "$2" ;;
     *) usage_error "unknown system '$1'" ;;
   esac

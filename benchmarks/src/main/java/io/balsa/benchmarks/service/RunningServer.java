@@ -64,7 +64,12 @@ final class RunningServer implements AutoCloseable {
                         .usePlaintext()
                         .directExecutor()
                         .disableRetry()
+                        .maxInboundMessageSize(Integer.MAX_VALUE)
                         .build();
+    }
+
+    ManagedChannel channel() {
+        return channel;
     }
 
     String name() {
@@ -74,6 +79,12 @@ final class RunningServer implements AutoCloseable {
     /// Creates prefix watches, spread evenly over the streams, and returns once all are
     /// established.
     void watch(List<String> prefixes, int streamCount) throws InterruptedException {
+        watch(prefixes, streamCount, false);
+    }
+
+    /// The same, optionally with previous key-values.
+    void watch(List<String> prefixes, int streamCount, boolean previous)
+            throws InterruptedException {
         for (var i = 0; i < streamCount; i++) {
             var stream = channel.newCall(WatchCount.METHOD, CallOptions.DEFAULT);
             stream.start(new Counting(), new Metadata());
@@ -84,6 +95,7 @@ final class RunningServer implements AutoCloseable {
             var prefix = prefixes.get(i);
             var create =
                     WatchCreateRequest.newBuilder()
+                            .setPrevKv(previous)
                             .setKey(copyFromUtf8(prefix))
                             .setRangeEnd(copyFromUtf8(afterPrefix(prefix)));
             streams.get(i % streamCount)
