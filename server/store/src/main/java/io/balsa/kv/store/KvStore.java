@@ -41,6 +41,7 @@ import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.ValueLoading;
 import io.balsa.kv.store.model.ValueUnavailableException;
@@ -76,6 +77,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One member's replica of the key-value store: the state machine that Raft applies commands to. It
 /// combines the MVCC key space, leases, users and roles, client sessions, the quota and the cluster
@@ -267,11 +270,26 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     /// Like [#problem], for a transaction that visits many keys. The supplier does the work on a
-    /// point-in-time view, on any thread. It assumes that all leases exist.
+    /// point-in-time view, on any thread.
     public Supplier<@Nullable Problem> deferredProblem(Execute command) {
+        // The view has no leases, so those that the command names are looked up now.
+        var live =
+                leasesOf(command.operation())
+                        .filter(store.leases()::isLive)
+                        .collect(Collectors.toSet());
         var check =
-                new WriteCheck(store.freeze(), _ -> true, command.limits(), readWeight(command));
+                new WriteCheck(
+                        store.freeze(), live::contains, command.limits(), readWeight(command));
         return () -> check.problem(command.operation());
+    }
+
+    private static Stream<Long> leasesOf(Operation operation) {
+        return switch (operation) {
+            case Operation.Put put -> Stream.ofNullable(put.lease());
+            case Operation.Txn(_, var success, var failure) ->
+                    Stream.concat(success.stream(), failure.stream()).flatMap(KvStore::leasesOf);
+            case Operation.DeleteRange _, RangeQuery _ -> Stream.empty();
+        };
     }
 
     private LazyResult execute(String owner, Execute command) {

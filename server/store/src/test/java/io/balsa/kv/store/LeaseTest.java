@@ -16,11 +16,13 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.LeaseResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
 
 import org.jspecify.annotations.Nullable;
@@ -275,5 +277,17 @@ class LeaseTest {
 
     private KvResult put(String key, @Nullable Long lease) {
         return log.apply(new Put(Bytes.of(key), Bytes.of("value"), lease, false));
+    }
+
+    /// etcd reports the missing lease, although the read is wrong too.
+    @Test
+    void aDeferredCheckFindsAMissingLease() {
+        var put = new Put(Bytes.of("a"), Bytes.of("x"), 404L, false);
+        var future = RangeQuery.of(KeyRange.ALL).at(1_000);
+        var txn = new Operation.Txn(List.of(), List.of(future, put), List.of());
+
+        var check = store.deferredProblem(new Command.Execute(txn, null, WorkLimits.NONE));
+
+        assertThat(check.get()).isEqualTo(Problem.LEASE_NOT_FOUND);
     }
 }

@@ -126,4 +126,10 @@ public final class LeaseTable {
         var hash = StateHash.mix(lease.id(), lease.ttlMillis());
         return StateHash.mix(StateHash.mix(hash, lease.remainingMillis()), lease.renewals());
     }
+
+    /// Whether the lease exists and is not revoked.
+    public boolean isLive(long id) {
+        var lease = get(id);
+        return lease != null && !lease.isRevoked();
+    }
 }

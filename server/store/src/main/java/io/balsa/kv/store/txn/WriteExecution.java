@@ -30,7 +30,7 @@ public final class WriteExecution {
     public WriteExecution(MvccStore store, WorkLimits limits, int readWeight) {
         this.store = store;
         this.before = store.revision();
-        this.check = new WriteCheck(store.now(), this::isLive, limits, readWeight);
+        this.check = new WriteCheck(store.now(), store.leases()::isLive, limits, readWeight);
     }
 
     /// The caller must commit the changes.
@@ -48,11 +48,6 @@ public final class WriteExecution {
     /// Why [#run] would reject a command, or null. Changes nothing.
     public @Nullable Problem problem(Operation command) {
         return check.problem(command);
-    }
-
-    private boolean isLive(long id) {
-        var lease = store.leases().get(id);
-        return lease != null && !lease.isRevoked();
     }
 
     private LazyResult run(ChosenBranch branch) {
