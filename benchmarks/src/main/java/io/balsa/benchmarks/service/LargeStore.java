@@ -101,7 +101,8 @@ public final class LargeStore {
         System.out.println("history      " + put(sent -> sent < keys, this::anyKey));
         var all = server.heapBytes();
         System.out.printf(
-                "heap         %.0f MiB; %.0f B and the key for each live key, %.1f B for each retained revision%n",
+                "heap         %.0f MiB; %.0f B and the key for each live key, %.1f B"
+                        + " for each retained revision%n",
                 all / MIB,
                 (double) (live - empty) / keys - key(0).size(),
                 (double) (all - live) / keys);

@@ -14,6 +14,7 @@ import io.balsa.kv.store.model.RevisionChanges;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,7 @@ class KeyChangeLogTest {
     }
 
     @ParameterizedTest
-    @org.junit.jupiter.params.provider.ValueSource(ints = {1, 2 * RECENT})
+    @ValueSource(ints = {1, 2 * RECENT})
     void keepsTheChangesAtTheCompactedRevisionButNotWhatWasBefore(int later) throws Exception {
         append(1);
         var at = append(2);

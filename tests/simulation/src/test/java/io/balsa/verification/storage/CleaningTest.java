@@ -1,0 +1,80 @@
+package io.balsa.verification.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.raft.log.DiskFullException;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+class CleaningTest {
+    private static final int COMMANDS = 3_000;
+
+    private final List<Command> log = Replica.randomLog(8, COMMANDS);
+    private final Replica replica = new Replica(log, 0);
+
+    @Test
+    void keepsTheFilesWithinTwiceTheLogicalSize() throws IOException {
+        for (var index = 300; index <= COMMANDS; index += 300) {
+            replica.runThrough(index);
+            replica.cleanAll();
+
+            assertThat(replica.disk.usedBytes()).isLessThan(2 * replica.store.sizeBytes());
+            assertThat(replica.disk.list()).hasSizeLessThan(15);
+        }
+    }
+
+    @Test
+    void aPinKeepsCompactedValuesReadableUntilItIsClosed() throws IOException {
+        replica.runThrough(100);
+        var pin = replica.store.pin();
+        var references = new ArrayList<KeyValue>();
+        replica.store.scan(KeyRange.ALL, references::add);
+        var loaded = references.stream().map(KeyValue::loaded).toList();
+
+        replica.runThrough(COMMANDS);
+        assertThat(references).isEqualTo(loaded);
+
+        pin.close();
+        replica.cleanAll();
+        assertThat(replica.store.upkeep().statistics().pinnedBytes()).isZero();
+        assertThatThrownBy(() -> references.forEach(KeyValue::value))
+                .isInstanceOf(ValueUnavailableException.class);
+    }
+
+    @Test
+    void aMemberIsSentOnlyTheFilesThatItLacks() throws IOException {
+        var leader = new Replica(log, 0);
+        leader.applyThrough(1_020);
+        replica.runThrough(1_000);
+
+        assertThat(replica.receiveFiles(leader))
+                .isPositive()
+                .isLessThan(leader.disk.usedBytes() / 10);
+    }
+
+    @Test
+    void commandsAreAppliedWhileTheDiskIsFull() throws Exception {
+        var expected = new Replica(log, 0);
+        expected.applyThrough(210);
+        replica.runThrough(100);
+
+        replica.disk.limitCapacity(replica.disk.usedBytes());
+        replica.applyThrough(210);
+        assertThat(replica.content()).isEqualTo(expected.content());
+        assertThatThrownBy(replica::checkpoint).isInstanceOf(DiskFullException.class);
+
+        replica.disk.limitCapacity(Long.MAX_VALUE);
+        replica.checkpoint();
+        replica.restart();
+        assertThat(replica.content()).isEqualTo(expected.content());
+    }
+}

@@ -1,0 +1,183 @@
+package io.balsa.verification.storage;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.kv.store.mvcc.CompactedRevisionException;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.testkit.world.SimulatedDisk;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/// A store on a simulated disk, with what a Raft node would keep for it: a log, and the latest
+/// snapshot. It has no cache and tiny files, so everything goes through the disk.
+final class Replica {
+    private static final StoreOptions OPTIONS =
+            StoreOptions.DEFAULT.withCacheBytes(0).withFileBytes(1_500).withRecentChangesMax(1);
+
+    final SimulatedDisk disk;
+    KvStore store;
+
+    private final List<Command> log;
+    private int applied;
+    private byte[] snapshot = {};
+    private int snapshotIndex;
+
+    Replica(List<Command> log, long seed) {
+        this.log = log;
+        this.disk = new SimulatedDisk(new SplittableRandom(seed));
+        this.store = new KvStore(disk, OPTIONS);
+    }
+
+    /// Writes to hot and cold keys, some of which depend on values, and compactions.
+    static List<Command> randomLog(long seed, int size) {
+        var random = new SplittableRandom(seed);
+        var model = new KvStore();
+        var log = new ArrayList<Command>();
+        while (log.size() < size) {
+            var command =
+                    random.nextInt(12) == 0
+                            ? new Command.Compact(model.revision() - random.nextInt(10))
+                            : new Command.Execute(write(random), null, WorkLimits.NONE);
+            log.add(command);
+            var _ = model.apply(new EntryId(1, log.size()), CommandFormat.encode(command));
+        }
+        return log;
+    }
+
+    private static Operation write(SplittableRandom random) {
+        var key = Bytes.of("key-" + random.nextInt(random.nextInt(1, 30)));
+        var value = Bytes.of(Integer.toString(random.nextInt(1_000)).repeat(random.nextInt(60)));
+        var put = new Operation.Put(key, value, false);
+        return switch (random.nextInt(10)) {
+            case 0 -> new Operation.DeleteRange(KeyRange.prefix(key), false);
+            case 1 -> new Operation.Put(key, null, false);
+            case 2, 3 ->
+                    new Operation.Txn(
+                            List.of(
+                                    new Compare.OfValue(
+                                            KeyRange.of(key), Compare.Relation.LESS, value)),
+                            List.of(
+                                    new Operation.DeleteRange(
+                                            KeyRange.of(Bytes.of("other")), false),
+                                    put),
+                            List.of(put, new Operation.Put(Bytes.of("other"), value, false)));
+            default -> put;
+        };
+    }
+
+    void applyThrough(int index) {
+        for (; applied < index; applied++) {
+            var _ =
+                    store.apply(
+                            new EntryId(1, applied + 1), CommandFormat.encode(log.get(applied)));
+        }
+    }
+
+    /// Applies commands, with snapshots and cleaning in between.
+    void runThrough(int index) throws IOException {
+        while (applied < index) {
+            applyThrough(applied + 1);
+            if (applied % 15 == 0) {
+                checkpoint();
+            }
+            var _ = store.upkeep().clean(500);
+        }
+    }
+
+    void checkpoint() throws IOException {
+        var delta = store.delta();
+        var bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(delta == null ? new byte[0] : snapshot);
+        try (var view = delta == null ? store.view() : delta) {
+            view.writeTo(bytes);
+            snapshot = bytes.toByteArray();
+            snapshotIndex = applied;
+            view.onStored();
+        }
+    }
+
+    void cleanAll() throws IOException {
+        while (store.upkeep().clean(500)) {
+            // Each call is one step.
+        }
+    }
+
+    /// Receives the files that it lacks, and returns their bytes.
+    long receiveFiles(Replica sender) throws IOException {
+        var received = 0L;
+        try (var outgoing = sender.store.files().open();
+                var incoming = store.files().receive(outgoing.files())) {
+            for (var file : outgoing.files()) {
+                for (var at = incoming.received(file);
+                        at < file.bytes();
+                        at = incoming.received(file)) {
+                    var chunk = ByteBuffer.allocate(700);
+                    outgoing.read(file, at, chunk);
+                    received += chunk.position();
+                    incoming.write(file, chunk.flip());
+                }
+            }
+            incoming.finish();
+        }
+        return received;
+    }
+
+    /// Installs the latest snapshot of `leader`, unless it has that much already.
+    void install(Replica leader) throws IOException {
+        if (applied < leader.snapshotIndex) {
+            receiveFiles(leader);
+            snapshot = leader.snapshot;
+            snapshotIndex = leader.snapshotIndex;
+            restore();
+        }
+    }
+
+    /// Starts again after a power failure.
+    void restart() throws IOException {
+        disk.cutPower();
+        disk.powerOn();
+        restartProcess();
+    }
+
+    /// Starts again after `kill -9`, which loses buffers but nothing that was written.
+    void restartProcess() throws IOException {
+        store = new KvStore(disk, OPTIONS);
+        restore();
+    }
+
+    private void restore() throws IOException {
+        applied = snapshotIndex;
+        if (snapshotIndex > 0) {
+            store.restore(new ByteArrayInputStream(snapshot));
+        }
+    }
+
+    /// Everything that clients can read: all revisions and their changes, with their values.
+    List<Object> content() throws CompactedRevisionException {
+        var content =
+                new ArrayList<Object>(
+                        List.of(store.stateDigest(), store.sizeBytes(), store.indexBytes()));
+        for (var at = Math.max(2, store.compactedRevision()); at <= store.revision(); at++) {
+            content.add(store.read(RangeQuery.of(KeyRange.ALL).at(at)));
+            for (var change : store.changes().since(at, 1).getFirst().list()) {
+                content.add(change.keyValue().loaded());
+                content.add(change.previous() == null ? "new" : change.previous().loaded());
+            }
+        }
+        return content;
+    }
+}
