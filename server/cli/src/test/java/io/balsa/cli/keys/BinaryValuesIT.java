@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.cli.CliProcess;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -11,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,14 +54,7 @@ class BinaryValuesIT {
     private Ended balsa(byte[] input, String... arguments) throws Exception {
         var line = "exec \"$@\" " + String.join(" ", arguments) + " -e " + endpoint;
         var command = new ArrayList<>(List.of("sh", "-c", line, "sh"));
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:disable"));
-        command.addAll(
-                List.of(
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow"));
-        command.addAll(List.of("-classpath", System.getProperty("java.class.path")));
-        command.add("io.balsa.cli.Main");
+        command.addAll(CliProcess.command());
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.redirectInput(Redirect.PIPE).environment().put("LC_ALL", "C");
         var process = builder.start();

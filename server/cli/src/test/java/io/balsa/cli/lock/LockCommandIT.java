@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.cli.CliProcess;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
 import io.balsa.client.BalsaClient;
@@ -17,24 +18,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 class LockCommandIT {
-    private static final List<String> BALSA =
-            List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-classpath",
-                    System.getProperty("java.class.path"),
-                    "io.balsa.cli.Main");
-
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
     private final List<Process> processes = new ArrayList<>();
@@ -125,7 +114,7 @@ class LockCommandIT {
                 new ArrayList<>(
                         List.of("a", "--", "sh", "-c", write + "; BALSA_FENCING_TOKEN=1" + write));
         arguments.add("sh");
-        arguments.addAll(BALSA);
+        arguments.addAll(CliProcess.command());
         var process = start(members, "lock", arguments.toArray(String[]::new));
 
         assertThat(process.inputReader(UTF_8).lines())
@@ -148,7 +137,7 @@ class LockCommandIT {
 
     /// Runs a command in a process of its own, which can get signals.
     private Process start(String members, String command, String... arguments) throws IOException {
-        var line = new ArrayList<>(BALSA);
+        var line = new ArrayList<>(CliProcess.command());
         line.addAll(arguments(members, command, arguments));
         var process = new ProcessBuilder(line).redirectErrorStream(true).start();
         processes.add(process);

@@ -3,6 +3,8 @@ package io.balsa.cli.serve;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.cli.CliProcess;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,18 +37,7 @@ final class ServeProcess implements AutoCloseable {
 
     /// Any command that runs a member.
     static ServeProcess of(String... arguments) throws IOException {
-        var command =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "--enable-native-access=ALL-UNNAMED",
-                                "--sun-misc-unsafe-memory-access=allow",
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "-Xmx256m",
-                                "-classpath",
-                                System.getProperty("java.class.path"),
-                                "io.balsa.cli.Main"));
+        var command = new ArrayList<>(CliProcess.command());
         command.addAll(List.of(arguments));
         var serve = new ServeProcess(new ProcessBuilder(command).redirectErrorStream(true).start());
         var output = serve.process.inputReader(UTF_8);
