@@ -40,7 +40,9 @@ import java.util.function.BooleanSupplier;
 public final class SimulateCommand implements Callable<Integer> {
     private static final Duration DEFAULT_DURATION = Duration.ofSeconds(30);
     private static final long RANDOM_SEED_MAX = 1_000_000_000_000L;
-    private static final int THREADS_MAX = 1_024;
+
+    /// The heap to reserve for each seed in progress. A typical one retains about 10 MiB.
+    private static final long SEED_MIB = 32;
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -67,8 +69,9 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--threads",
             paramLabel = "COUNT",
-            description = "Seeds to run at once. Default: one per CPU.")
-    private int threads = Runtime.getRuntime().availableProcessors();
+            description = "Seeds to run at once. Default: one per CPU, as far as the heap allows.")
+    private int threads =
+            (int) Math.min(Runtime.getRuntime().availableProcessors(), threadsThatFit());
 
     @Option(names = "--story", description = "Print every event of --seed, without shrinking it.")
     private boolean tellsStory;
@@ -102,8 +105,14 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     private void validate() throws CommandLineFailure {
-        if (threads < 1 || threads > THREADS_MAX) {
-            throw CommandLineFailure.usage("--threads must be from 1 to " + THREADS_MAX);
+        if (threads < 1) {
+            throw CommandLineFailure.usage("--threads must be at least 1");
+        }
+        if (threads > threadsThatFit()) {
+            throw CommandLineFailure.usage(
+                    ("--threads %d needs a heap of %d MiB: use at most %d,"
+                                    + " or raise -Xmx in BALSA_JAVA_OPTS")
+                            .formatted(threads, threads * SEED_MIB, threadsThatFit()));
         }
         if (seeds != null && seeds < 1) {
             throw CommandLineFailure.usage("--seeds must be at least 1");
@@ -115,6 +124,10 @@ public final class SimulateCommand implements Callable<Integer> {
             throw CommandLineFailure.usage(
                     "--story tells one seed: give --seed, and neither --seeds nor --duration");
         }
+    }
+
+    private static long threadsThatFit() {
+        return Math.max(1, (Runtime.getRuntime().maxMemory() >> 20) / SEED_MIB);
     }
 
     private void run(Campaign campaign, ProgressLine progress) throws InterruptedException {

@@ -28,6 +28,14 @@ class SimulateCommandTest {
         assertThat(CliRunner.run("simulate", "--seed", "2", "--story").out()).isEqualTo(story);
     }
 
+    @Test
+    void rejectsMoreThreadsThanTheHeapCanHold() {
+        var outcome = CliRunner.run("simulate", "--threads=1000000");
+
+        assertThat(outcome.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(outcome.err()).contains("needs a heap of 32000000 MiB: use at most ", "-Xmx");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"--seeds=0", "--threads=0", "--duration=0s", "--story"})
     void rejectsOptionsThatMakeNoSense(String option) {
