@@ -67,8 +67,8 @@
     -->
     <lint>all,-processing,-missing-explicit-ctor,-path,-requires-automatic,-requires-transitive-automatic</lint>
 
-    <!-- A CDS archive of javac's classes, which saves half a second in each of 60 compilations. -->
-    <javac.archive>${maven.multiModuleProjectDirectory}/target/javac.jsa</javac.archive>
+    <!-- An AOT cache of javac's classes, which saves half a second in each of 60 compilations. -->
+    <javac.cache>${maven.multiModuleProjectDirectory}/target/javac.aot</javac.cache>
 
     <!-- "write" reformats the sources; "check" fails if they are not formatted. -->
     <format>check</format>
@@ -440,7 +440,7 @@
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
+              <arg>-J-XX:AOTCache=${javac.cache}</arg>
               <arg>-J-Xlog:disable</arg>
             </compilerArgs>
             <parameters>true</parameters>
@@ -637,9 +637,9 @@
               </arguments>
             </configuration>
           </execution>
-          <!-- Any source file will do for the training run. Without the archive, javac is only slower. -->
+          <!-- Any source file will do for the training run. Without the cache, javac is only slower. -->
           <execution>
-            <id>archive-javac-classes</id>
+            <id>train-javac</id>
             <phase>compile</phase>
             <inherited>false</inherited>
             <goals>
@@ -653,7 +653,7 @@
               <arguments>
                 <argument>-J-XX:TieredStopAtLevel=1</argument>
                 <argument>-J-XX:+UseSerialGC</argument>
-                <argument>-J-XX:ArchiveClassesAtExit=${javac.archive}</argument>
+                <argument>-J-XX:AOTCacheOutput=${javac.cache}</argument>
                 <argument>-J-Xlog:disable</argument>
                 <argument>--release=${java.version}</argument>
                 <argument>-classpath</argument>
@@ -662,6 +662,7 @@
                 <argument>javac-training</argument>
                 <argument>${project.basedir}/.ci/Format.java</argument>
               </arguments>
+              <outputFile>${project.basedir}/target/javac-training.log</outputFile>
               <successCodes>
                 <successCode>0</successCode>
                 <successCode>1</successCode>
@@ -790,7 +791,7 @@
               <compilerArgs>
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-XX:SharedArchiveFile=${javac.archive}</arg>
+                <arg>-J-XX:AOTCache=${javac.cache}</arg>
                 <arg>-J-Xlog:disable</arg>
                 <arg>-Xlint:${lint}</arg>
                 <arg>-Werror</arg>
