@@ -5,8 +5,8 @@ import io.balsa.client.admin.AsyncAdmin;
 import io.balsa.client.admin.AsyncMaintenance;
 import io.balsa.client.admin.Maintenance;
 import io.balsa.client.call.CallContext;
+import io.balsa.client.call.DefaultClientRuntime;
 import io.balsa.client.call.ExactlyOnceWriter;
-import io.balsa.client.call.ProcessRuntime;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
 import io.balsa.client.users.Users;
@@ -37,7 +37,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Creates a client with these options.
     public static BalsaClient of(ClientOptions options) {
-        return of(options, new ProcessRuntime());
+        return of(options, new DefaultClientRuntime());
     }
 
     /// Creates a client that runs on the clock and threads of a simulator.

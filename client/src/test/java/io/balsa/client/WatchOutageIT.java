@@ -2,7 +2,7 @@ package io.balsa.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.call.ProcessRuntime;
+import io.balsa.client.call.DefaultClientRuntime;
 import io.balsa.raft.testkit.network.FaultProxy;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -106,7 +106,7 @@ class WatchOutageIT {
 
     /// Real threads, and a clock that can skip time.
     private static final class Machine implements ClientRuntime {
-        private final ClientRuntime real = new ProcessRuntime();
+        private final ClientRuntime real = new DefaultClientRuntime();
         private final AtomicLong skippedNanos = new AtomicLong();
         private final List<String> lines = new CopyOnWriteArrayList<>();
         private volatile CompletableFuture<Void> awake = CompletableFuture.allOf();

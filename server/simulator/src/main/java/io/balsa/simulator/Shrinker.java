@@ -16,26 +16,28 @@ public final class Shrinker {
     private static final int RUNS_MAX = 600;
 
     private final String property;
-    private Report smallest;
+    private SeedReport smallest;
     private int runs;
 
-    private Shrinker(Report failure) {
+    private Shrinker(SeedReport failure) {
         this.smallest = failure;
         this.property = requireNonNull(failure.violation(), "a run that has failed").property();
     }
 
     /// The smallest plan that was found, with its story.
-    public static Report shrink(Report failure) {
+    public static SeedReport shrink(SeedReport failure) {
         var shrinker = new Shrinker(failure);
         while (candidates(shrinker.smallest).anyMatch(shrinker::stillFails)) {
             // The candidate is the smallest plan now.
         }
-        return Simulation.narrate(shrinker.smallest.plan());
+        return ServerSimulation.narrate(shrinker.smallest.plan());
     }
 
     private boolean stillFails(Plan candidate) {
         for (var timing = 0; timing < TIMINGS && runs < RUNS_MAX; timing++, runs++) {
-            var report = Simulation.run(candidate.withSeed(candidate.seed() + timing * 1_000_003L));
+            var report =
+                    ServerSimulation.run(
+                            candidate.withSeed(candidate.seed() + timing * 1_000_003L));
             var violation = report.violation();
             if (violation != null && violation.property().equals(property)) {
                 smallest = report;
@@ -47,7 +49,7 @@ public final class Shrinker {
     }
 
     /// Plans that are smaller than that of `failure`, the most promising first.
-    private static Stream<Plan> candidates(Report failure) {
+    private static Stream<Plan> candidates(SeedReport failure) {
         var plan = failure.plan();
         var candidates = new ArrayList<Plan>();
         var early =

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Tells a narrated run in words.
-public record Story(Report report) {
+public record Story(SeedReport report) {
     /// How many of the last lines about calls the short version keeps.
     private static final int CALL_LINES = 24;
 

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.metrics.RaftCounter;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
 import io.balsa.wire.etcd.PutRequest;
@@ -94,19 +94,19 @@ class ConfiguredMembersTest {
         }
     }
 
-    private static long count(SimulatedMember server, RaftCounter counter) {
+    private static long count(SimulatedServer server, RaftCounter counter) {
         return server.running().member().node().counters().of(counter);
     }
 
-    private void read(SimulatedMember server) {
+    private void read(SimulatedServer server) {
         var _ = kv(server).range(RangeRequest.newBuilder().setKey(KEY).build());
     }
 
-    private void write(SimulatedMember server) {
+    private void write(SimulatedServer server) {
         var _ = kv(server).put(PutRequest.newBuilder().setKey(KEY).setValue(KEY).build());
     }
 
-    private KVBlockingStub kv(SimulatedMember server) {
+    private KVBlockingStub kv(SimulatedServer server) {
         return KVGrpc.newBlockingStub(members.channel(server));
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.core.LogTrust;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.PutRequest;
@@ -69,7 +69,7 @@ class CorruptDataTest {
                         () -> keysAt(servers.getFirst()),
                         "an empty store is no old state of the cluster")
                 .isInstanceOf(StatusRuntimeException.class);
-        servers.forEach(SimulatedMember::start);
+        servers.forEach(SimulatedServer::start);
 
         assertThat(members.leader(servers)).isSameAs(servers.get(2));
         for (var server : servers) {
@@ -78,7 +78,7 @@ class CorruptDataTest {
         }
     }
 
-    private List<KeyValue> keysAt(SimulatedMember server) {
+    private List<KeyValue> keysAt(SimulatedServer server) {
         return KVGrpc.newBlockingStub(members.channel(server)).range(allKeys()).getKvsList();
     }
 
@@ -91,7 +91,7 @@ class CorruptDataTest {
                 .build();
     }
 
-    private void put(SimulatedMember server, String prefix) {
+    private void put(SimulatedServer server, String prefix) {
         var keys = KVGrpc.newBlockingStub(members.channel(server));
         for (var number = 0; number < KEYS; number++) {
             var key = ByteString.copyFromUtf8(prefix + number);
@@ -106,7 +106,7 @@ class CorruptDataTest {
     /// Within the first value of a file.
     ///
     /// @param skipped how many older files with this suffix to skip
-    private static void flipABit(SimulatedMember server, String suffix, int skipped)
+    private static void flipABit(SimulatedServer server, String suffix, int skipped)
             throws IOException {
         var disk = server.disk();
         disk.powerOn();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
@@ -58,20 +58,20 @@ class DeltaSnapshotsTest {
     }
 
     /// Fewer than would be a delta of everything.
-    private void putSome(SimulatedMember server) {
+    private void putSome(SimulatedServer server) {
         for (var key = 0; key < 60; key++) {
             put(server, key, ByteString.copyFromUtf8("small"));
         }
     }
 
-    private void put(SimulatedMember server, int key, ByteString value) {
+    private void put(SimulatedServer server, int key, ByteString value) {
         var name = ByteString.copyFromUtf8("key-" + key);
         KVGrpc.newBlockingStub(members.channel(server))
                 .put(PutRequest.newBuilder().setKey(name).setValue(value).build());
     }
 
     /// All keys and values, without their revisions.
-    private Map<ByteString, ByteString> keyValues(SimulatedMember server) {
+    private Map<ByteString, ByteString> keyValues(SimulatedServer server) {
         var zero = ByteString.copyFrom(new byte[1]);
         var all = RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build();
         var found = new HashMap<ByteString, ByteString>();
@@ -82,11 +82,11 @@ class DeltaSnapshotsTest {
         return found;
     }
 
-    private static long files(SimulatedMember server, String suffix) throws IOException {
+    private static long files(SimulatedServer server, String suffix) throws IOException {
         return server.disk().list().stream().filter(name -> name.endsWith(suffix)).count();
     }
 
-    private double metric(SimulatedMember server, String name) {
+    private double metric(SimulatedServer server, String name) {
         var line =
                 Pattern.compile("(?m)^" + name + " ([0-9.E]+)$")
                         .matcher(http.get(server, "/metrics"));

@@ -2,7 +2,7 @@ package io.balsa.server;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -18,12 +18,12 @@ import java.util.Set;
 /// A proxy between a Java client and the members. Unlike a TCP connection, it can hold back single
 /// requests while later ones pass.
 final class FaultyProxy implements ClientInterceptor {
-    private final SimulatedClient process;
+    private final SimulatedApiClient process;
     private final Set<MethodDescriptor<?, ?>> heldMethods = new HashSet<>();
     private final Set<MethodDescriptor<?, ?>> unknownMethods = new HashSet<>();
     private final List<Object> held = new ArrayList<>();
 
-    FaultyProxy(SimulatedClient process) {
+    FaultyProxy(SimulatedApiClient process) {
         this.process = process;
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Login;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.LeaseGrpc;
@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 class HeldBackRequestsTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
-    private final SimulatedMember member = members.alone();
+    private final SimulatedServer member = members.alone();
     private final ClientOptions options = ClientOptions.of(member.address());
     private final FaultyProxy proxy = new FaultyProxy(members.client());
 

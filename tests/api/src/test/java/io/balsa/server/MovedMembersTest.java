@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.core.MemberId;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MemberUpdateRequest;
 import io.balsa.wire.v1.AddLearnerRequest;
@@ -88,7 +88,7 @@ class MovedMembersTest {
         return MemberAddress.newBuilder().setId(id).setPeerAddress(address).build();
     }
 
-    private AdminServiceBlockingStub admin(SimulatedMember server) {
+    private AdminServiceBlockingStub admin(SimulatedServer server) {
         return AdminServiceGrpc.newBlockingStub(members.channel(server));
     }
 }

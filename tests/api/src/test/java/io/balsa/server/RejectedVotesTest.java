@@ -8,7 +8,7 @@ import io.balsa.raft.core.Message;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.testkit.network.Mailbox;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -44,7 +44,7 @@ class RejectedVotesTest {
         assertThat(rejected(server)).isEqualTo(1);
     }
 
-    private double rejected(SimulatedMember server) {
+    private double rejected(SimulatedServer server) {
         var start = "raft_vote_requests_total{granted=\"false\"";
         return http.get(server, "/metrics")
                 .lines()

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.raft.core.MembershipStatus;
 import io.balsa.server.api.etcd.WatchClient;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
@@ -30,12 +30,12 @@ class RestartedMemberTest {
         return ByteString.copyFromUtf8(text);
     }
 
-    private void put(SimulatedMember server, String key) {
+    private void put(SimulatedServer server, String key) {
         KVGrpc.newBlockingStub(members.channel(server))
                 .put(PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes("v")).build());
     }
 
-    private int keysAt(SimulatedMember server) {
+    private int keysAt(SimulatedServer server) {
         var all =
                 RangeRequest.newBuilder()
                         .setKey(bytes("k"))
@@ -44,7 +44,7 @@ class RestartedMemberTest {
         return KVGrpc.newBlockingStub(members.channel(server)).range(all.build()).getKvsCount();
     }
 
-    private WatchClient watch(SimulatedMember server) {
+    private WatchClient watch(SimulatedServer server) {
         var watches = WatchClient.open(members, server);
         var create = WatchCreateRequest.newBuilder().setKey(bytes("k")).setRangeEnd(bytes("l"));
         watches.send(WatchRequest.newBuilder().setCreateRequest(create).build());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.kv.store.KvStore;
 import io.balsa.server.service.store.ClusterVersion;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.MemberAddress;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.OptionalInt;
 
 class RollingUpgradeTest {
-    private static final int NEXT = SimulatedMember.NEXT_VERSION;
+    private static final int NEXT = SimulatedServer.NEXT_VERSION;
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 

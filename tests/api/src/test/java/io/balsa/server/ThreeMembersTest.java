@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
 import io.balsa.wire.etcd.PutRequest;
@@ -58,7 +58,7 @@ class ThreeMembersTest {
         put(servers.getFirst(), "key", "value");
         servers.forEach(members::stop);
 
-        servers.forEach(SimulatedMember::start);
+        servers.forEach(SimulatedServer::start);
         servers.forEach(members::awaitLeader);
         for (var server : servers) {
             assertThat(get(server, "key")).isEqualTo("value");
@@ -73,7 +73,7 @@ class ThreeMembersTest {
         var servers = members.three();
         var leader = members.leader(servers);
         put(leader, "warm", "up");
-        members.followers(servers).forEach(SimulatedMember::crash);
+        members.followers(servers).forEach(SimulatedServer::crash);
 
         var unknown = post(leader, "/kv/a");
         members.await(() -> leader.state().leader() == null);
@@ -89,11 +89,11 @@ class ThreeMembersTest {
     }
 
     private CompletableFuture<VirtualHttpClient.Response> post(
-            SimulatedMember server, String target) {
+            SimulatedServer server, String target) {
         return http.sendAsync(server, "POST", target, "value".getBytes(UTF_8));
     }
 
-    private void put(SimulatedMember server, String key, String value) {
+    private void put(SimulatedServer server, String key, String value) {
         var _ = kv(server).put(request(key, value));
     }
 
@@ -104,12 +104,12 @@ class ThreeMembersTest {
                 .build();
     }
 
-    private String get(SimulatedMember server, String key) {
+    private String get(SimulatedServer server, String key) {
         var request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
         return kv(server).range(request).getKvs(0).getValue().toStringUtf8();
     }
 
-    private KVBlockingStub kv(SimulatedMember server) {
+    private KVBlockingStub kv(SimulatedServer server) {
         return KVGrpc.newBlockingStub(members.channel(server));
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 
 import io.balsa.server.telemetry.tracing.Tracing;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.grpc.Metadata;
@@ -128,7 +128,7 @@ class TracingTest {
         assertThat(exporter.getFinishedSpanItems()).hasSize(6);
     }
 
-    private void write(SimulatedMember server, String color) {
+    private void write(SimulatedServer server, String color) {
         assertThat(http.post(server, "/kv/color", color, "traceparent", nextTrace()))
                 .startsWith("200 ");
     }
@@ -139,8 +139,8 @@ class TracingTest {
     }
 
     /// Three members. The first `traced` of them record traces.
-    private List<SimulatedMember> three(int traced) {
-        var servers = new ArrayList<SimulatedMember>();
+    private List<SimulatedServer> three(int traced) {
+        var servers = new ArrayList<SimulatedServer>();
         var settings = VirtualMembers.settingsOfThree(Map.of());
         for (var i = settings.size() - 1; i >= 0; i--) { // Member 1 bootstraps the cluster.
             servers.addFirst(start(settings.get(i), i < traced));
@@ -149,14 +149,14 @@ class TracingTest {
         return servers;
     }
 
-    private SimulatedMember alone(Map<String, String> more) {
+    private SimulatedServer alone(Map<String, String> more) {
         var settings = VirtualMembers.settings(1, 1, more);
         var server = start(settings, true);
         members.awaitLeader(server);
         return server;
     }
 
-    private SimulatedMember start(Map<String, String> settings, boolean isTraced) {
+    private SimulatedServer start(Map<String, String> settings, boolean isTraced) {
         var member = members.add(settings);
         if (isTraced) {
             var spans = SimpleSpanProcessor.create(exporter);

@@ -12,7 +12,7 @@ import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpTarget;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import java.net.InetSocketAddress;
 import java.net.http.HttpHeaders;
@@ -35,8 +35,8 @@ public final class VirtualHttpClient {
     private final VirtualMembers members;
 
     // Both are those of a member's latest start.
-    private final Map<SimulatedMember, ServerMetrics> metrics = new HashMap<>();
-    private final Map<SimulatedMember, HttpHandler> handlers = new HashMap<>();
+    private final Map<SimulatedServer, ServerMetrics> metrics = new HashMap<>();
+    private final Map<SimulatedServer, HttpHandler> handlers = new HashMap<>();
 
     /// A complete response.
     public record Response(int statusCode, HttpHeaders headers, String body) {
@@ -52,34 +52,34 @@ public final class VirtualHttpClient {
     }
 
     /// Gives a member the meters that its routes need, before its first start.
-    void measure(SimulatedMember member) {
+    void measure(SimulatedServer member) {
         member.measureWith(() -> {
             metrics.put(member, new ServerMetrics(member.id()));
             return metrics.get(member);
         });
     }
 
-    private void createRoutes(SimulatedMember member) {
+    private void createRoutes(SimulatedServer member) {
         handlers.put(member, member.running().apis().http(metrics.get(member)));
     }
 
     /// Returns the status and the body, separated by a space.
-    public String get(SimulatedMember member, String target, String... headers) {
+    public String get(SimulatedServer member, String target, String... headers) {
         return send(member, "GET", target, "", headers).line();
     }
 
     /// Returns the status and the body, separated by a space.
-    public String post(SimulatedMember member, String target, String body, String... headers) {
+    public String post(SimulatedServer member, String target, String body, String... headers) {
         return send(member, "POST", target, body.replace('\'', '"'), headers).line();
     }
 
     /// Returns the body of a response with status 200.
-    public JsonNode json(SimulatedMember member, String target, String... headers) {
+    public JsonNode json(SimulatedServer member, String target, String... headers) {
         return ok(get(member, target, headers));
     }
 
     /// Returns the body of a response with status 200.
-    public JsonNode postJson(SimulatedMember member, String target, String body) {
+    public JsonNode postJson(SimulatedServer member, String target, String body) {
         return ok(post(member, target, body));
     }
 
@@ -96,28 +96,28 @@ public final class VirtualHttpClient {
 
     /// @param headers alternating lower-case names and values
     public Response send(
-            SimulatedMember member, String method, String target, String body, String... headers) {
+            SimulatedServer member, String method, String target, String body, String... headers) {
         return members.await(sendAsync(member, method, target, body.getBytes(UTF_8), headers));
     }
 
     /// Posts a body that need not be text.
-    public String post(SimulatedMember member, String target, byte[] body) {
+    public String post(SimulatedServer member, String target, byte[] body) {
         return members.await(sendAsync(member, "POST", target, body)).line();
     }
 
     /// Sends a request without advancing time.
     public CompletableFuture<Response> sendAsync(
-            SimulatedMember member, String method, String target, byte[] body, String... headers) {
+            SimulatedServer member, String method, String target, byte[] body, String... headers) {
         return open(member, method, target, body, headers).readAll();
     }
 
     /// Posts a request whose response the test reads chunk by chunk, or not at all.
-    public ResponseReader stream(SimulatedMember member, String target, String body) {
+    public ResponseReader stream(SimulatedServer member, String target, String body) {
         return open(member, "POST", target, body.replace('\'', '"').getBytes(UTF_8));
     }
 
     private ResponseReader open(
-            SimulatedMember member, String method, String target, byte[] body, String... headers) {
+            SimulatedServer member, String method, String target, byte[] body, String... headers) {
         var named = new LinkedHashMap<>(Map.of("host", member.address()));
         for (var i = 0; i < headers.length; i += 2) {
             named.put(headers[i], headers[i + 1]);
@@ -133,7 +133,7 @@ public final class VirtualHttpClient {
         return new ResponseReader(members, handlers.get(member), request);
     }
 
-    private HttpConnection connect(SimulatedMember member) {
+    private HttpConnection connect(SimulatedServer member) {
         return new HttpConnection(
                 member.running().process().serialExecutor(),
                 new InetSocketAddress(members.client().caller().ip(), CLIENT_PORT),
@@ -146,7 +146,7 @@ public final class VirtualHttpClient {
     /// Detaches the running members from the audit log, which outlives the test.
     void close() {
         handlers.keySet().stream()
-                .filter(SimulatedMember::isUp)
+                .filter(SimulatedServer::isUp)
                 .forEach(member -> member.running().apis().close());
         metrics.values().forEach(ServerMetrics::close);
     }

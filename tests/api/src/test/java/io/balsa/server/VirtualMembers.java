@@ -3,10 +3,10 @@ package io.balsa.server;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import io.balsa.raft.core.Role;
-import io.balsa.simulator.cluster.Conditions;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.Hardware;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.network.SimulatedChannel;
 import io.balsa.simulator.world.World;
 import io.balsa.wire.etcd.KVGrpc;
@@ -37,7 +37,7 @@ public final class VirtualMembers implements AfterEachCallback {
 
     private final World world = new World(false);
     private final SimulatedCluster cluster;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
 
     /// Null unless the test uses HTTP, because its meters are slow to create.
     private VirtualHttpClient http;
@@ -48,40 +48,40 @@ public final class VirtualMembers implements AfterEachCallback {
 
     /// For a further cluster of the same test, which must not draw the same random numbers.
     public VirtualMembers(long seed) {
-        cluster = new SimulatedCluster(world, new SplittableRandom(seed), Conditions.IDEAL);
+        cluster = new SimulatedCluster(world, new SplittableRandom(seed), Hardware.IDEAL);
         client = cluster.newClient("the test");
     }
 
     // ---- Clusters ----
 
     /// A single-member cluster that has elected itself and applied its first entry.
-    public SimulatedMember alone() {
+    public SimulatedServer alone() {
         return alone(Map.of());
     }
 
     /// A single-member cluster with additional settings.
-    public SimulatedMember alone(Map<String, String> more) {
+    public SimulatedServer alone(Map<String, String> more) {
         var member = start(settings(1, 1, more));
         await(() -> leads(member) && member.state().appliedIndex() > 0);
         return member;
     }
 
     /// Three members of one cluster that agree on the leader.
-    public List<SimulatedMember> three() {
+    public List<SimulatedServer> three() {
         return three(Map.of());
     }
 
     /// Three members with additional settings.
-    public List<SimulatedMember> three(Map<String, String> more) {
+    public List<SimulatedServer> three(Map<String, String> more) {
         return startAll(settingsOfThree(more));
     }
 
     /// Starts a cluster that has a leader and tolerates the loss of any one member. Member 1 starts
     /// last, because it bootstraps the cluster and is elected immediately if the others are
     /// running.
-    public List<SimulatedMember> startAll(List<Map<String, String>> settings) {
+    public List<SimulatedServer> startAll(List<Map<String, String>> settings) {
         var members = settings.stream().map(this::add).toList();
-        members.reversed().forEach(SimulatedMember::start);
+        members.reversed().forEach(SimulatedServer::start);
         members.forEach(this::awaitLeader);
         await(() -> members.stream().anyMatch(member -> member.state().allVotersProven()));
         return members;
@@ -89,7 +89,7 @@ public final class VirtualMembers implements AfterEachCallback {
 
     /// A member of three that has caught up, and knows no leader because the other two have
     /// stopped.
-    public SimulatedMember withoutAQuorum() {
+    public SimulatedServer withoutAQuorum() {
         var members = three();
         var last = members.getLast();
         var _ =
@@ -101,7 +101,7 @@ public final class VirtualMembers implements AfterEachCallback {
     }
 
     /// Three members that know each other but have not been bootstrapped.
-    public List<SimulatedMember> threeUnbootstrapped() {
+    public List<SimulatedServer> threeUnbootstrapped() {
         return settingsOfThree(Map.of("cluster.bootstrap", "false")).stream()
                 .map(this::start)
                 .toList();
@@ -115,7 +115,7 @@ public final class VirtualMembers implements AfterEachCallback {
     }
 
     /// The mutable settings of a member that joins the members of `first`, whose ids are lower.
-    public static Map<String, String> joining(long id, List<SimulatedMember> first) {
+    public static Map<String, String> joining(long id, List<SimulatedServer> first) {
         return settings(id, first.size(), Map.of());
     }
 
@@ -130,14 +130,14 @@ public final class VirtualMembers implements AfterEachCallback {
     // ---- Life cycle ----
 
     /// Starts a member with an empty disk and only these settings.
-    public SimulatedMember start(Map<String, String> settings) {
+    public SimulatedServer start(Map<String, String> settings) {
         var member = add(settings);
         member.start();
         return member;
     }
 
     /// Adds a member with an empty disk and only these settings, but does not start it.
-    public SimulatedMember add(Map<String, String> settings) {
+    public SimulatedServer add(Map<String, String> settings) {
         var member = cluster.add(settings);
         if (http != null) {
             http.measure(member);
@@ -146,25 +146,25 @@ public final class VirtualMembers implements AfterEachCallback {
     }
 
     /// Shuts a member down gracefully. A leader transfers its leadership first.
-    public void stop(SimulatedMember member) {
+    public void stop(SimulatedServer member) {
         member.stop(true);
         await(() -> !member.isUp());
     }
 
     /// Shuts a member down as if the whole cluster were shutting down.
-    public void stopWithoutTransfer(SimulatedMember member) {
+    public void stopWithoutTransfer(SimulatedServer member) {
         member.stop(false);
         await(() -> !member.isUp());
     }
 
     /// Stops a member if it is running, and starts it from its disk.
-    public void restart(SimulatedMember member) {
+    public void restart(SimulatedServer member) {
         stop(member);
         member.start();
     }
 
     /// Drops all messages between this member and the other members, until [#heal].
-    public void separate(SimulatedMember member) {
+    public void separate(SimulatedServer member) {
         var others = new ArrayList<>(cluster.members());
         others.remove(member);
         for (var other : others) {
@@ -181,7 +181,7 @@ public final class VirtualMembers implements AfterEachCallback {
     // ---- Clients ----
 
     /// A channel with a connection of its own. Its blocking stubs advance time.
-    public ManagedChannel channel(SimulatedMember member) {
+    public ManagedChannel channel(SimulatedServer member) {
         return new SimulatedChannel(
                 cluster.clientNetwork(),
                 client.caller(),
@@ -206,23 +206,23 @@ public final class VirtualMembers implements AfterEachCallback {
     // ---- Time ----
 
     /// Waits until the member knows a leader.
-    public void awaitLeader(SimulatedMember member) {
+    public void awaitLeader(SimulatedServer member) {
         await(() -> member.state().leader() != null);
     }
 
     /// Waits until one of these members is the leader, and returns it.
-    public SimulatedMember leader(List<SimulatedMember> members) {
+    public SimulatedServer leader(List<SimulatedServer> members) {
         await(() -> members.stream().anyMatch(VirtualMembers::leads));
         return members.stream().filter(VirtualMembers::leads).findFirst().orElseThrow();
     }
 
     /// Waits for a leader, and returns the other members.
-    public List<SimulatedMember> followers(List<SimulatedMember> members) {
+    public List<SimulatedServer> followers(List<SimulatedServer> members) {
         var leader = leader(members);
         return members.stream().filter(member -> !member.equals(leader)).toList();
     }
 
-    private static boolean leads(SimulatedMember member) {
+    private static boolean leads(SimulatedServer member) {
         return member.isUp() && member.state().role() instanceof Role.Leader;
     }
 
@@ -272,7 +272,7 @@ public final class VirtualMembers implements AfterEachCallback {
     }
 
     /// The process that makes the test's calls.
-    public SimulatedClient client() {
+    public SimulatedApiClient client() {
         return client;
     }
 

@@ -7,11 +7,11 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;
-import io.balsa.simulator.Campaign;
 import io.balsa.simulator.Plan;
-import io.balsa.simulator.Report;
+import io.balsa.simulator.SeedReport;
+import io.balsa.simulator.SeedRunner;
+import io.balsa.simulator.ServerSimulation;
 import io.balsa.simulator.Shrinker;
-import io.balsa.simulator.Simulation;
 import io.balsa.simulator.Story;
 
 import org.jspecify.annotations.Nullable;
@@ -83,21 +83,20 @@ public final class SimulateCommand implements Callable<Integer> {
         var first = seed != null ? seed : ThreadLocalRandom.current().nextLong(RANDOM_SEED_MAX);
         var out = spec.commandLine().getOut();
         if (tellsStory) {
-            var report = Simulation.narrate(Plan.of(first));
+            var report = ServerSimulation.narrate(Plan.of(first));
             out.print(new Story(report).whole());
             out.flush();
             return report.violation() == null ? ExitCode.OK : ExitCode.FAILED;
         }
         var isOneSeed = seed != null && duration == null;
-        var campaign =
-                new Campaign(first, requireNonNullElse(seeds, isOneSeed ? 1 : Long.MAX_VALUE));
-        var progress = new ProgressLine(spec.commandLine().getErr(), campaign);
-        run(campaign, progress);
+        var runner =
+                new SeedRunner(first, requireNonNullElse(seeds, isOneSeed ? 1 : Long.MAX_VALUE));
+        var progress = new ProgressLine(spec.commandLine().getErr(), runner);
+        run(runner, progress);
         out.print(
-                new Summary(first, campaign.passed(), campaign.coverage(), progress.elapsed())
-                        .text());
+                new Summary(first, runner.passed(), runner.coverage(), progress.elapsed()).text());
         out.flush();
-        var failure = campaign.failure();
+        var failure = runner.failure();
         if (failure != null) {
             explain(failure, out);
         }
@@ -130,7 +129,7 @@ public final class SimulateCommand implements Callable<Integer> {
         return Math.max(1, (Runtime.getRuntime().maxMemory() >> 20) / SEED_MIB);
     }
 
-    private void run(Campaign campaign, ProgressLine progress) throws InterruptedException {
+    private void run(SeedRunner runner, ProgressLine progress) throws InterruptedException {
         var limit = duration == null && seed == null && seeds == null ? DEFAULT_DURATION : duration;
         BooleanSupplier mayContinue =
                 () -> limit == null || progress.elapsed().compareTo(limit) < 0;
@@ -138,12 +137,12 @@ public final class SimulateCommand implements Callable<Integer> {
         for (var count = 0; count < threads; count++) {
             workers.add(
                     CompletableFuture.runAsync(
-                            () -> campaign.work(mayContinue), Thread.ofPlatform().daemon()::start));
+                            () -> runner.work(mayContinue), Thread.ofPlatform().daemon()::start));
         }
         progress.showUntil(CompletableFuture.allOf(workers.toArray(CompletableFuture<?>[]::new)));
     }
 
-    private static void explain(Report failure, PrintWriter out) {
+    private static void explain(SeedReport failure, PrintWriter out) {
         var failed = failure.plan().seed();
         var violation = requireNonNull(failure.violation());
         out.printf("%nSeed %d violates %s. Shrinking it…%n%n", failed, violation.property());

@@ -10,11 +10,11 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a campaign has injected and checked.
+/// What the seeds have injected and checked.
 record Summary(long firstSeed, long passed, Coverage coverage, Duration elapsed) {
     private static final String FAULT = "fault ";
 
-    /// One line for a campaign that may still be running.
+    /// One line for seeds that may still be running.
     static String progress(long passed, Coverage coverage, Duration elapsed) {
         var faults = section(coverage, FAULT).values().stream().mapToLong(Long::longValue).sum();
         return String.format(

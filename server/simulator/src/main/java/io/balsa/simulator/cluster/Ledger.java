@@ -31,7 +31,7 @@ public final class Ledger {
     private final World world;
     private final List<RevisionChanges> revisions = new ArrayList<>();
     private final List<Consumer<Commit>> listeners = new ArrayList<>();
-    private KvStore store = KvStore.supporting(SimulatedMember.NEXT_VERSION);
+    private KvStore store = KvStore.supporting(SimulatedServer.NEXT_VERSION);
     private long lastIndex;
 
     /// An applied command.

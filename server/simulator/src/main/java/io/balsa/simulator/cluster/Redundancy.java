@@ -7,7 +7,7 @@ import java.util.List;
 /// leave no majority that has the data, and no careful operator risks that.
 public final class Redundancy {
     private final SimulatedCluster cluster;
-    private final List<SimulatedMember> departing = new ArrayList<>();
+    private final List<SimulatedServer> departing = new ArrayList<>();
     private boolean hasLostData;
 
     Redundancy(SimulatedCluster cluster) {
@@ -35,7 +35,7 @@ public final class Redundancy {
 
     /// Asks whether `member` may be removed or demoted. If so, no disk is lost until it is
     /// decommissioned, because the request may take effect at any later time.
-    public boolean allowDeparture(SimulatedMember member) {
+    public boolean allowDeparture(SimulatedServer member) {
         hasLostData = hasLostData && !cluster.isHealthy();
         if (!hasLostData) {
             departing.add(member);

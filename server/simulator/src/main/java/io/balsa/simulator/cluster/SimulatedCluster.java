@@ -26,35 +26,35 @@ import java.util.stream.LongStream;
 public final class SimulatedCluster {
     private final World world;
     private final SplittableRandom random;
-    private final Conditions conditions;
+    private final Hardware hardware;
     private final Trace peerTrace;
     private final SimulatedNetwork peers;
     private final ClientNetwork clientNetwork;
     private final Ledger ledger;
-    private final List<SimulatedMember> members = new ArrayList<>();
-    private final List<SimulatedClient> clients = new ArrayList<>();
-    private final List<Consumer<SimulatedMember>> startListeners = new ArrayList<>();
+    private final List<SimulatedServer> members = new ArrayList<>();
+    private final List<SimulatedApiClient> clients = new ArrayList<>();
+    private final List<Consumer<SimulatedServer>> startListeners = new ArrayList<>();
     private final Redundancy redundancy = new Redundancy(this);
-    private @Nullable MembershipHistory memberships;
+    private @Nullable CommittedMemberships memberships;
     private @Nullable String adminToken;
     private SessionLimits sessionLimits = SessionLimits.DEFAULT;
     private int revokeKeysMax = KvStore.REVOKE_KEYS_MAX;
     private int clientCount;
     private int versionOfNewMachines = KvStore.VERSION;
 
-    public SimulatedCluster(World world, SplittableRandom random, Conditions conditions) {
+    public SimulatedCluster(World world, SplittableRandom random, Hardware hardware) {
         this.world = world;
         this.random = random;
-        this.conditions = conditions;
+        this.hardware = hardware;
         this.peerTrace = Trace.digestOf(world.time());
         this.peers =
                 new SimulatedNetwork(
                         world.time(),
                         random.split(),
                         peerTrace,
-                        NetworkConditions.perfect(conditions.network()),
+                        NetworkConditions.perfect(hardware.network()),
                         (_, _, _) -> {});
-        this.clientNetwork = new ClientNetwork(world, random.split(), conditions.network());
+        this.clientNetwork = new ClientNetwork(world, random.split(), hardware.network());
         this.ledger = new Ledger(world);
     }
 
@@ -91,8 +91,8 @@ public final class SimulatedCluster {
     ///
     /// @param settings like the overrides of a configuration file
     /// @throws IllegalArgumentException if they are invalid
-    public SimulatedMember add(Map<String, String> settings) {
-        var member = new SimulatedMember(this, newHost(), random.split(), settings);
+    public SimulatedServer add(Map<String, String> settings) {
+        var member = new SimulatedServer(this, newHost(), random.split(), settings);
         member.install(versionOfNewMachines);
         members.add(member);
         return member;
@@ -104,29 +104,29 @@ public final class SimulatedCluster {
     }
 
     /// Stops a member permanently.
-    public void decommission(SimulatedMember member) {
+    public void decommission(SimulatedServer member) {
         member.retire();
         members.remove(member);
     }
 
     /// Starts a client process on a machine of its own.
-    public SimulatedClient newClient(String name) {
-        var client = new SimulatedClient(this, newHost(), name, ++clientCount);
+    public SimulatedApiClient newClient(String name) {
+        var client = new SimulatedApiClient(this, newHost(), name, ++clientCount);
         clients.add(client);
         return client;
     }
 
     private Host newHost() {
-        return new Host(world, random.split(), conditions.clockDrift(), conditions.processing());
+        return new Host(world, random.split(), hardware.clockDrift(), hardware.processing());
     }
 
     /// The members that have not been decommissioned, whether or not they are running.
-    public List<SimulatedMember> members() {
+    public List<SimulatedServer> members() {
         return List.copyOf(members);
     }
 
     /// The member with this client address; null if there is none.
-    public @Nullable SimulatedMember memberAt(String address) {
+    public @Nullable SimulatedServer memberAt(String address) {
         return members.stream()
                 .filter(each -> each.address().equals(address))
                 .findAny()
@@ -134,13 +134,13 @@ public final class SimulatedCluster {
     }
 
     /// The client processes that have not crashed.
-    public List<SimulatedClient> clients() {
+    public List<SimulatedApiClient> clients() {
         clients.removeIf(client -> !client.isAlive());
         return List.copyOf(clients);
     }
 
     /// The running member that leads the latest term; null if there is none.
-    public @Nullable SimulatedMember leader() {
+    public @Nullable SimulatedServer leader() {
         return members.stream()
                 .filter(member -> member.isUp() && member.state().role() instanceof Role.Leader)
                 .max(Comparator.comparingLong(member -> member.state().term()))
@@ -163,24 +163,24 @@ public final class SimulatedCluster {
     }
 
     /// Calls `listener` whenever a member has started.
-    public void onStart(Consumer<SimulatedMember> listener) {
+    public void onStart(Consumer<SimulatedServer> listener) {
         startListeners.add(listener);
     }
 
-    void onStarted(SimulatedMember member) {
+    void onStarted(SimulatedServer member) {
         startListeners.forEach(listener -> listener.accept(member));
     }
 
     /// Changes how many sessions the store keeps. No member may have started yet.
     public void limitSessions(SessionLimits limits) {
         sessionLimits = limits;
-        ledger.use(newStore(SimulatedMember.NEXT_VERSION));
+        ledger.use(newStore(SimulatedServer.NEXT_VERSION));
     }
 
     /// Changes how many keys of ended leases one command deletes. No member may have started yet.
     public void limitRevocations(int keysMax) {
         revokeKeysMax = keysMax;
-        ledger.use(newStore(SimulatedMember.NEXT_VERSION));
+        ledger.use(newStore(SimulatedServer.NEXT_VERSION));
     }
 
     /// An empty store with the limits of this cluster.
@@ -202,8 +202,8 @@ public final class SimulatedCluster {
         return world;
     }
 
-    public Conditions conditions() {
-        return conditions;
+    public Hardware hardware() {
+        return hardware;
     }
 
     /// The network between members.
@@ -221,9 +221,9 @@ public final class SimulatedCluster {
     }
 
     /// The committed memberships. The first call must come before the members start.
-    public MembershipHistory memberships() {
+    public CommittedMemberships memberships() {
         if (memberships == null) {
-            memberships = new MembershipHistory(this);
+            memberships = new CommittedMemberships(this);
         }
         return memberships;
     }

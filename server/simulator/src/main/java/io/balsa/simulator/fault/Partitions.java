@@ -6,7 +6,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +25,11 @@ final class Partitions {
         this.cluster = cluster;
     }
 
-    Runnable isolate(SimulatedMember member) {
+    Runnable isolate(SimulatedServer member) {
         return separate(List.of(member.id()));
     }
 
-    Runnable split(SimulatedMember victim, SplittableRandom random) {
+    Runnable split(SimulatedServer victim, SplittableRandom random) {
         return random.nextBoolean()
                 ? isolate(victim)
                 : separate(ids().filter(_ -> random.nextBoolean()).toList());
@@ -42,7 +42,7 @@ final class Partitions {
                 List.of(new Cut(side, others), new Cut(others, side)));
     }
 
-    Runnable cutOneWay(SimulatedMember victim, SplittableRandom random) {
+    Runnable cutOneWay(SimulatedServer victim, SplittableRandom random) {
         var one = List.of(victim.id());
         var others = ids().filter(id -> !one.contains(id)).toList();
         var cut =
@@ -63,7 +63,7 @@ final class Partitions {
     }
 
     private Stream<MemberId> ids() {
-        return cluster.members().stream().map(SimulatedMember::id);
+        return cluster.members().stream().map(SimulatedServer::id);
     }
 
     private Runnable cut(String what, List<Cut> more) {
@@ -85,7 +85,7 @@ final class Partitions {
     }
 
     Runnable degrade(SplittableRandom random) {
-        var normal = cluster.conditions().network();
+        var normal = cluster.hardware().network();
         cluster.world().narrate(() -> "the network loses, duplicates and reorders messages");
         cluster.peers()
                 .setConditions(

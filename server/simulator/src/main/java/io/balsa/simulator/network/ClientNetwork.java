@@ -96,7 +96,7 @@ public final class ClientNetwork {
     }
 
     /// Null if the connection is refused.
-    @Nullable Connection connect(Caller caller, String address) {
+    @Nullable Connection connect(ClientProcess caller, String address) {
         var port = ports.get(address);
         if (port == null) {
             return null;

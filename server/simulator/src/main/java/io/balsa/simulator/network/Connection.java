@@ -9,21 +9,21 @@ import java.util.concurrent.Executor;
 
 /// A TCP connection from a client to one process of a member.
 public final class Connection {
-    private final Caller caller;
+    private final ClientProcess caller;
     private final InetSocketAddress from;
     private final String address;
     private final ClientNetwork.Port port;
     private final Executor eventLoop;
     private final Pipe requests;
     private final Pipe responses;
-    private final SequencedSet<ClientSide<?, ?>> clientSides = new LinkedHashSet<>();
-    private final SequencedSet<ServerSide<?, ?>> serverSides = new LinkedHashSet<>();
+    private final SequencedSet<SimulatedClientCall<?, ?>> clientSides = new LinkedHashSet<>();
+    private final SequencedSet<SimulatedServerCall<?, ?>> serverSides = new LinkedHashSet<>();
     private boolean isDraining;
     private boolean isReset;
 
     Connection(
             ClientNetwork network,
-            Caller caller,
+            ClientProcess caller,
             InetSocketAddress from,
             String address,
             ClientNetwork.Port port) {
@@ -41,8 +41,8 @@ public final class Connection {
     public void reset() {
         if (!isReset) {
             isReset = true;
-            responses.signal(() -> List.copyOf(clientSides).forEach(ClientSide::onReset));
-            requests.signal(() -> List.copyOf(serverSides).forEach(ServerSide::onCancel));
+            responses.signal(() -> List.copyOf(clientSides).forEach(SimulatedClientCall::onReset));
+            requests.signal(() -> List.copyOf(serverSides).forEach(SimulatedServerCall::onCancel));
         }
     }
 
@@ -57,7 +57,7 @@ public final class Connection {
     }
 
     /// The process that opened it.
-    public Caller caller() {
+    public ClientProcess caller() {
         return caller;
     }
 
@@ -102,11 +102,11 @@ public final class Connection {
         return eventLoop;
     }
 
-    Set<ClientSide<?, ?>> clientSides() {
+    Set<SimulatedClientCall<?, ?>> clientSides() {
         return clientSides;
     }
 
-    Set<ServerSide<?, ?>> serverSides() {
+    Set<SimulatedServerCall<?, ?>> serverSides() {
         return serverSides;
     }
 

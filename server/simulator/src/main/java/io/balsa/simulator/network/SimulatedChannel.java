@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /// A gRPC channel to one client port. It connects for a call if it has no connection.
 public final class SimulatedChannel extends ManagedChannel {
     private final ClientNetwork network;
-    private final Caller caller;
+    private final ClientProcess caller;
     private final String address;
     private final Channel intercepted;
     private @Nullable Connection connection;
@@ -26,7 +26,7 @@ public final class SimulatedChannel extends ManagedChannel {
     /// @param interceptors applied to every call, the last one first
     public SimulatedChannel(
             ClientNetwork network,
-            Caller caller,
+            ClientProcess caller,
             String address,
             List<ClientInterceptor> interceptors) {
         this.intercepted = ClientInterceptors.intercept(new Plain(), interceptors);
@@ -43,7 +43,7 @@ public final class SimulatedChannel extends ManagedChannel {
     private final class Plain extends Channel {
         @Override
         public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-            return new ClientSide<>(SimulatedChannel.this, method, options);
+            return new SimulatedClientCall<>(SimulatedChannel.this, method, options);
         }
 
         @Override
@@ -65,7 +65,7 @@ public final class SimulatedChannel extends ManagedChannel {
         return network;
     }
 
-    Caller caller() {
+    ClientProcess caller() {
         return caller;
     }
 

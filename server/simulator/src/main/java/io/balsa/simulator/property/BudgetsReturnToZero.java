@@ -3,9 +3,9 @@ package io.balsa.simulator.property;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import java.util.Map;
 
@@ -19,7 +19,7 @@ public record BudgetsReturnToZero(SimulatedCluster cluster) implements Property 
     @Override
     public void check() {
         var world = cluster.world();
-        cluster.clients().forEach(SimulatedClient::crash);
+        cluster.clients().forEach(SimulatedApiClient::crash);
         var deadline = world.now() + TIMEOUT_NANOS;
         for (var member : cluster.members()) {
             while (member.isUp() && !inUse(member).isEmpty()) {
@@ -31,7 +31,7 @@ public record BudgetsReturnToZero(SimulatedCluster cluster) implements Property 
         }
     }
 
-    private static Map<String, Long> inUse(SimulatedMember member) {
+    private static Map<String, Long> inUse(SimulatedServer member) {
         var budgets = member.running().member().budgetsInUse();
         budgets.values().removeIf(used -> used == 0);
         return budgets;

@@ -2,7 +2,7 @@ package io.balsa.simulator.workload;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One attempt of a unary gRPC call.
 public record UnaryCall(
-        SimulatedClient client, String address, Metadata headers, long timeoutNanos) {
+        SimulatedApiClient client, String address, Metadata headers, long timeoutNanos) {
     /// Longer than an election, and shorter than a member's own timeout.
     public static final long TIMEOUT_NANOS = SECONDS.toNanos(1);
 

@@ -7,9 +7,9 @@ import io.balsa.client.ClientOptions;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.Ledger;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.fault.FaultInjector;
+import io.balsa.simulator.fault.ClusterFaults;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.Choice;
 import io.balsa.simulator.world.World;
@@ -30,7 +30,7 @@ import java.util.stream.LongStream;
 /// @param properties receives the properties that it wants checked
 public record WorkloadContext(
         SimulatedCluster cluster,
-        FaultInjector faults,
+        ClusterFaults faults,
         RandomGenerator random,
         int clients,
         ClusterSettings settings,
@@ -77,7 +77,7 @@ public record WorkloadContext(
 
     /// Headers that give a call all permissions.
     public Metadata asRoot() {
-        return SimulatedClient.headers(cluster.adminToken());
+        return SimulatedApiClient.headers(cluster.adminToken());
     }
 
     /// The options of a Java client that has all permissions, and knows all present and future
@@ -99,7 +99,7 @@ public record WorkloadContext(
 
     /// Sends one unary request as `root` to any member, without retries.
     public <Q, A> void call(
-            SimulatedClient client,
+            SimulatedApiClient client,
             MethodDescriptor<Q, A> method,
             Q request,
             UnaryCall.Outcome<A> outcome) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,7 +60,7 @@ class ConsoleRoutesTest {
         assertThat(caching(server, "/console/")).isEqualTo("no-cache");
     }
 
-    private String caching(SimulatedMember server, String target) {
+    private String caching(SimulatedServer server, String target) {
         var headers = http.send(server, "GET", target, "").headers();
         return headers.firstValue("cache-control").orElseThrow();
     }

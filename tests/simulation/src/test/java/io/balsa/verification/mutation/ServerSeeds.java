@@ -1,7 +1,7 @@
 package io.balsa.verification.mutation;
 
 import io.balsa.simulator.Plan;
-import io.balsa.simulator.Simulation;
+import io.balsa.simulator.ServerSimulation;
 
 import java.util.function.LongFunction;
 
@@ -13,7 +13,7 @@ public final class ServerSeeds implements LongFunction<String> {
 
     @Override
     public String apply(long seed) {
-        var violation = Simulation.run(Plan.of(seed)).violation();
+        var violation = ServerSimulation.run(Plan.of(seed)).violation();
         return violation == null ? "" : String.valueOf(violation.getMessage());
     }
 }

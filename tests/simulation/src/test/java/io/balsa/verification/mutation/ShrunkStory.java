@@ -1,8 +1,8 @@
 package io.balsa.verification.mutation;
 
 import io.balsa.simulator.Plan;
+import io.balsa.simulator.ServerSimulation;
 import io.balsa.simulator.Shrinker;
-import io.balsa.simulator.Simulation;
 import io.balsa.simulator.Story;
 
 import java.util.function.LongFunction;
@@ -21,7 +21,7 @@ public final class ShrunkStory implements LongFunction<String> {
                         .filter(plan ->
                                 plan.incidents().size() >= FAULTS_MIN
                                         && plan.workloads().size() > 1)
-                        .map(Simulation::run)
+                        .map(ServerSimulation::run)
                         .filter(report -> report.violation() != null)
                         .findFirst()
                         .orElseThrow();

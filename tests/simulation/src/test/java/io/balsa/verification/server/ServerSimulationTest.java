@@ -2,10 +2,10 @@ package io.balsa.verification.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.simulator.Campaign;
 import io.balsa.simulator.Plan;
+import io.balsa.simulator.SeedRunner;
+import io.balsa.simulator.ServerSimulation;
 import io.balsa.simulator.Shrinker;
-import io.balsa.simulator.Simulation;
 import io.balsa.simulator.Story;
 import io.balsa.verification.mutation.ServerSeeds;
 
@@ -15,18 +15,18 @@ import org.junit.jupiter.api.Test;
 class ServerSimulationTest {
     @Test
     void allPropertiesHoldInTheSituationsThatMatter() {
-        var campaign = new Campaign(1, ServerSeeds.IN_A_BUILD);
+        var runner = new SeedRunner(1, ServerSeeds.IN_A_BUILD);
 
-        campaign.work(() -> true);
+        runner.work(() -> true);
 
-        var failure = campaign.failure();
+        var failure = runner.failure();
         if (failure != null) {
             var story = new Story(Shrinker.shrink(failure)).brief();
             throw new AssertionError(
                     "balsa simulate --seed %d%n%s".formatted(failure.plan().seed(), story),
                     failure.violation());
         }
-        var coverage = campaign.coverage();
+        var coverage = runner.coverage();
         assertThat(RequiredSituations.all().filter(situation -> coverage.of(situation) == 0))
                 .as("situations that no seed has met")
                 .isEmpty();
@@ -36,8 +36,8 @@ class ServerSimulationTest {
     @Test
     void aSeedAlwaysGivesTheSameRunWhetherOrNotItIsNarrated() {
         for (var seed = 1; seed <= 20; seed++) {
-            var plain = Simulation.run(Plan.of(seed));
-            var narrated = Simulation.narrate(Plan.of(seed));
+            var plain = ServerSimulation.run(Plan.of(seed));
+            var narrated = ServerSimulation.narrate(Plan.of(seed));
 
             assertThat(narrated.digest()).as("seed %d", seed).isEqualTo(plain.digest());
             assertThat(narrated.coverage()).hasToString(plain.coverage().toString());

@@ -27,12 +27,12 @@ import java.util.concurrent.atomic.AtomicReference;
 /// Each can take minutes, and pins a point-in-time view in memory. So each runs on a background
 /// thread instead of a worker, and only one of a kind at a time.
 public final class BackupRequests {
-    private final BackupSource source;
+    private final BackupFactory source;
     private final AtomicBoolean isDownloading = new AtomicBoolean();
     private final AtomicReference<CompletableFuture<?>> lastChecksum =
             new AtomicReference<>(completedFuture(null));
 
-    public BackupRequests(BackupSource source) {
+    public BackupRequests(BackupFactory source) {
         this.source = source;
     }
 

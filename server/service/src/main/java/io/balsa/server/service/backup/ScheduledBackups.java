@@ -31,7 +31,7 @@ public final class ScheduledBackups {
 
     private final Schedule schedule;
     private final BackupDirectory directory;
-    private final BackupSource source;
+    private final BackupFactory source;
     private final ServiceRuntime runtime;
     private volatile @Nullable Instant newest;
 
@@ -45,7 +45,10 @@ public final class ScheduledBackups {
     public record Schedule(Path directory, Duration interval, int keptMax) {}
 
     private ScheduledBackups(
-            Schedule schedule, BackupStorage storage, BackupSource source, ServiceRuntime runtime) {
+            Schedule schedule,
+            BackupStorage storage,
+            BackupFactory source,
+            ServiceRuntime runtime) {
         this.schedule = schedule;
         this.runtime = runtime;
         this.directory = new BackupDirectory(storage, source.store().state().member().value());
@@ -54,7 +57,10 @@ public final class ScheduledBackups {
 
     /// Starts the schedule, which runs until the scheduler shuts down.
     public static ScheduledBackups start(
-            Schedule schedule, BackupStorage storage, BackupSource source, ServiceRuntime runtime) {
+            Schedule schedule,
+            BackupStorage storage,
+            BackupFactory source,
+            ServiceRuntime runtime) {
         var backups = new ScheduledBackups(schedule, storage, source, runtime);
         var period = Math.min(POLL_SECONDS, Math.max(1, schedule.interval.toSeconds()));
         runtime.scheduler().schedule(backups::poll, SECONDS.toNanos(1));

@@ -20,8 +20,8 @@ import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.auth.UserTokens;
+import io.balsa.server.service.backup.BackupFactory;
 import io.balsa.server.service.backup.BackupRequests;
-import io.balsa.server.service.backup.BackupSource;
 import io.balsa.server.service.backup.ScheduledBackups;
 import io.balsa.server.service.compaction.AutomaticCompaction;
 import io.balsa.server.service.health.ApplyProbe;
@@ -124,7 +124,7 @@ public final class Member implements AutoCloseable {
         this.locks = Locks.start(requests, watches, leases, scheduler);
         this.readiness = new Readiness(store, runtime);
         this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
-        this.backupRequests = new BackupRequests(backupSource());
+        this.backupRequests = new BackupRequests(backupFactory());
         this.diskProbe = new DiskProbe(environment.disks().probe(), runtime);
         this.applyProbe = new ApplyProbe(store, scheduler);
         this.backups = startBackups();
@@ -201,8 +201,8 @@ public final class Member implements AutoCloseable {
         }
     }
 
-    private BackupSource backupSource() {
-        return new BackupSource(store, environment.cluster(), environment.disks().sorting());
+    private BackupFactory backupFactory() {
+        return new BackupFactory(store, environment.cluster(), environment.disks().sorting());
     }
 
     private @Nullable ScheduledBackups startBackups() {
@@ -213,7 +213,7 @@ public final class Member implements AutoCloseable {
                 : ScheduledBackups.start(
                         schedule,
                         disks.backups().apply(schedule.directory()),
-                        backupSource(),
+                        backupFactory(),
                         environment.runtime());
     }
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -46,7 +46,7 @@ public final class CatchUpTargets {
         cluster.onStart(this::onStart);
     }
 
-    private void onStart(SimulatedMember member) {
+    private void onStart(SimulatedServer member) {
         var state = member.state();
         var index =
                 state.logTrust() == LogTrust.PROVEN ? state.lastEntry().index() : Long.MAX_VALUE;

@@ -1,7 +1,7 @@
 package io.balsa.simulator.property.backup;
 
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;
 
@@ -32,10 +32,10 @@ public final class NoPartialBackups implements Property {
 
     /// A scheduled backup begins with a look at the directory, to see whether one is due.
     private final class Directory {
-        private final SimulatedMember member;
+        private final SimulatedServer member;
         private int commandsAtBegin;
 
-        Directory(SimulatedMember member) {
+        Directory(SimulatedServer member) {
             this.member = member;
         }
 
@@ -60,7 +60,7 @@ public final class NoPartialBackups implements Property {
         }
     }
 
-    private void checkFiles(SimulatedMember member) {
+    private void checkFiles(SimulatedServer member) {
         try {
             for (var name : member.backups().disk().list()) {
                 if (!name.endsWith(".db")) {
@@ -95,6 +95,6 @@ public final class NoPartialBackups implements Property {
 
     @Override
     public void check() {
-        cluster.members().stream().filter(SimulatedMember::isUp).forEach(this::checkFiles);
+        cluster.members().stream().filter(SimulatedServer::isUp).forEach(this::checkFiles);
     }
 }

@@ -10,8 +10,8 @@ import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.server.startup.StartException;
-import io.balsa.simulator.cluster.Conditions;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.Hardware;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.workload.UnaryCall;
@@ -38,7 +38,7 @@ final class RestoredCluster implements AutoCloseable {
     private static final Duration LEASE_GRACE = Duration.ofMinutes(1);
 
     private final SimulatedCluster cluster;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private final SplittableRandom random;
 
     /// @param response null unless the status is OK
@@ -53,7 +53,7 @@ final class RestoredCluster implements AutoCloseable {
             long skippedRevisions)
             throws IOException, StartException {
         this.random = random;
-        this.cluster = new SimulatedCluster(world, random.split(), Conditions.IDEAL);
+        this.cluster = new SimulatedCluster(world, random.split(), Hardware.IDEAL);
         this.client = cluster.newClient("client of the restored cluster");
         cluster.setAdminToken(ADMIN_TOKEN);
         var voters = new TreeMap<MemberId, String>();
@@ -89,7 +89,7 @@ final class RestoredCluster implements AutoCloseable {
         var members = cluster.members();
         var address = Choice.any(members, random).address();
         var result = new CompletableFuture<Result<A>>();
-        new UnaryCall(client, address, SimulatedClient.headers(token), TIMEOUT_NANOS)
+        new UnaryCall(client, address, SimulatedApiClient.headers(token), TIMEOUT_NANOS)
                 .send(
                         method,
                         request,

@@ -30,7 +30,7 @@ import java.util.TreeMap;
 /// No search is needed, because the [Ledger] proposes the order: a write takes effect when the
 /// first member applies it. From then on a client could learn of it, so every linearizable read
 /// that starts later must see it. The ledger contributes only that order and the numbers of the
-/// revisions. Responses are computed by a [KeySpace], from the requests as clients sent them.
+/// revisions. Responses are computed by a [KvModel], from the requests as clients sent them.
 ///
 /// A write is recognized in the log by its tag: the value of its first put, or the range that it
 /// deletes. A transaction that writes must begin its success branch with a put.
@@ -40,7 +40,7 @@ public final class Linearizability implements Property {
     private final String prefix;
 
     /// The model after each revision that changed it.
-    private final NavigableMap<Long, KeySpace> states = new TreeMap<>(Map.of(0L, new KeySpace()));
+    private final NavigableMap<Long, KvModel> states = new TreeMap<>(Map.of(0L, new KvModel()));
 
     /// The writes that may still take effect, by tag.
     private final Map<String, Call> undecided = new HashMap<>();
@@ -174,7 +174,7 @@ public final class Linearizability implements Property {
         }
     }
 
-    private KeySpace stateAt(long revision) {
+    private KvModel stateAt(long revision) {
         return requireNonNull(states.floorEntry(revision)).getValue();
     }
 

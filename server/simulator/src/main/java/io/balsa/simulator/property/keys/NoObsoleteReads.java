@@ -1,7 +1,7 @@
 package io.balsa.simulator.property.keys;
 
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.network.CallObserver;
 import io.balsa.simulator.property.Property;
 import io.balsa.wire.etcd.KVGrpc;
@@ -27,7 +27,7 @@ public final class NoObsoleteReads implements Property {
         cluster.clientNetwork().observe(this::observe);
     }
 
-    private void onStart(SimulatedMember member) {
+    private void onStart(SimulatedServer member) {
         if (member.state().lastEntry().index() == 0) {
             revisionsAtStart.put(member.address(), cluster.ledger().revision());
         }

@@ -134,8 +134,7 @@ public final class NoLeaseExpiresEarly implements Property {
         private void promise(long id, long sent, long ttlMillis) {
             var lease = leases.get(id);
             if (lease != null) {
-                var nanos =
-                        MILLISECONDS.toNanos(ttlMillis) / (1 + cluster.conditions().clockDrift());
+                var nanos = MILLISECONDS.toNanos(ttlMillis) / (1 + cluster.hardware().clockDrift());
                 lease.promisedUntil =
                         Math.max(lease.promisedUntil, (long) (sent + nanos - ROUNDING_NANOS));
                 judge(id, lease);

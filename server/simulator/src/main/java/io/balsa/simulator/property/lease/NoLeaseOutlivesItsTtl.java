@@ -11,8 +11,8 @@ import io.balsa.raft.core.DiskState;
 import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
-import io.balsa.simulator.fault.FaultInjector;
+import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.simulator.fault.ClusterFaults;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
@@ -37,7 +37,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
     private static final int LATE_SAMPLES_MAX = 4;
 
     private final SimulatedCluster cluster;
-    private final FaultInjector faults;
+    private final ClusterFaults faults;
     private final World world;
     private final Map<Long, Renewal> leases = new LinkedHashMap<>();
     private long term;
@@ -63,7 +63,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
     }
 
     /// Observes the leases of all workloads.
-    public NoLeaseOutlivesItsTtl(SimulatedCluster cluster, FaultInjector faults) {
+    public NoLeaseOutlivesItsTtl(SimulatedCluster cluster, ClusterFaults faults) {
         this.faults = faults;
         this.cluster = cluster;
         this.world = cluster.world();
@@ -97,7 +97,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
     private void sample() {
         world.time().after(SAMPLE_NANOS, this::sample);
         leases.keySet().removeIf(id -> !cluster.ledger().isAlive(id));
-        cluster.members().stream().filter(SimulatedMember::isUp).forEach(this::recordApplied);
+        cluster.members().stream().filter(SimulatedServer::isUp).forEach(this::recordApplied);
         var leader = cluster.leader();
         if (leader != null && leader.state().term() != term) {
             term = leader.state().term();
@@ -111,7 +111,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         }
     }
 
-    private void recordApplied(SimulatedMember member) {
+    private void recordApplied(SimulatedServer member) {
         for (var renewal : leases.values()) {
             var applied = member.running().replica().lease(renewal.lease.id());
             if (applied != null && applied.renewals() == renewal.lease.renewals()) {
@@ -120,14 +120,14 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         }
     }
 
-    private static boolean canPropose(SimulatedMember leader) {
+    private static boolean canPropose(SimulatedServer leader) {
         return !leader.isStopping()
                 && !leader.running().process().control().isPaused()
                 && leader.state().disk() == DiskState.WRITABLE
                 && leader.state().membership().isVoter(leader.id());
     }
 
-    private void judge(Renewal renewal, SimulatedMember leader) {
+    private void judge(Renewal renewal, SimulatedServer leader) {
         var appliedAt = renewal.appliedAt.get(leader.running().process());
         if (appliedAt == null) {
             return;

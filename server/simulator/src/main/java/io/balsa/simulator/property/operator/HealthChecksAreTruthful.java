@@ -3,7 +3,7 @@ package io.balsa.simulator.property.operator;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.network.CallObserver;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;
@@ -54,7 +54,7 @@ public final class HealthChecksAreTruthful implements Property {
 
     /// Checks the readiness of a running member. The first probe may join one that began earlier,
     /// so the second one counts.
-    public void probeReadiness(SimulatedMember member) {
+    public void probeReadiness(SimulatedServer member) {
         var running = member.running();
         var readiness = running.member().readiness();
         var committed = cluster.ledger().lastIndex();
@@ -70,7 +70,7 @@ public final class HealthChecksAreTruthful implements Property {
                                 }));
     }
 
-    private void checkApplied(SimulatedMember member, long committed, String claim) {
+    private void checkApplied(SimulatedServer member, long committed, String claim) {
         world.count("health: " + claim);
         var applied = member.state().appliedIndex();
         if (applied < committed) {
@@ -82,7 +82,7 @@ public final class HealthChecksAreTruthful implements Property {
     }
 
     /// Stalls the apply thread of a running member for `nanos`, and checks its health meanwhile.
-    public void probeWhileStuck(SimulatedMember member, long nanos) {
+    public void probeWhileStuck(SimulatedServer member, long nanos) {
         var running = member.running();
         var end = world.now() + nanos;
         member.narrate("has a stuck apply thread");

@@ -2,7 +2,7 @@ package io.balsa.simulator.property.operator;
 
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipEntry;
-import io.balsa.simulator.cluster.MembershipHistory;
+import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;
 
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// allowed by an earlier request that was not rejected.
 public final class MembershipChangesAsReported implements Property {
     private final World world;
-    private final MembershipHistory history;
+    private final CommittedMemberships history;
     private final List<Attempt> attempts = new ArrayList<>();
 
     /// What the operator was told.
@@ -42,7 +42,7 @@ public final class MembershipChangesAsReported implements Property {
         }
     }
 
-    public MembershipChangesAsReported(World world, MembershipHistory history) {
+    public MembershipChangesAsReported(World world, CommittedMemberships history) {
         this.world = world;
         this.history = history;
     }

@@ -1,16 +1,16 @@
 package io.balsa.simulator.property.operator;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.simulator.cluster.MembershipHistory;
+import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.Property;
 
 /// The cluster version does not rise while a member is too old for it. Such a member would have to
 /// stop, or it would diverge.
 public final class VersionWaitsForAllMembers implements Property {
     private final SimulatedCluster cluster;
-    private final MembershipHistory history;
+    private final CommittedMemberships history;
     private int version = KvStore.FIRST_VERSION;
 
     public VersionWaitsForAllMembers(SimulatedCluster cluster) {
@@ -31,19 +31,19 @@ public final class VersionWaitsForAllMembers implements Property {
     }
 
     /// An old leader stops before the ledger sees the new version.
-    private void onStart(SimulatedMember member) {
+    private void onStart(SimulatedServer member) {
         cluster.world()
                 .whenDone(
                         member.running().member().failure(),
                         (cause, _) -> {
-                            if (SimulatedMember.isTooOld(cause)) {
+                            if (SimulatedServer.isTooOld(cause)) {
                                 onTooOld(member);
                             }
                         });
     }
 
     /// No one waits for a member that was removed.
-    private void onTooOld(SimulatedMember member) {
+    private void onTooOld(SimulatedServer member) {
         if (history.latest().isMember(member.id())) {
             cluster.world()
                     .fail(

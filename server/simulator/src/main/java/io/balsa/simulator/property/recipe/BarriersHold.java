@@ -1,7 +1,7 @@
 package io.balsa.simulator.property.recipe;
 
 import io.balsa.kv.store.model.KeyChange;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;
 
@@ -28,7 +28,7 @@ public final class BarriersHold implements Property {
     /// A client has passed the barrier.
     ///
     /// @param revision that of the cluster when the wait began
-    public void onPassed(SimulatedClient client, long revision) {
+    public void onPassed(SimulatedApiClient client, long revision) {
         if (setSince <= revision) {
             world.fail(
                     getClass(),

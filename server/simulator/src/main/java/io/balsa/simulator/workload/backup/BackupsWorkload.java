@@ -4,9 +4,9 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.backup.BackupFile;
 import io.balsa.simulator.property.backup.BackupsEqualTheStore;
 import io.balsa.simulator.property.backup.NoPartialBackups;
@@ -38,7 +38,7 @@ public final class BackupsWorkload implements Workload {
     private final BackupsEqualTheStore contents;
     private final NoPartialBackups files;
     private final RestoresServeTheBackup restores;
-    private final SimulatedClient operator;
+    private final SimulatedApiClient operator;
     private final boolean isScheduled;
     private final boolean isRestoring;
     private boolean isFinishing;
@@ -79,7 +79,7 @@ public final class BackupsWorkload implements Workload {
         }
     }
 
-    private void write(SimulatedClient writer) {
+    private void write(SimulatedApiClient writer) {
         if (isFinishing) {
             return;
         }
@@ -116,7 +116,7 @@ public final class BackupsWorkload implements Workload {
         }
     }
 
-    private <Q> void send(SimulatedClient writer, MethodDescriptor<Q, ?> method, Q request) {
+    private <Q> void send(SimulatedApiClient writer, MethodDescriptor<Q, ?> method, Q request) {
         context.call(
                 writer,
                 method,
@@ -164,11 +164,11 @@ public final class BackupsWorkload implements Workload {
     }
 
     /// Others know at once that they cannot reach a quorum.
-    private static boolean isMember(SimulatedMember member) {
+    private static boolean isMember(SimulatedServer member) {
         return member.isUp() && member.state().membership().isMember(member.id());
     }
 
-    private void onDownloaded(SimulatedMember member, BackupFile backup, int commands) {
+    private void onDownloaded(SimulatedServer member, BackupFile backup, int commands) {
         contents.verify("the download from " + member, backup, commands);
         if (context.oneIn(3)) {
             files.verifyTruncated(backup, context.random());

@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.backup.BackupFile;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.MaintenanceGrpc;
@@ -24,7 +24,7 @@ final class Download extends ClientCall.Listener<SnapshotResponse> {
     private static final long TIMEOUT_NANOS = SECONDS.toNanos(2);
 
     private final WorkloadContext context;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private final ClientCall<SnapshotRequest, SnapshotResponse> call;
     private final Consumer<@Nullable BackupFile> onEnd;
     private final boolean isSlow;
@@ -33,7 +33,7 @@ final class Download extends ClientCall.Listener<SnapshotResponse> {
     /// @param onEnd receives null if the download failed
     Download(
             WorkloadContext context,
-            SimulatedClient client,
+            SimulatedApiClient client,
             String address,
             Consumer<@Nullable BackupFile> onEnd) {
         var options = CallOptions.DEFAULT.withDeadline(client.deadlineAfter(TIMEOUT_NANOS));

@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.keys;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.keys.NoSpaceIsEnforced;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -33,7 +33,7 @@ public final class AlarmWorkload implements Workload {
 
     private final WorkloadContext context;
     private final NoSpaceIsEnforced noSpace;
-    private final SimulatedClient operator;
+    private final SimulatedApiClient operator;
     private final KvClient keys;
     private final boolean hasSmallQuota;
     private boolean isFinishing;

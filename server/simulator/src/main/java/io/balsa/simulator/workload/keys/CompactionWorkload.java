@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.keys;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.keys.HistoryLastsUntilCompacted;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -25,7 +25,7 @@ public final class CompactionWorkload implements Workload {
     private static final long PAUSE_MILLIS = 800;
 
     private final WorkloadContext context;
-    private final SimulatedClient operator;
+    private final SimulatedApiClient operator;
     private boolean isFinishing;
     private boolean isServed;
 

@@ -8,7 +8,7 @@ import io.balsa.client.KvResponse;
 import io.balsa.client.Operation;
 import io.balsa.client.Transaction;
 import io.balsa.kv.store.model.SessionLimits;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.keys.ExactlyOnce;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -73,12 +73,12 @@ public final class IdempotentWritesWorkload implements Workload {
     }
 
     private final class Writer {
-        private final SimulatedClient process;
+        private final SimulatedApiClient process;
         private BalsaClient client;
         private int inFlight;
         private boolean isServed;
 
-        Writer(SimulatedClient process) {
+        Writer(SimulatedApiClient process) {
             this.process = process;
             this.client = process.javaClient(context.javaOptions());
         }

@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.balsa.raft.core.Role;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.keys.Linearizability;
 import io.balsa.simulator.property.keys.NoObsoleteReads;
 import io.balsa.simulator.workload.Workload;
@@ -31,7 +31,7 @@ public final class KeyValueWorkload implements Workload {
 
     private final WorkloadContext context;
     private final SimulatedCluster cluster;
-    private final RandomRequests requests;
+    private final RandomKvRequests requests;
     private final Linearizability linearizability;
     private final List<KvClient> clients = new ArrayList<>();
     private final List<KvClient> unserved = new ArrayList<>();
@@ -45,11 +45,11 @@ public final class KeyValueWorkload implements Workload {
     public KeyValueWorkload(WorkloadContext context) {
         this.context = context;
         this.cluster = context.cluster();
-        this.requests = new RandomRequests(context);
+        this.requests = new RandomKvRequests(context);
         this.linearizability =
                 context.checking(
                         new Linearizability(
-                                context.world(), context.ledger(), RandomRequests.PREFIX));
+                                context.world(), context.ledger(), RandomKvRequests.PREFIX));
         context.checking(new NoObsoleteReads(cluster));
     }
 
@@ -97,7 +97,7 @@ public final class KeyValueWorkload implements Workload {
     /// Sends a request within about the time that a write takes.
     private void sendSoon(String address, RequestOp request) {
         var client = context.any(clients);
-        var delay = cluster.conditions().network().times(2).draw(context.random());
+        var delay = cluster.hardware().network().times(2).draw(context.random());
         client.process().startAfter(delay, () -> send(client, address, request, _ -> {}));
     }
 
@@ -114,7 +114,7 @@ public final class KeyValueWorkload implements Workload {
         }
     }
 
-    private void onMemberStart(SimulatedMember member) {
+    private void onMemberStart(SimulatedServer member) {
         if (member.state().lastEntry().index() == 0) {
             context.world().count("keys: a read at a member without data");
         }

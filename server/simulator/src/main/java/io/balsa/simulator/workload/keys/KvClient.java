@@ -1,6 +1,6 @@
 package io.balsa.simulator.workload.keys;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.UnaryCall;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.KVGrpc;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Sends a request in etcd's notation through any of the APIs that can express it, without retries.
-record KvClient(WorkloadContext context, SimulatedClient process) {
+record KvClient(WorkloadContext context, SimulatedApiClient process) {
     private static final Metadata.Key<ErrorDetail> DETAIL =
             Metadata.Key.of(
                     "balsa-error-bin",

@@ -3,7 +3,7 @@ package io.balsa.simulator.workload.keys;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.network.CallObserver;
 import io.balsa.simulator.workload.UnaryCall;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -33,7 +33,7 @@ final class LateCopies {
     private final WorkloadContext context;
     private final String prefix;
     private final BooleanSupplier hasEnded;
-    private final SimulatedClient proxy;
+    private final SimulatedApiClient proxy;
     private final Map<ByteString, ExecuteRequest> openings = new HashMap<>();
 
     /// @param prefix of the keys whose puts are copied

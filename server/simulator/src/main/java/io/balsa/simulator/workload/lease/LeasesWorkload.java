@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.lease.KeysVanishWithTheirLease;
 import io.balsa.simulator.property.lease.NoLeaseExpiresEarly;
 import io.balsa.simulator.property.lease.NoLeaseOutlivesItsTtl;
@@ -45,7 +45,7 @@ public final class LeasesWorkload implements Workload {
         }
     }
 
-    private void grant(SimulatedClient client) {
+    private void grant(SimulatedApiClient client) {
         var ttlMillis = context.oneIn(3) ? 1_000 : context.random().nextLong(200, 1_600);
         RenewedLease.grant(
                 context,
@@ -63,7 +63,7 @@ public final class LeasesWorkload implements Workload {
                 });
     }
 
-    private void use(SimulatedClient client, RenewedLease lease, long ttlMillis) {
+    private void use(SimulatedApiClient client, RenewedLease lease, long ttlMillis) {
         if (isFinishing || !lease.isRenewed()) {
             lease.revoke(() -> grant(client));
             return;
@@ -86,7 +86,7 @@ public final class LeasesWorkload implements Workload {
     }
 
     /// Renews it once, and once more at about the time that the leader expires it.
-    private void renewLate(SimulatedClient client, RenewedLease lease, long ttlMillis) {
+    private void renewLate(SimulatedApiClient client, RenewedLease lease, long ttlMillis) {
         lease.abandon();
         lease.sendRenewal();
         client.startAfter(
@@ -98,13 +98,13 @@ public final class LeasesWorkload implements Workload {
                 });
     }
 
-    private void attach(SimulatedClient client, long lease) {
+    private void attach(SimulatedApiClient client, long lease) {
         var key = ByteString.copyFromUtf8("leases/" + context.random().nextInt(KEYS));
         var put = PutRequest.newBuilder().setKey(key).setLease(lease).build();
         context.call(client, KVGrpc.getPutMethod(), put, (_, _) -> {});
     }
 
-    private void timeToLive(SimulatedClient client, long lease) {
+    private void timeToLive(SimulatedApiClient client, long lease) {
         var request =
                 LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(context.oneIn(2)).build();
         context.call(client, LeaseGrpc.getLeaseTimeToLiveMethod(), request, (_, _) -> {});

@@ -1,6 +1,6 @@
 package io.balsa.simulator.workload.lease;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -18,7 +18,7 @@ public final class OpenCall<Q, A> {
     /// Starts the call. Nothing is reported after [#cancel].
     public OpenCall(
             WorkloadContext context,
-            SimulatedClient client,
+            SimulatedApiClient client,
             MethodDescriptor<Q, A> method,
             Consumer<A> onResponse,
             Consumer<Status> onFailure) {

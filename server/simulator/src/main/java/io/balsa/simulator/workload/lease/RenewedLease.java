@@ -3,7 +3,7 @@ package io.balsa.simulator.workload.lease;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
@@ -24,14 +24,15 @@ public final class RenewedLease {
     private static final long RETRY_MILLIS = 150;
 
     private final WorkloadContext context;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private final long id;
     private final long periodNanos;
     private @Nullable OpenCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> stream;
     private boolean isAcknowledged;
     private boolean isRenewed = true;
 
-    private RenewedLease(WorkloadContext context, SimulatedClient client, long id, long ttlMillis) {
+    private RenewedLease(
+            WorkloadContext context, SimulatedApiClient client, long id, long ttlMillis) {
         this.context = context;
         this.client = client;
         this.id = id;
@@ -43,7 +44,7 @@ public final class RenewedLease {
     /// with Balsa's.
     public static void grant(
             WorkloadContext context,
-            SimulatedClient client,
+            SimulatedApiClient client,
             long ttlMillis,
             Consumer<RenewedLease> onGranted) {
         Runnable again = () -> grant(context, client, ttlMillis, onGranted);

@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.lock.ObserversSeeTrueLeaders;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -31,8 +31,8 @@ public final class ElectionsWorkload implements Workload {
     private static final long POLL_NANOS = MILLISECONDS.toNanos(10);
 
     private final WorkloadContext context;
-    private final Contenders<CampaignResponse> candidates;
-    private final SimulatedClient observer;
+    private final LockContenders<CampaignResponse> candidates;
+    private final SimulatedApiClient observer;
 
     /// The highest fencing token of a leader that the observer has seen.
     private long observedToken;
@@ -42,7 +42,7 @@ public final class ElectionsWorkload implements Workload {
 
     public ElectionsWorkload(WorkloadContext context) {
         this.context = context;
-        this.candidates = new Contenders<>(context, new Api(), NAME, "candidate");
+        this.candidates = new LockContenders<>(context, new Api(), NAME, "candidate");
         this.observer = context.cluster().newClient("election observer");
         context.checking(new ObserversSeeTrueLeaders(context.cluster(), candidates.history()));
     }
@@ -50,7 +50,7 @@ public final class ElectionsWorkload implements Workload {
     private final class Api implements LockApi<CampaignResponse> {
         @Override
         public OpenCall<?, CampaignResponse> acquire(
-                SimulatedClient client,
+                SimulatedApiClient client,
                 long lease,
                 Consumer<CampaignResponse> onGranted,
                 Consumer<Status> onFailure) {
@@ -72,7 +72,7 @@ public final class ElectionsWorkload implements Workload {
 
         @Override
         public void holdAndRelease(
-                SimulatedClient client, CampaignResponse grant, Consumer<Status> onReleased) {
+                SimulatedApiClient client, CampaignResponse grant, Consumer<Status> onReleased) {
             var leader = grant.getLeader();
             if (context.oneIn(2)) {
                 var proclaim = ProclaimRequest.newBuilder().setLeader(leader).setValue(newValue());
@@ -88,7 +88,7 @@ public final class ElectionsWorkload implements Workload {
         }
     }
 
-    private void resign(SimulatedClient client, LeaderKey leader, Consumer<Status> onResigned) {
+    private void resign(SimulatedApiClient client, LeaderKey leader, Consumer<Status> onResigned) {
         if (isFinishing
                 && observedToken < leader.getRev()
                 && context.ledger().store().lease(leader.getLease()) != null) {

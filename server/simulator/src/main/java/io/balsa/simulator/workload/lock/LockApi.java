@@ -1,19 +1,22 @@
 package io.balsa.simulator.workload.lock;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.lease.OpenCall;
 import io.grpc.Status;
 
 import java.util.function.Consumer;
 
-/// How a [Contender] uses either the lock API or the election API.
+/// How a [LockContender] uses either the lock API or the election API.
 ///
 /// @param <A> the response that grants the lock
 interface LockApi<A> {
     /// Sends a request for the lock to any member.
     OpenCall<?, A> acquire(
-            SimulatedClient client, long lease, Consumer<A> onGranted, Consumer<Status> onFailure);
+            SimulatedApiClient client,
+            long lease,
+            Consumer<A> onGranted,
+            Consumer<Status> onFailure);
 
     /// Does what a holder does, and then releases the lock with a single attempt.
-    void holdAndRelease(SimulatedClient client, A grant, Consumer<Status> onReleased);
+    void holdAndRelease(SimulatedApiClient client, A grant, Consumer<Status> onReleased);
 }

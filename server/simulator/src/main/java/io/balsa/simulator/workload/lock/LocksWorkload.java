@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.lock;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.simulator.workload.lease.OpenCall;
@@ -20,12 +20,12 @@ public final class LocksWorkload implements Workload {
     private static final ByteString NAME = ByteString.copyFromUtf8("locks");
 
     private final WorkloadContext context;
-    private final Contenders<LockResponse> contenders;
+    private final LockContenders<LockResponse> contenders;
     private boolean isFinishing;
 
     public LocksWorkload(WorkloadContext context) {
         this.context = context;
-        this.contenders = new Contenders<>(context, new Api(), NAME, "contender");
+        this.contenders = new LockContenders<>(context, new Api(), NAME, "contender");
         if (context.oneIn(4)) {
             // Members then reject reads of waiters.
             context.settings().overrides().put("limits.reads_max", "2");
@@ -35,7 +35,7 @@ public final class LocksWorkload implements Workload {
     private final class Api implements LockApi<LockResponse> {
         @Override
         public OpenCall<?, LockResponse> acquire(
-                SimulatedClient client,
+                SimulatedApiClient client,
                 long lease,
                 Consumer<LockResponse> onGranted,
                 Consumer<Status> onFailure) {
@@ -47,7 +47,7 @@ public final class LocksWorkload implements Workload {
 
         @Override
         public void holdAndRelease(
-                SimulatedClient client, LockResponse grant, Consumer<Status> onReleased) {
+                SimulatedApiClient client, LockResponse grant, Consumer<Status> onReleased) {
             var unlock = UnlockRequest.newBuilder().setKey(grant.getKey()).build();
             client.startAfter(
                     context.drawNanos(isFinishing ? 5 : 200),

@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.operator;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipEntry;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.property.operator.MembershipChangesAsReported.Outcome;
 import io.balsa.simulator.property.operator.MembershipStep;
@@ -137,7 +137,7 @@ record ChangeRequest<Q>(
     }
 
     /// Sends it once, to any member.
-    void send(WorkloadContext context, SimulatedClient client, Consumer<Outcome> onEnd) {
+    void send(WorkloadContext context, SimulatedApiClient client, Consumer<Outcome> onEnd) {
         var options =
                 CallOptions.DEFAULT.withDeadline(client.deadlineAfter(UnaryCall.TIMEOUT_NANOS));
         start(

@@ -4,10 +4,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
-import io.balsa.simulator.cluster.MembershipHistory;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.CommittedMemberships;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.operator.MembershipChangesAsReported;
 import io.balsa.simulator.property.operator.MembershipChangesAsReported.Outcome;
 import io.balsa.simulator.property.operator.MembershipStep.Kind;
@@ -38,15 +38,15 @@ import java.util.function.Supplier;
 public final class MembershipWorkload implements Workload {
     private final WorkloadContext context;
     private final SimulatedCluster cluster;
-    private final MembershipHistory history;
+    private final CommittedMemberships history;
     private final MembershipChangesAsReported property;
-    private final SimulatedClient operator;
+    private final SimulatedApiClient operator;
 
     /// A late `MemberAdd` would add the address of a removed member again, under a new id.
     private final Set<MemberId> irremovable = new TreeSet<>();
 
     /// The machine that is set up to join next.
-    private @Nullable SimulatedMember joiner;
+    private @Nullable SimulatedServer joiner;
 
     private boolean isFinishing;
     private boolean isDone;
@@ -175,7 +175,7 @@ public final class MembershipWorkload implements Workload {
     }
 
     private void onOutcome(
-            ChangeRequest<?> request, Outcome outcome, @Nullable SimulatedMember leader) {
+            ChangeRequest<?> request, Outcome outcome, @Nullable SimulatedServer leader) {
         context.world().count("membership: " + outcome.name().toLowerCase(Locale.ROOT));
         if (outcome == Outcome.UNKNOWN && request.message() instanceof MemberAddRequest) {
             irremovable.add(request.promised().getFirst().member());
@@ -211,7 +211,7 @@ public final class MembershipWorkload implements Workload {
         }
     }
 
-    private void transferLater(SimulatedClient client) {
+    private void transferLater(SimulatedApiClient client) {
         client.startAfter(
                 MILLISECONDS.toNanos(100) + context.drawNanos(600),
                 () -> {
@@ -222,7 +222,7 @@ public final class MembershipWorkload implements Workload {
                 });
     }
 
-    private void transfer(SimulatedClient client) {
+    private void transfer(SimulatedApiClient client) {
         var to = context.any(cluster.members()).id().value();
         if (context.oneIn(3)) {
             var request = MoveLeaderRequest.newBuilder().setTargetID(to).build();

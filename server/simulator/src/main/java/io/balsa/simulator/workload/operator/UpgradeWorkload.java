@@ -4,10 +4,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.server.service.store.ClusterVersion;
-import io.balsa.simulator.cluster.MembershipHistory;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.CommittedMemberships;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.operator.HealthChecksAreTruthful;
 import io.balsa.simulator.property.operator.VersionWaitsForAllMembers;
 import io.balsa.simulator.workload.UnaryCall;
@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 /// An operator who upgrades one member after the other, as docs/operate/operations.md describes,
 /// and a new feature that asks for the new cluster version, also too early.
 public final class UpgradeWorkload implements Workload {
-    private static final int NEW = SimulatedMember.NEXT_VERSION;
+    private static final int NEW = SimulatedServer.NEXT_VERSION;
     private static final long POLL_NANOS = MILLISECONDS.toNanos(80);
 
     /// After this many health checks, the operator assumes that a member is not in the cluster.
@@ -35,9 +35,9 @@ public final class UpgradeWorkload implements Workload {
     private final WorkloadContext context;
     private final SimulatedCluster cluster;
     private final World world;
-    private final MembershipHistory history;
+    private final CommittedMemberships history;
     private final HealthChecksAreTruthful health;
-    private final SimulatedClient operator;
+    private final SimulatedApiClient operator;
     private boolean isFinishing;
     private boolean isDone;
 
@@ -72,7 +72,7 @@ public final class UpgradeWorkload implements Workload {
         }
     }
 
-    private void upgrade(SimulatedMember member) {
+    private void upgrade(SimulatedServer member) {
         cluster.setVersionOfNewMachines(NEW);
         member.narrate("is upgraded");
         member.configure(context.settings().of(member.id().value(), 1));
@@ -81,7 +81,7 @@ public final class UpgradeWorkload implements Workload {
         startWhenDown(member);
     }
 
-    private void startWhenDown(SimulatedMember member) {
+    private void startWhenDown(SimulatedServer member) {
         if (member.isStopping()) {
             operator.startAfter(POLL_NANOS / 2, () -> startWhenDown(member));
         } else {
@@ -90,7 +90,7 @@ public final class UpgradeWorkload implements Workload {
         }
     }
 
-    private void awaitHealth(SimulatedMember member, int pollsLeft) {
+    private void awaitHealth(SimulatedServer member, int pollsLeft) {
         new UnaryCall(operator, member.address(), new Metadata(), UnaryCall.TIMEOUT_NANOS)
                 .send(
                         HealthGrpc.getCheckMethod(),

@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.recipe;
 
 import io.balsa.client.recipes.HeldLock;
 import io.balsa.client.recipes.ServiceInstance;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
 
 import java.time.Duration;
@@ -26,7 +26,8 @@ final class Application {
     private int restarts;
     private boolean isFinishing;
 
-    private record Incarnation(SimulatedClient client, Contender contender, SharedKeysUser user) {}
+    private record Incarnation(
+            SimulatedApiClient client, RecipeContender contender, SharedKeysUser user) {}
 
     Application(WorkloadContext context, String name, SharedLocks locks, SharedKeys keys) {
         this.context = context;
@@ -43,7 +44,7 @@ final class Application {
         var recipes = balsa.recipes().withTtl(ttl);
         return new Incarnation(
                 client,
-                new Contender(context, client, recipes, locks, this::onAcquired),
+                new RecipeContender(context, client, recipes, locks, this::onAcquired),
                 new SharedKeysUser(context, client, balsa.asyncKeys(), recipes, keys));
     }
 

@@ -9,7 +9,7 @@ import io.balsa.client.recipes.Registration;
 import io.balsa.client.recipes.ServiceInstance;
 import io.balsa.client.recipes.ServiceInstances;
 import io.balsa.client.recipes.Settings;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
 
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ final class SharedKeysUser {
     private static final long RETRY_MILLIS = 150;
 
     private final WorkloadContext context;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private final AsyncKeys keys;
     private final Recipes recipes;
     private final SharedKeys shared;
@@ -50,7 +50,7 @@ final class SharedKeysUser {
 
     SharedKeysUser(
             WorkloadContext context,
-            SimulatedClient client,
+            SimulatedApiClient client,
             AsyncKeys keys,
             Recipes recipes,
             SharedKeys shared) {

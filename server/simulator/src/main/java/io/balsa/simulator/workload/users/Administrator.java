@@ -1,6 +1,6 @@
 package io.balsa.simulator.workload.users;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.access.AccessHistory;
 import io.balsa.simulator.property.access.AccessRules;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -40,7 +40,7 @@ final class Administrator {
     private final WorkloadContext context;
     private final AccessHistory history;
     private final Attempts attempts;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private int passwords;
     private boolean isFinishing;
     private boolean isDone;

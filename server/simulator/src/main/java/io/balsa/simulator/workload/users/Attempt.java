@@ -1,7 +1,7 @@
 package io.balsa.simulator.workload.users;
 
 import io.balsa.simulator.cluster.Ledger;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.access.Requirement;
 import io.balsa.simulator.property.access.Rights;
 import io.balsa.simulator.workload.UnaryCall;
@@ -27,7 +27,7 @@ record Attempt<Q, A>(MethodDescriptor<Q, A> method, Q request) {
     ///
     /// @param token null for an anonymous call
     void send(
-            SimulatedClient client,
+            SimulatedApiClient client,
             String address,
             @Nullable String token,
             Consumer<Status> onEnd) {
@@ -39,7 +39,7 @@ record Attempt<Q, A>(MethodDescriptor<Q, A> method, Q request) {
     /// Opens a stream without a timeout.
     ///
     /// @return repeats the request if the stream takes more than one and is still open
-    Runnable open(SimulatedClient client, String address, @Nullable String token) {
+    Runnable open(SimulatedApiClient client, String address, @Nullable String token) {
         var end = new ArrayList<Status>();
         var call =
                 start(
@@ -65,7 +65,7 @@ record Attempt<Q, A>(MethodDescriptor<Q, A> method, Q request) {
                         onEnd.accept(status);
                     }
                 },
-                SimulatedClient.headers(token));
+                SimulatedApiClient.headers(token));
         call.request(Integer.MAX_VALUE);
         call.sendMessage(request);
         return call;

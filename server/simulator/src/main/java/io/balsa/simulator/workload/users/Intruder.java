@@ -2,8 +2,8 @@ package io.balsa.simulator.workload.users;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.simulator.cluster.SimulatedClient;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedApiClient;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.access.AccessHistory;
 import io.balsa.simulator.property.access.AccessRules;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -27,7 +27,7 @@ final class Intruder {
     private final AccessHistory history;
     private final Attempts attempts;
     private final List<TenantClient> victims;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private boolean isFinished;
 
     Intruder(
@@ -168,9 +168,9 @@ final class Intruder {
 
     private String laggingAddress() {
         return context.cluster().members().stream()
-                .filter(SimulatedMember::isUp)
+                .filter(SimulatedServer::isUp)
                 .min(Comparator.comparingLong(member -> member.state().appliedIndex()))
-                .map(SimulatedMember::address)
+                .map(SimulatedServer::address)
                 .orElseGet(context::anyAddress);
     }
 

@@ -1,6 +1,6 @@
 package io.balsa.simulator.workload.users;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.access.AccessHistory;
 import io.balsa.simulator.property.access.Rights;
 import io.balsa.simulator.workload.UnaryCall;
@@ -28,7 +28,7 @@ final class TenantClient {
     private final AccessHistory history;
     private final Attempts attempts;
     private final Tenant tenant;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private final List<String> tokens = new ArrayList<>();
     private final List<Runnable> renewals = new ArrayList<>();
     private boolean isFinishing;

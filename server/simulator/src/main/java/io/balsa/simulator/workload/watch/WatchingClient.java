@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.watch;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.watch.WatchObserver;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.WatchCancelRequest;
@@ -32,13 +32,13 @@ final class WatchingClient {
                     .build();
 
     private final WorkloadContext context;
-    private final SimulatedClient client;
-    private final Map<Long, Subscription> subscriptions = new TreeMap<>();
+    private final SimulatedApiClient client;
+    private final Map<Long, WatchCursor> subscriptions = new TreeMap<>();
 
     /// The watches that the current stream has confirmed. A progress notification is about these.
     private final Set<Long> confirmed = new HashSet<>();
 
-    private @Nullable WatchStream stream;
+    private @Nullable WatchCall stream;
     private long lastId;
     private boolean isActing = true;
 
@@ -48,7 +48,7 @@ final class WatchingClient {
     private boolean awaitsLastProgress;
     private boolean isDone;
 
-    WatchingClient(WorkloadContext context, SimulatedClient client) {
+    WatchingClient(WorkloadContext context, SimulatedApiClient client) {
         this.context = context;
         this.client = client;
     }
@@ -70,7 +70,7 @@ final class WatchingClient {
     }
 
     private void connect() {
-        stream = new WatchStream(context, client, this::onResponse, this::connectLater);
+        stream = new WatchCall(context, client, this::onResponse, this::connectLater);
         stream.open(isActing && context.oneIn(2));
         subscriptions.values().forEach(each -> send(each.createRequest()));
     }
@@ -100,7 +100,7 @@ final class WatchingClient {
     }
 
     private void subscribe() {
-        var subscription = new Subscription(context, ++lastId);
+        var subscription = new WatchCursor(context, ++lastId);
         subscriptions.put(lastId, subscription);
         send(subscription.createRequest());
     }

@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.watch;
 
 import com.google.protobuf.ByteString;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
@@ -30,7 +30,7 @@ final class Writer {
     private static final long RETRY_MILLIS = 100;
 
     private final WorkloadContext context;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private final boolean compacts;
     private int values;
     private boolean isFinishing;

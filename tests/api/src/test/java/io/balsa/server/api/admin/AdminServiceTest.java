@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -106,7 +106,7 @@ class AdminServiceTest {
         }
     }
 
-    private static boolean leads(SimulatedMember server, long member) {
+    private static boolean leads(SimulatedServer server, long member) {
         var leader = server.state().leader();
         return leader != null && leader.value() == member;
     }
@@ -194,7 +194,7 @@ class AdminServiceTest {
         assertThat(detail(timeout).getMayHaveHappened()).isTrue();
     }
 
-    private AdminServiceBlockingStub admin(SimulatedMember server) {
+    private AdminServiceBlockingStub admin(SimulatedServer server) {
         return AdminServiceGrpc.newBlockingStub(members.channel(server));
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.v1.Consistency;
 import io.balsa.wire.v1.Delete;
 import io.balsa.wire.v1.ErrorDetail;
@@ -114,7 +114,7 @@ class KvServiceTest {
         var servers = members.three();
         var leader = members.leader(servers);
         execute(leader, put("warm", "up"));
-        members.followers(servers).forEach(SimulatedMember::crash);
+        members.followers(servers).forEach(SimulatedServer::crash);
 
         var unknown = failure(leader, put("a", "1"));
         members.await(() -> leader.state().leader() == null);
@@ -125,14 +125,14 @@ class KvServiceTest {
         assertThat(detail(rejected).getReason()).isEqualTo(ErrorDetail.Reason.REASON_NO_LEADER);
     }
 
-    private void rejects(SimulatedMember server, ExecuteRequest request, String why) {
+    private void rejects(SimulatedServer server, ExecuteRequest request, String why) {
         var failure = failure(server, request);
         assertThat(failure.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(failure.getStatus().getDescription()).startsWith(why);
         assertThat(detail(failure).getMayHaveHappened()).isFalse();
     }
 
-    private StatusRuntimeException failure(SimulatedMember server, ExecuteRequest request) {
+    private StatusRuntimeException failure(SimulatedServer server, ExecuteRequest request) {
         return catchThrowableOfType(StatusRuntimeException.class, () -> execute(server, request));
     }
 
@@ -141,7 +141,7 @@ class KvServiceTest {
         return Objects.requireNonNull(trailers.get(V1Errors.DETAIL));
     }
 
-    private ExecuteResponse execute(SimulatedMember server, ExecuteRequest request) {
+    private ExecuteResponse execute(SimulatedServer server, ExecuteRequest request) {
         return KVServiceGrpc.newBlockingStub(members.channel(server)).execute(request);
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseLeasesRequest;
 import io.balsa.wire.etcd.LeaseRevokeRequest;
@@ -121,38 +121,38 @@ class LeaseServiceTest {
         assertThat(detail.getMayHaveHappened()).isFalse();
     }
 
-    private GrantLeaseResponse grant(SimulatedMember server, long ttlMillis, long id) {
+    private GrantLeaseResponse grant(SimulatedServer server, long ttlMillis, long id) {
         return leases(server)
                 .grant(GrantLeaseRequest.newBuilder().setTtlMillis(ttlMillis).setId(id).build());
     }
 
-    private Lease status(SimulatedMember server, long id) {
+    private Lease status(SimulatedServer server, long id) {
         return leases(server)
                 .status(LeaseStatusRequest.newBuilder().setId(id).setKeys(true).build())
                 .getLease();
     }
 
-    private LeaseServiceBlockingStub leases(SimulatedMember server) {
+    private LeaseServiceBlockingStub leases(SimulatedServer server) {
         return LeaseServiceGrpc.newBlockingStub(members.channel(server));
     }
 
-    private LeaseGrpc.LeaseBlockingStub etcd(SimulatedMember server) {
+    private LeaseGrpc.LeaseBlockingStub etcd(SimulatedServer server) {
         return LeaseGrpc.newBlockingStub(members.channel(server));
     }
 
-    private void put(SimulatedMember server, Put.Builder put) {
+    private void put(SimulatedServer server, Put.Builder put) {
         put.setKey(copyFromUtf8("k"));
         var _ = execute(server, ExecuteRequest.newBuilder().setPut(put));
     }
 
     /// The lease of the key, 0 if it has none; -1 if the key does not exist.
-    private long leaseOfKey(SimulatedMember server) {
+    private long leaseOfKey(SimulatedServer server) {
         var get = Get.newBuilder().setKey(copyFromUtf8("k"));
         var got = execute(server, ExecuteRequest.newBuilder().setGet(get)).getGet();
         return got.hasKv() ? got.getKv().getLease() : -1;
     }
 
-    private ExecuteResponse execute(SimulatedMember server, ExecuteRequest.Builder request) {
+    private ExecuteResponse execute(SimulatedServer server, ExecuteRequest.Builder request) {
         return KVServiceGrpc.newBlockingStub(members.channel(server)).execute(request.build());
     }
 }

@@ -12,8 +12,8 @@ import io.balsa.client.WatchQuery;
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedClient;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedApiClient;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.AuthDisableRequest;
 import io.balsa.wire.etcd.AuthEnableRequest;
 import io.balsa.wire.etcd.AuthGrpc;
@@ -68,7 +68,7 @@ class EtcdAuthTest {
 
     private final VirtualHttpClient http = members.http();
 
-    private void addUsers(SimulatedMember server) {
+    private void addUsers(SimulatedServer server) {
         var auth = auth(server);
         addUser(auth, "root", "secret");
         grantRole(auth, "root", "root");
@@ -309,7 +309,7 @@ class EtcdAuthTest {
         assertThat(kv(server).put(put("b", "x").build()).hasHeader()).isTrue();
     }
 
-    private int post(SimulatedMember server, String path, String body, String authorization) {
+    private int post(SimulatedServer server, String path, String body, String authorization) {
         var headers =
                 authorization.isEmpty()
                         ? new String[0]
@@ -333,36 +333,36 @@ class EtcdAuthTest {
         return WatchCreateRequest.newBuilder().setKey(copyFromUtf8(key));
     }
 
-    private KVBlockingStub kv(SimulatedMember server) {
+    private KVBlockingStub kv(SimulatedServer server) {
         return KVGrpc.newBlockingStub(channel(server));
     }
 
-    private AuthBlockingStub auth(SimulatedMember server) {
+    private AuthBlockingStub auth(SimulatedServer server) {
         return AuthGrpc.newBlockingStub(channel(server));
     }
 
-    private ManagedChannel channel(SimulatedMember server) {
+    private ManagedChannel channel(SimulatedServer server) {
         return members.channel(server);
     }
 
-    private <S extends AbstractStub<S>> S asAnn(SimulatedMember server, S stub) {
+    private <S extends AbstractStub<S>> S asAnn(SimulatedServer server, S stub) {
         return as(server, "ann", "word", stub);
     }
 
-    private <S extends AbstractStub<S>> S asRoot(SimulatedMember server, S stub) {
+    private <S extends AbstractStub<S>> S asRoot(SimulatedServer server, S stub) {
         return as(server, "root", "secret", stub);
     }
 
     /// The same stub for a user who has logged in.
     private <S extends AbstractStub<S>> S as(
-            SimulatedMember server, String user, String password, S stub) {
+            SimulatedServer server, String user, String password, S stub) {
         var request = AuthenticateRequest.newBuilder().setName(user).setPassword(password).build();
         var token = auth(server).authenticate(request).getToken();
         return with(token, stub);
     }
 
     private static <S extends AbstractStub<S>> S with(String token, S stub) {
-        var headers = SimulatedClient.headers(token);
+        var headers = SimulatedApiClient.headers(token);
         return stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 }

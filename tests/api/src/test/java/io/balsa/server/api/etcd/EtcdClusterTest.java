@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.raft.core.MemberId;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.ClusterGrpc.ClusterBlockingStub;
 import io.balsa.wire.etcd.Member;
@@ -30,11 +30,11 @@ class EtcdClusterTest {
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
-    private ClusterBlockingStub cluster(SimulatedMember server) {
+    private ClusterBlockingStub cluster(SimulatedServer server) {
         return ClusterGrpc.newBlockingStub(members.channel(server));
     }
 
-    private SimulatedMember follower(List<SimulatedMember> servers) {
+    private SimulatedServer follower(List<SimulatedServer> servers) {
         return members.followers(servers).getFirst();
     }
 

@@ -10,7 +10,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.CampaignRequest;
 import io.balsa.wire.etcd.CampaignResponse;
 import io.balsa.wire.etcd.ElectionGrpc;
@@ -36,7 +36,7 @@ class EtcdElectionTest {
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
-    private final Map<SimulatedMember, ManagedChannel> channels = new HashMap<>();
+    private final Map<SimulatedServer, ManagedChannel> channels = new HashMap<>();
 
     @Test
     void theNextCandidateLeadsWhenTheLeaderResigns() {
@@ -129,7 +129,7 @@ class EtcdElectionTest {
     }
 
     private ListenableFuture<CampaignResponse> campaign(
-            SimulatedMember server, long lease, String value) {
+            SimulatedServer server, long lease, String value) {
         return ElectionGrpc.newFutureStub(channel(server))
                 .campaign(
                         CampaignRequest.newBuilder()
@@ -139,7 +139,7 @@ class EtcdElectionTest {
                                 .build());
     }
 
-    private String leader(SimulatedMember server) {
+    private String leader(SimulatedServer server) {
         return value(elections(server).leader(request()));
     }
 
@@ -147,21 +147,21 @@ class EtcdElectionTest {
         return leader.getKv().getValue().toStringUtf8();
     }
 
-    private ElectionBlockingStub elections(SimulatedMember server) {
+    private ElectionBlockingStub elections(SimulatedServer server) {
         return ElectionGrpc.newBlockingStub(channel(server));
     }
 
-    private void grant(SimulatedMember server, long id) {
+    private void grant(SimulatedServer server, long id) {
         var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(100).build();
         var _ = LeaseGrpc.newBlockingStub(channel(server)).leaseGrant(request);
     }
 
-    private void revoke(SimulatedMember server, long id) {
+    private void revoke(SimulatedServer server, long id) {
         var request = LeaseRevokeRequest.newBuilder().setID(id).build();
         var _ = LeaseGrpc.newBlockingStub(channel(server)).leaseRevoke(request);
     }
 
-    private ManagedChannel channel(SimulatedMember server) {
+    private ManagedChannel channel(SimulatedServer server) {
         return channels.computeIfAbsent(server, members::channel);
     }
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.Compare;
 import io.balsa.wire.etcd.Compare.CompareResult;
@@ -39,7 +39,7 @@ class EtcdKvTest {
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
-    private SimulatedMember server;
+    private SimulatedServer server;
     private KVBlockingStub kv;
 
     @BeforeEach

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.kv.store.KvStore;
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
 import io.balsa.wire.etcd.LeaseGrantRequest;
@@ -44,7 +44,7 @@ class EtcdLeaseTest {
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
-    private final Map<SimulatedMember, ManagedChannel> channels = new HashMap<>();
+    private final Map<SimulatedServer, ManagedChannel> channels = new HashMap<>();
 
     @Test
     void deletesTheKeysOfALeaseThatIsNotRenewed() {
@@ -175,7 +175,7 @@ class EtcdLeaseTest {
         assertThat(count(server)).isZero();
     }
 
-    private void grantShortLeasesWithKeys(SimulatedMember server) {
+    private void grantShortLeasesWithKeys(SimulatedServer server) {
         var stub = LeaseGrpc.newFutureStub(channel(server));
         var request = LeaseGrantRequest.newBuilder().setTTL(1).build();
         var txn = TxnRequest.newBuilder();
@@ -224,7 +224,7 @@ class EtcdLeaseTest {
         assertThat(count(server)).isZero();
     }
 
-    private long renew(SimulatedMember server) {
+    private long renew(SimulatedServer server) {
         var stream = keepAlives(server);
         stream.send(LeaseKeepAliveRequest.newBuilder().setID(7).build());
         var ttl = stream.next().getTTL();
@@ -233,13 +233,13 @@ class EtcdLeaseTest {
     }
 
     private StreamReader<LeaseKeepAliveRequest, LeaseKeepAliveResponse> keepAlives(
-            SimulatedMember server) {
+            SimulatedServer server) {
         var stream = new StreamReader<LeaseKeepAliveRequest, LeaseKeepAliveResponse>(members);
         var _ = LeaseGrpc.newStub(channel(server)).leaseKeepAlive(stream);
         return stream;
     }
 
-    private ManagedChannel channel(SimulatedMember server) {
+    private ManagedChannel channel(SimulatedServer server) {
         return channels.computeIfAbsent(server, members::channel);
     }
 
@@ -247,38 +247,38 @@ class EtcdLeaseTest {
         return LeaseStatus.newBuilder().setID(id).build();
     }
 
-    private LeaseGrantResponse grant(SimulatedMember server, long seconds, long id) {
+    private LeaseGrantResponse grant(SimulatedServer server, long seconds, long id) {
         return leases(server)
                 .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(seconds).setID(id).build());
     }
 
-    private void revoke(SimulatedMember server, long id) {
+    private void revoke(SimulatedServer server, long id) {
         var _ = leases(server).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(id).build());
     }
 
-    private LeaseTimeToLiveResponse timeToLive(SimulatedMember server, long id) {
+    private LeaseTimeToLiveResponse timeToLive(SimulatedServer server, long id) {
         return leases(server)
                 .leaseTimeToLive(
                         LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true).build());
     }
 
-    private void put(SimulatedMember server, String key, long lease) {
+    private void put(SimulatedServer server, String key, long lease) {
         var request = PutRequest.newBuilder().setKey(copyFromUtf8(key)).setLease(lease);
         var _ = kv(server).put(request.build());
     }
 
-    private long count(SimulatedMember server) {
+    private long count(SimulatedServer server) {
         var everything = copyFromUtf8("\0");
         return kv(server)
                 .range(RangeRequest.newBuilder().setKey(everything).setRangeEnd(everything).build())
                 .getCount();
     }
 
-    private KVBlockingStub kv(SimulatedMember server) {
+    private KVBlockingStub kv(SimulatedServer server) {
         return KVGrpc.newBlockingStub(channel(server));
     }
 
-    private LeaseBlockingStub leases(SimulatedMember server) {
+    private LeaseBlockingStub leases(SimulatedServer server) {
         return LeaseGrpc.newBlockingStub(channel(server));
     }
 

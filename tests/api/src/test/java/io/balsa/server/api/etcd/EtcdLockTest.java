@@ -10,7 +10,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.LeaseGrantRequest;
@@ -42,7 +42,7 @@ class EtcdLockTest {
 
     private final VirtualHttpClient http = members.http();
 
-    private final Map<SimulatedMember, ManagedChannel> channels = new HashMap<>();
+    private final Map<SimulatedServer, ManagedChannel> channels = new HashMap<>();
 
     @Test
     void clientsOfAllMembersAcquireALockInFifoOrder() {
@@ -303,7 +303,7 @@ class EtcdLockTest {
                 .hasMessageStartingWith("INVALID_ARGUMENT: etcdserver: a lock or election name");
     }
 
-    private long metric(SimulatedMember server, String name) {
+    private long metric(SimulatedServer server, String name) {
         return http.get(server, "/metrics")
                 .lines()
                 .filter(line -> line.startsWith(name))
@@ -319,37 +319,37 @@ class EtcdLockTest {
         return LockRequest.newBuilder().setName(copyFromUtf8("a")).setLease(lease).build();
     }
 
-    private ListenableFuture<LockResponse> lock(SimulatedMember server, long lease) {
+    private ListenableFuture<LockResponse> lock(SimulatedServer server, long lease) {
         return locks(server).lock(request(lease));
     }
 
-    private void unlock(SimulatedMember server, ByteString key) {
+    private void unlock(SimulatedServer server, ByteString key) {
         var _ = members.await(locks(server).unlock(UnlockRequest.newBuilder().setKey(key).build()));
     }
 
-    private LockFutureStub locks(SimulatedMember server) {
+    private LockFutureStub locks(SimulatedServer server) {
         return LockGrpc.newFutureStub(channel(server));
     }
 
-    private void grant(SimulatedMember server, long id, long seconds) {
+    private void grant(SimulatedServer server, long id, long seconds) {
         var _ =
                 LeaseGrpc.newBlockingStub(channel(server))
                         .leaseGrant(
                                 LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build());
     }
 
-    private void revoke(SimulatedMember server, long id) {
+    private void revoke(SimulatedServer server, long id) {
         var _ =
                 LeaseGrpc.newBlockingStub(channel(server))
                         .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(id).build());
     }
 
-    private void awaitQueue(SimulatedMember server, int clients) {
+    private void awaitQueue(SimulatedServer server, int clients) {
         members.await(() -> queue(server).size() == clients);
     }
 
     /// The keys of the lock, the holder's first.
-    private List<KeyValue> queue(SimulatedMember server) {
+    private List<KeyValue> queue(SimulatedServer server) {
         var request =
                 RangeRequest.newBuilder()
                         .setKey(copyFromUtf8("a/"))
@@ -360,7 +360,7 @@ class EtcdLockTest {
         return KVGrpc.newBlockingStub(channel(server)).range(request).getKvsList();
     }
 
-    private ManagedChannel channel(SimulatedMember server) {
+    private ManagedChannel channel(SimulatedServer server) {
         return channels.computeIfAbsent(server, members::channel);
     }
 }

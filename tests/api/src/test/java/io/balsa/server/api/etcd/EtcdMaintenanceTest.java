@@ -7,7 +7,7 @@ import com.google.protobuf.ByteString;
 
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.AlarmMember;
 import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
@@ -53,7 +53,7 @@ class EtcdMaintenanceTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
     private final VirtualHttpClient http = members.http();
 
-    private MaintenanceBlockingStub maintenance(SimulatedMember server) {
+    private MaintenanceBlockingStub maintenance(SimulatedServer server) {
         return MaintenanceGrpc.newBlockingStub(members.channel(server));
     }
 
@@ -232,7 +232,7 @@ class EtcdMaintenanceTest {
         assertThat(kv.put(put("a", "1")).getHeader().getRevision()).isEqualTo(2);
     }
 
-    private void assertShowsTheAlarm(SimulatedMember server) {
+    private void assertShowsTheAlarm(SimulatedServer server) {
         var maintenance = maintenance(server);
         members.await(() -> !alarms(maintenance).isEmpty());
         var alarm = alarms(maintenance).getFirst();

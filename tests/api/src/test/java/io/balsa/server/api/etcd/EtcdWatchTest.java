@@ -5,7 +5,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.Event;
@@ -42,7 +42,7 @@ class EtcdWatchTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
     @RegisterExtension final VirtualMembers otherCluster = new VirtualMembers();
 
-    private SimulatedMember server;
+    private SimulatedServer server;
     private KVBlockingStub kv;
     private WatchClient watches;
 

@@ -2,7 +2,7 @@ package io.balsa.server.api.etcd;
 
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.WatchCancelRequest;
 import io.balsa.wire.etcd.WatchCreateRequest;
@@ -20,7 +20,7 @@ public final class WatchClient extends StreamReader<WatchRequest, WatchResponse>
         super(members);
     }
 
-    public static WatchClient open(VirtualMembers members, SimulatedMember member) {
+    public static WatchClient open(VirtualMembers members, SimulatedServer member) {
         return open(members, WatchGrpc.newStub(members.channel(member)));
     }
 

@@ -5,7 +5,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
@@ -95,7 +95,7 @@ class WatchedMembersTest {
     }
 
     /// The only voter of a cluster, and a learner that caught up once and is now partitioned.
-    private List<SimulatedMember> leaderAndPartitionedLearner() {
+    private List<SimulatedServer> leaderAndPartitionedLearner() {
         var settings =
                 VirtualMembers.settingsOfThree(
                         Map.of(
@@ -119,7 +119,7 @@ class WatchedMembersTest {
         return List.of(first, second);
     }
 
-    private void catchUpBySnapshot(List<SimulatedMember> both) {
+    private void catchUpBySnapshot(List<SimulatedServer> both) {
         var first = both.getFirst();
         var _ =
                 AdminServiceGrpc.newBlockingStub(members.channel(first))
@@ -133,7 +133,7 @@ class WatchedMembersTest {
         return WatchCreateRequest.newBuilder().setKey(copyFromUtf8("a"));
     }
 
-    private KVBlockingStub kv(SimulatedMember server) {
+    private KVBlockingStub kv(SimulatedServer server) {
         return KVGrpc.newBlockingStub(members.channel(server));
     }
 

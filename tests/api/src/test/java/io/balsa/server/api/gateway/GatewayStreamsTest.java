@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -108,11 +108,11 @@ class GatewayStreamsTest {
         assertThat(http.post(server, "/v3/lock/lock", lock)).startsWith("200 ");
     }
 
-    private int count(SimulatedMember server, String range) {
+    private int count(SimulatedServer server, String range) {
         return http.postJson(server, "/v3/kv/range", range).get("count").asInt();
     }
 
-    private double metric(SimulatedMember server, String name) {
+    private double metric(SimulatedServer server, String name) {
         return http.get(server, "/metrics", "accept", "text/plain")
                 .lines()
                 .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))

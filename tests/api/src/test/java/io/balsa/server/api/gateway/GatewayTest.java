@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -167,7 +167,7 @@ class GatewayTest {
         assertThat(version.get("etcdcluster").textValue()).isEqualTo(number);
     }
 
-    private JsonNode postJson(SimulatedMember server, String path, String body) {
+    private JsonNode postJson(SimulatedServer server, String path, String body) {
         return http.postJson(server, "/v3/" + path, body);
     }
 

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualHttpClient.Response;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,13 +60,13 @@ class GatewayWithoutAQuorumTest {
         assertThatAllGetAResponse(leaveAlone(follower.orElseThrow(), servers));
     }
 
-    private SimulatedMember leaveAlone(SimulatedMember last, List<SimulatedMember> servers) {
+    private SimulatedServer leaveAlone(SimulatedServer last, List<SimulatedServer> servers) {
         http.postJson(last, "/v3/lease/grant", "{'TTL':600,'ID':7}");
-        servers.stream().filter(server -> server != last).forEach(SimulatedMember::crash);
+        servers.stream().filter(server -> server != last).forEach(SimulatedServer::crash);
         return last;
     }
 
-    private void assertThatAllGetAResponse(SimulatedMember server) {
+    private void assertThatAllGetAResponse(SimulatedServer server) {
         var responses = new TreeMap<String, CompletableFuture<Response>>();
         for (var path : new TreeSet<>(GatewayPaths.methods().keySet())) {
             if (!ENDLESS.contains(path)) {

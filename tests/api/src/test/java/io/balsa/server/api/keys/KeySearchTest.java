@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,7 +28,7 @@ class KeySearchTest {
         return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 
-    private JsonNode search(SimulatedMember server, String prefix, String text, String more) {
+    private JsonNode search(SimulatedServer server, String prefix, String text, String more) {
         return http.postJson(
                 server,
                 "/storage/search",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -89,11 +89,11 @@ class ClusterGrowthTest {
         servesEveryRequestOnEveryMember(servers);
     }
 
-    private static String voters(SimulatedMember server) {
+    private static String voters(SimulatedServer server) {
         return server.state().committed().membership().voters().toString();
     }
 
-    private void servesEveryRequestOnEveryMember(List<SimulatedMember> servers) {
+    private void servesEveryRequestOnEveryMember(List<SimulatedServer> servers) {
         servers.forEach(members::awaitLeader);
         for (var writer : servers) {
             var key = "by-" + writer.state().member();

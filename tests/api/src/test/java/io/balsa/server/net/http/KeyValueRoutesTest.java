@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ import java.util.Map;
 class KeyValueRoutesTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
     private final VirtualHttpClient http = members.http();
-    private SimulatedMember server;
+    private SimulatedServer server;
 
     @BeforeEach
     void startAMember() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.MembershipStatus;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -56,7 +56,7 @@ class NotAMemberRoutesTest {
         assertThat(http.get(leader, "/kv/b")).startsWith("404 ");
     }
 
-    private void rejectsRequestsThatNeedACluster(SimulatedMember server, String why) {
+    private void rejectsRequestsThatNeedACluster(SimulatedServer server, String why) {
         var start = members.now();
         for (var round = 0; round < 3; round++) {
             assertRejected(http.post(server, "/kv/b", "1"), why);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualHttpClient.Response;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -69,11 +69,11 @@ class WebOriginsTest {
         return settings;
     }
 
-    private boolean isAllowed(SimulatedMember server, String origin) {
+    private boolean isAllowed(SimulatedServer server, String origin) {
         return post(server, origin).statusCode() == 200;
     }
 
-    private Response post(SimulatedMember server, String origin) {
+    private Response post(SimulatedServer server, String origin) {
         return http.send(server, "POST", "/v3/kv/put", "{\"key\":\"YQ==\"}", "origin", origin);
     }
 }

@@ -9,7 +9,7 @@ import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.backup.snapshot.SortSpace;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 
@@ -65,13 +65,13 @@ class ScheduledBackupsTest {
         assertThat(backups(empty)).hasSize(1);
     }
 
-    private static List<String> backups(SimulatedMember server) throws IOException {
+    private static List<String> backups(SimulatedServer server) throws IOException {
         return server.backups().list().stream()
                 .filter(name -> name.matches(".*-\\d+T\\d+Z\\.db"))
                 .toList();
     }
 
-    private static long revision(SimulatedMember server, String name) throws IOException {
+    private static long revision(SimulatedServer server, String name) throws IOException {
         var file = server.backups().disk().open(name);
         try (var snapshot =
                 SnapshotFile.open(file, SortSpace.HEAP, Progress.IGNORED, Checksum.REQUIRED)) {

@@ -3,7 +3,7 @@ package io.balsa.server.service.pipeline;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.server.VirtualHttpClient;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -15,7 +15,7 @@ import java.util.List;
 
 /// The users of a test, set up over the JSON gateway: `root`, `bob` without roles, and `ann`, who
 /// may read and write the keys that begin with `own`. A password is the user's name.
-record Accounts(VirtualHttpClient http, SimulatedMember server) {
+record Accounts(VirtualHttpClient http, SimulatedServer server) {
 
     /// Adds the users, and enables authentication.
     Accounts enable() {

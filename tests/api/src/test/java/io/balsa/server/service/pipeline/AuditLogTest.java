@@ -15,7 +15,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.AuthEnableRequest;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthUserAddRequest;
@@ -70,7 +70,7 @@ class AuditLogTest {
         return List.copyOf(lines.list).stream().map(ILoggingEvent::getFormattedMessage).toList();
     }
 
-    private void put(SimulatedMember server, String key) {
+    private void put(SimulatedServer server, String key) {
         var request = PutRequest.newBuilder().setKey(copyFromUtf8(key));
         var _ =
                 KVGrpc.newBlockingStub(members.channel(server))
@@ -150,13 +150,13 @@ class AuditLogTest {
                 .anyMatch(line -> line.matches("anonymous" + CLIENT + "put \"seen\": allowed"));
     }
 
-    private void get(SimulatedMember server, String key) {
+    private void get(SimulatedServer server, String key) {
         var request = RangeRequest.newBuilder().setKey(copyFromUtf8(key)).build();
         var _ = KVGrpc.newBlockingStub(members.channel(server)).range(request);
     }
 
     /// The first response to a watch.
-    private WatchResponse watch(SimulatedMember server, String key) {
+    private WatchResponse watch(SimulatedServer server, String key) {
         try (var stream = new StreamReader<WatchRequest, WatchResponse>(members)) {
             var _ = WatchGrpc.newStub(members.channel(server)).watch(stream);
             var create = WatchCreateRequest.newBuilder().setKey(copyFromUtf8(key));

@@ -9,7 +9,7 @@ import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.SnapshotRequest;
 import io.grpc.Channel;
@@ -34,7 +34,7 @@ final class Backups {
     }
 
     /// Starts a cluster of one member from a backup.
-    static SimulatedMember restore(VirtualMembers members, byte[] backup) throws Exception {
+    static SimulatedServer restore(VirtualMembers members, byte[] backup) throws Exception {
         var member = members.add(VirtualMembers.settings(1, 1, Map.of("cluster.name", "restored")));
         var voters =
                 Membership.ofVoters(

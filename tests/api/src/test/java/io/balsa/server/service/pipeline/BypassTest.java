@@ -15,7 +15,7 @@ import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.codec.Sha256;
 import io.balsa.server.service.pipeline.Probe.Outcome;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
@@ -134,7 +134,7 @@ class BypassTest {
         members.advance(Duration.ofSeconds(1));
         assertThat(anonymous).noneMatch(CompletableFuture::isDone);
 
-        servers.forEach(SimulatedMember::start);
+        servers.forEach(SimulatedServer::start);
 
         assertThat(anonymous)
                 .allSatisfy(call -> assertThat(members.await(call)).isEqualTo(Outcome.DENIED));
@@ -275,7 +275,7 @@ class BypassTest {
     }
 
     /// Calls the member from a page that was loaded from `host`.
-    private String callFromPage(SimulatedMember server, String target, String host) {
+    private String callFromPage(SimulatedServer server, String target, String host) {
         return http.get(server, target, "host", host, "origin", "http://" + host);
     }
 }

@@ -8,7 +8,7 @@ import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.pipeline.Probe.Outcome;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 
 import org.junit.jupiter.api.Test;
@@ -99,7 +99,7 @@ class EveryEndpointTest {
     }
 
     /// Writes some keys while authentication is disabled, so that the log has a time without it.
-    private Map<String, String> prepare(SimulatedMember server) {
+    private Map<String, String> prepare(SimulatedServer server) {
         for (var key : List.of(SECRET, SECRET + "%2F1", "own%2F1")) {
             assertThat(http.post(server, "/kv/" + key, "hidden")).startsWith("200 ");
         }
@@ -123,7 +123,7 @@ class EveryEndpointTest {
 
     /// Makes all attempts at the same time, because without a quorum each takes a request timeout.
     private static Map<Attempt, Outcome> callAll(
-            VirtualMembers members, SimulatedMember server, Map<String, String> tokens) {
+            VirtualMembers members, SimulatedServer server, Map<String, String> tokens) {
         var probe = new Probe(members, server);
         var calls = new LinkedHashMap<Attempt, CompletableFuture<Outcome>>();
         var endpoints = probe.endpoints();
@@ -159,7 +159,7 @@ class EveryEndpointTest {
     }
 
     private static void admitsExactlyThePermitted(
-            VirtualMembers members, SimulatedMember server, Map<String, String> tokens) {
+            VirtualMembers members, SimulatedServer server, Map<String, String> tokens) {
         assertThat(
                         violations(
                                 callAll(members, server, tokens),
@@ -177,7 +177,7 @@ class EveryEndpointTest {
     }
 
     /// A member that has not caught up cannot know who may do what.
-    private void rejectsEveryClient(SimulatedMember server, Map<String, String> tokens) {
+    private void rejectsEveryClient(SimulatedServer server, Map<String, String> tokens) {
         var before = server.state().membership();
         assertThat(
                         violations(

@@ -12,7 +12,7 @@ import com.google.protobuf.util.JsonFormat;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualHttpClient.Response;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -97,11 +97,11 @@ final class Probe {
     }
 
     private final VirtualHttpClient http;
-    private final SimulatedMember server;
+    private final SimulatedServer server;
     private final ManagedChannel channel;
     private final Map<String, MethodDescriptor<?, ?>> methods = new TreeMap<>();
 
-    Probe(VirtualMembers members, SimulatedMember server) {
+    Probe(VirtualMembers members, SimulatedServer server) {
         this.http = members.http();
         this.server = server;
         this.channel = members.channel(server);

@@ -8,7 +8,7 @@ import io.balsa.raft.core.Role;
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.WatchCreateRequest;
@@ -188,7 +188,7 @@ class ServerMetricsTest {
         assertThat(granted).isPositive();
     }
 
-    private static boolean hasNewLeader(SimulatedMember server) {
+    private static boolean hasNewLeader(SimulatedServer server) {
         var leader = server.state().leader();
         return leader != null && leader.value() != 1;
     }
@@ -250,7 +250,7 @@ class ServerMetricsTest {
         assertThat(number(after, "etcd_network_peer_sent_failures_total")).isZero();
     }
 
-    private String metrics(SimulatedMember server) {
+    private String metrics(SimulatedServer server) {
         return http.get(server, "/metrics");
     }
 
@@ -264,7 +264,7 @@ class ServerMetricsTest {
     }
 
     /// The value of the first line of this name whose labels contain `labels`.
-    private double value(SimulatedMember server, String name, String labels) {
+    private double value(SimulatedServer server, String name, String labels) {
         var text = metrics(server);
         var line =
                 Pattern.compile(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -74,7 +74,7 @@ class HealthRoutesTest {
         assertThat(http.get(last, "/readyz/nothing")).startsWith("404 ");
     }
 
-    private boolean isReady(SimulatedMember server) {
+    private boolean isReady(SimulatedServer server) {
         return http.json(server, "/ready").get("ready").asBoolean();
     }
 

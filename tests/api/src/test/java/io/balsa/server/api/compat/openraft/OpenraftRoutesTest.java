@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class OpenraftRoutesTest {
 
     private final VirtualHttpClient http = members.http();
 
-    private SimulatedMember server;
+    private SimulatedServer server;
 
     @BeforeEach
     void startAMember() {

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /// Runs consecutive seeds on several threads, until one fails or there were enough.
-public final class Campaign {
+public final class SeedRunner {
     private final long firstSeed;
     private final long seedsMax;
 
@@ -16,9 +16,9 @@ public final class Campaign {
     private final Coverage coverage = new Coverage();
     private long started;
     private long passed;
-    private @Nullable Report failure;
+    private @Nullable SeedReport failure;
 
-    public Campaign(long firstSeed, long seedsMax) {
+    public SeedRunner(long firstSeed, long seedsMax) {
         this.firstSeed = firstSeed;
         this.seedsMax = seedsMax;
     }
@@ -32,7 +32,7 @@ public final class Campaign {
             if (seed.isEmpty()) {
                 return;
             }
-            record(Simulation.run(Plan.of(seed.getAsLong())));
+            record(ServerSimulation.run(Plan.of(seed.getAsLong())));
         }
     }
 
@@ -42,7 +42,7 @@ public final class Campaign {
                 : OptionalLong.of(firstSeed + started++);
     }
 
-    private synchronized void record(Report report) {
+    private synchronized void record(SeedReport report) {
         coverage.add(report.coverage());
         if (report.violation() == null) {
             passed++;
@@ -64,7 +64,7 @@ public final class Campaign {
     }
 
     /// The lowest seed that has failed; null if there is none.
-    public synchronized @Nullable Report failure() {
+    public synchronized @Nullable SeedReport failure() {
         return failure;
     }
 }

@@ -7,4 +7,4 @@ import java.net.InetAddress;
 /// A process that opens connections.
 ///
 /// @param name how the story calls it
-public record Caller(String name, InetAddress ip, SimulatedProcess process) {}
+public record ClientProcess(String name, InetAddress ip, SimulatedProcess process) {}

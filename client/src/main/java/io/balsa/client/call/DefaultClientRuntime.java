@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /// The clock, the threads and the log of this process.
-public final class ProcessRuntime implements ClientRuntime {
+public final class DefaultClientRuntime implements ClientRuntime {
     private final SecureRandom random = new SecureRandom();
 
     @Override

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The committed memberships of a cluster, each from the time at which the first member knew it.
-public final class MembershipHistory {
+public final class CommittedMemberships {
     private final List<MembershipEntry> entries = new ArrayList<>();
     private final List<Long> times = new ArrayList<>();
     private final World world;
 
-    MembershipHistory(SimulatedCluster cluster) {
+    CommittedMemberships(SimulatedCluster cluster) {
         this.world = cluster.world();
         cluster.onStart(member -> {
             var _ = member.running().member().node().watch(state -> record(state.committed()));

@@ -13,11 +13,11 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /// A call as the member sees it. Its listener runs on the event loop of the connection.
-final class ServerSide<Q, A> extends ServerCall<Q, A> {
+final class SimulatedServerCall<Q, A> extends ServerCall<Q, A> {
     private final ClientNetwork network;
     private final Connection connection;
     private final ServerMethodDefinition<Q, A> definition;
-    private final ClientSide<?, ?> client;
+    private final SimulatedClientCall<?, ?> client;
     private final Attributes attributes;
     private final Queue<byte[]> unread = new ArrayDeque<>();
 
@@ -28,11 +28,11 @@ final class ServerSide<Q, A> extends ServerCall<Q, A> {
     private boolean isClosed;
     private boolean isCancelled;
 
-    ServerSide(
+    SimulatedServerCall(
             ClientNetwork network,
             Connection connection,
             ServerMethodDefinition<Q, A> definition,
-            ClientSide<?, ?> client) {
+            SimulatedClientCall<?, ?> client) {
         this.network = network;
         this.connection = connection;
         this.definition = definition;

@@ -8,10 +8,10 @@ import io.balsa.server.service.store.ReplicatedStore;
 
 import java.io.IOException;
 
-/// The store that backups are taken of.
+/// Creates the backups of one store.
 ///
 /// @param cluster the cluster id, which is recorded in backups
-public record BackupSource(ReplicatedStore store, long cluster, SortSpace sorting) {
+public record BackupFactory(ReplicatedStore store, long cluster, SortSpace sorting) {
     /// Prepares a backup of a view of the store. It may block on disk I/O.
     SnapshotWriter writer(StoreContent content) throws IOException {
         var state = store.state();

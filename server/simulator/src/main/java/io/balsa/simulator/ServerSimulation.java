@@ -6,10 +6,10 @@ import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.Fingerprint;
 import io.balsa.raft.testkit.world.ProcessingDelays;
 import io.balsa.simulator.cluster.ClusterSettings;
-import io.balsa.simulator.cluster.Conditions;
+import io.balsa.simulator.cluster.Hardware;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
-import io.balsa.simulator.fault.FaultInjector;
+import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.simulator.fault.ClusterFaults;
 import io.balsa.simulator.fault.FaultKind;
 import io.balsa.simulator.property.BudgetsReturnToZero;
 import io.balsa.simulator.property.EveryoneIsServed;
@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /// Runs one [Plan]: real members and clients under faults, then without faults until every client
 /// is served, then the final checks. The same plan always gives exactly the same run.
-public final class Simulation {
+public final class ServerSimulation {
     /// Within what `raft.clock_drift_max` allows by default.
     private static final double CLOCK_DRIFT = 0.004;
 
@@ -39,17 +39,17 @@ public final class Simulation {
     private final Plan plan;
     private final World world;
     private final SimulatedCluster cluster;
-    private final FaultInjector faults;
+    private final ClusterFaults faults;
     private final ClusterSettings settings;
     private final List<Property> properties = new ArrayList<>();
     private final List<Workload> workloads = new ArrayList<>();
 
-    private Simulation(Plan plan, World world) {
+    private ServerSimulation(Plan plan, World world) {
         var random = new SplittableRandom(~plan.seed());
         this.plan = plan;
         this.world = world;
         this.cluster = new SimulatedCluster(world, random.split(), drawConditions(random));
-        this.faults = new FaultInjector(cluster);
+        this.faults = new ClusterFaults(cluster);
         var hasLeaseReads = random.nextInt(4) == 0 && !plan.has(FaultKind.BAD_CLOCK);
         var joiners =
                 plan.workloads().keySet().stream().anyMatch(WorkloadKind::addsMembers)
@@ -68,18 +68,18 @@ public final class Simulation {
     }
 
     /// Runs a plan.
-    public static Report run(Plan plan) {
+    public static SeedReport run(Plan plan) {
         return run(plan, false);
     }
 
     /// Runs a plan, and tells its story.
-    public static Report narrate(Plan plan) {
+    public static SeedReport narrate(Plan plan) {
         return run(plan, true);
     }
 
-    private static Report run(Plan plan, boolean isNarrated) {
+    private static SeedReport run(Plan plan, boolean isNarrated) {
         try (var world = new World(isNarrated)) {
-            var simulation = new Simulation(plan, world);
+            var simulation = new ServerSimulation(plan, world);
             try {
                 if (isNarrated) {
                     simulation.narrateCallsAndLeaders();
@@ -90,7 +90,7 @@ public final class Simulation {
             }
             world.coverage().add("simulated milliseconds", NANOSECONDS.toMillis(world.now()));
             var digest = Fingerprint.mix(world.now(), simulation.cluster.peerDigest());
-            return new Report(
+            return new SeedReport(
                     plan,
                     digest,
                     world.now(),
@@ -100,8 +100,8 @@ public final class Simulation {
         }
     }
 
-    private static Conditions drawConditions(SplittableRandom random) {
-        return new Conditions(
+    private static Hardware drawConditions(SplittableRandom random) {
+        return new Hardware(
                 new Delay(random.nextLong(50_000, 1_000_000), random.nextLong(50_000, 5_000_000)),
                 new ProcessingDelays(
                         new Delay(1_000, random.nextLong(1_000, 500_000)),
@@ -130,7 +130,7 @@ public final class Simulation {
         for (var id = 1; id <= plan.members(); id++) {
             cluster.add(settings.of(id, 0));
         }
-        cluster.members().forEach(SimulatedMember::start);
+        cluster.members().forEach(SimulatedServer::start);
         workloads.forEach(Workload::start);
         plan.incidents().forEach(faults::schedule);
         world.runFor(plan.faultyNanos());

@@ -3,14 +3,14 @@ package io.balsa.simulator.workload.recipe;
 import io.balsa.client.CallFailure;
 import io.balsa.client.recipes.HeldLock;
 import io.balsa.client.recipes.Recipes;
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.recipe.Holder;
 import io.balsa.simulator.workload.WorkloadContext;
 
 import java.util.function.Consumer;
 
 /// Repeatedly acquires a lock, writes to the resources that it protects, and releases it.
-final class Contender {
+final class RecipeContender {
     private static final long PAUSE_MILLIS = 400;
     private static final long GIVE_UP_MILLIS = 500;
     private static final long WRITE_INTERVAL_MILLIS = 100;
@@ -20,16 +20,16 @@ final class Contender {
     private static final int WRITES = 7;
 
     private final WorkloadContext context;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private final Recipes recipes;
     private final SharedLocks locks;
     private final Consumer<HeldLock> onAcquired;
     private boolean isFinishing;
     private boolean isDone;
 
-    Contender(
+    RecipeContender(
             WorkloadContext context,
-            SimulatedClient client,
+            SimulatedApiClient client,
             Recipes recipes,
             SharedLocks locks,
             Consumer<HeldLock> onAcquired) {

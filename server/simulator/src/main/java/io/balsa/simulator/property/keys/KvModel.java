@@ -22,12 +22,12 @@ import java.util.TreeMap;
 
 /// A sequential model of etcd's KV API that shares no code with the store. It has no leases,
 /// filters or sort orders, and its responses have no headers.
-final class KeySpace {
+final class KvModel {
     private final NavigableMap<ByteString, KeyValue> keyValues =
             new TreeMap<>(ByteString.unsignedLexicographicalComparator());
 
-    KeySpace copy() {
-        var copy = new KeySpace();
+    KvModel copy() {
+        var copy = new KvModel();
         copy.keyValues.putAll(keyValues);
         return copy;
     }
@@ -46,7 +46,7 @@ final class KeySpace {
         return response.build();
     }
 
-    boolean hasSameKeyValues(KeySpace other) {
+    boolean hasSameKeyValues(KvModel other) {
         return keyValues.equals(other.keyValues);
     }
 

@@ -6,7 +6,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientRuntime;
 import io.balsa.client.ConnectionSecurity.InProcess;
-import io.balsa.simulator.network.Caller;
+import io.balsa.simulator.network.ClientProcess;
 import io.balsa.simulator.network.Connection;
 import io.balsa.simulator.network.SimulatedChannel;
 import io.balsa.simulator.world.Host;
@@ -28,14 +28,14 @@ import java.util.stream.Stream;
 
 /// A client process on a machine of its own. It calls members with plain gRPC, or with the real
 /// Java client.
-public final class SimulatedClient implements ClientRuntime {
+public final class SimulatedApiClient implements ClientRuntime {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     private final SimulatedCluster cluster;
     private final Host host;
     private final SimulatedProcess process;
-    private final Caller caller;
+    private final ClientProcess caller;
     private final Map<String, ManagedChannel> channels = new HashMap<>();
     private final Deadline.Ticker ticker =
             new Deadline.Ticker() {
@@ -46,12 +46,12 @@ public final class SimulatedClient implements ClientRuntime {
             };
     private long jumpedNanos;
 
-    SimulatedClient(SimulatedCluster cluster, Host host, String name, int number) {
+    SimulatedApiClient(SimulatedCluster cluster, Host host, String name, int number) {
         this.cluster = cluster;
         this.host = host;
         this.process = host.boot();
         var ip = InetAddress.ofLiteral("10.1." + number / 250 + "." + (1 + number % 250));
-        this.caller = new Caller(name, ip, process);
+        this.caller = new ClientProcess(name, ip, process);
     }
 
     /// The real Java client, running in this process.
@@ -143,7 +143,7 @@ public final class SimulatedClient implements ClientRuntime {
         return host;
     }
 
-    public Caller caller() {
+    public ClientProcess caller() {
         return caller;
     }
 

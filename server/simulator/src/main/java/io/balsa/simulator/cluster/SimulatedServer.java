@@ -49,7 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// One member through all its restarts: the real services and APIs on a simulated machine.
-public final class SimulatedMember {
+public final class SimulatedServer {
     /// The cluster version of a made-up next release.
     public static final int NEXT_VERSION = KvStore.VERSION + 1;
 
@@ -82,7 +82,7 @@ public final class SimulatedMember {
     private boolean hasBadReads;
     private boolean isRetired;
 
-    SimulatedMember(
+    SimulatedServer(
             SimulatedCluster cluster,
             Host host,
             SplittableRandom random,
@@ -145,7 +145,7 @@ public final class SimulatedMember {
 
     /// Opens the log and the snapshots like a start does. The disk must have power.
     public MemberStores openStores() throws IOException {
-        var segments = new SegmentFiles(disk(), cluster.conditions().segmentBytes());
+        var segments = new SegmentFiles(disk(), cluster.hardware().segmentBytes());
         return MemberStores.open(segments, disk(), config.repairsFromPeers());
     }
 
@@ -387,7 +387,7 @@ public final class SimulatedMember {
         return running().member().node().state();
     }
 
-    boolean follows(SimulatedMember leader) {
+    boolean follows(SimulatedServer leader) {
         return isUp()
                 && !isStopping
                 && leader.id().equals(state().leader())

@@ -7,11 +7,11 @@ import io.balsa.raft.testkit.world.ProcessingDelays;
 ///
 /// @param clockDrift the largest deviation of a clock's rate, as a fraction
 /// @param segmentBytes the size of log segments, which is below what a configuration allows
-public record Conditions(
+public record Hardware(
         Delay network, ProcessingDelays processing, double clockDrift, int segmentBytes) {
     /// A local network, fast disks and exact clocks.
-    public static final Conditions IDEAL =
-            new Conditions(
+    public static final Hardware IDEAL =
+            new Hardware(
                     new Delay(100_000, 100_000),
                     new ProcessingDelays(new Delay(1_000, 20_000), new Delay(100_000, 100_000)),
                     0,

@@ -13,7 +13,7 @@ import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.TxnRequest;
 
 /// Draws requests for a few keys. Every put has a value of its own.
-final class RandomRequests {
+final class RandomKvRequests {
     static final String PREFIX = "kv/";
 
     /// More than the first chunk of a streamed range holds.
@@ -25,7 +25,7 @@ final class RandomRequests {
     private final WorkloadContext context;
     private int puts;
 
-    RandomRequests(WorkloadContext context) {
+    RandomKvRequests(WorkloadContext context) {
         this.context = context;
     }
 

@@ -10,12 +10,12 @@ import io.balsa.wire.etcd.WatchRequest;
 import io.balsa.wire.etcd.WatchResponse;
 
 /// What a client wants to watch, and how far it has come. It outlives the streams that carry it.
-final class Subscription {
+final class WatchCursor {
     private final WorkloadContext context;
     private final WatchCreateRequest.Builder request = WatchCreateRequest.newBuilder();
 
     /// Draws the keys, the options and the start revision.
-    Subscription(WorkloadContext context, long id) {
+    WatchCursor(WorkloadContext context, long id) {
         this.context = context;
         request.setWatchId(id).setPrevKv(context.oneIn(2)).setProgressNotify(context.oneIn(3));
         switch (context.random().nextInt(4)) {

@@ -1,6 +1,6 @@
 package io.balsa.simulator.workload.watch;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
@@ -13,13 +13,13 @@ import io.grpc.Status;
 import java.util.function.Consumer;
 
 /// One `Watch` call, whose client may read slowly.
-final class WatchStream extends ClientCall.Listener<WatchResponse> {
+final class WatchCall extends ClientCall.Listener<WatchResponse> {
     private static final Metadata.Key<String> REQUIRE_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
     private static final long SLOW_READ_MILLIS = 150;
 
     private final WorkloadContext context;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private final String address;
     private final ClientCall<WatchRequest, WatchResponse> call;
     private final Consumer<WatchResponse> onResponse;
@@ -28,9 +28,9 @@ final class WatchStream extends ClientCall.Listener<WatchResponse> {
     private boolean isCancelled;
 
     /// @param onEnd called once, when the stream has broken or was cancelled
-    WatchStream(
+    WatchCall(
             WorkloadContext context,
-            SimulatedClient client,
+            SimulatedApiClient client,
             Consumer<WatchResponse> onResponse,
             Runnable onEnd) {
         this.context = context;

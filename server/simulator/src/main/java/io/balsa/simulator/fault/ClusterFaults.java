@@ -7,7 +7,7 @@ import io.balsa.raft.core.FollowerProgress;
 import io.balsa.raft.testkit.simulation.FileCorruption;
 import io.balsa.raft.testkit.world.ProcessingDelays;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.network.Connection;
 import io.balsa.simulator.world.Choice;
 import io.balsa.simulator.world.SimulatedProcess;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /// Injects faults into a cluster, and into its leader more often than into other members.
-public final class FaultInjector {
+public final class ClusterFaults {
     private static final int SLOWER_DISK = 100;
     private static final long JUMP_NANOS_MAX = SECONDS.toNanos(600);
 
@@ -33,7 +33,7 @@ public final class FaultInjector {
     private boolean hasDeposedALeader;
     private boolean hasEnded;
 
-    public FaultInjector(SimulatedCluster cluster) {
+    public ClusterFaults(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world();
         this.partitions = new Partitions(cluster);
@@ -75,7 +75,7 @@ public final class FaultInjector {
         var repair =
                 partitions.deafen(
                         cluster.members().stream()
-                                .map(SimulatedMember::id)
+                                .map(SimulatedServer::id)
                                 .filter(id -> !majority.contains(id))
                                 .toList());
         repairs.add(repair);
@@ -110,7 +110,7 @@ public final class FaultInjector {
         hasEnded = true;
         List.copyOf(repairs).forEach(this::end);
         cluster.members().forEach(member -> member.disk().cancelPowerFailure());
-        cluster.members().forEach(SimulatedMember::start);
+        cluster.members().forEach(SimulatedServer::start);
     }
 
     /// Returns the repair, or null if the fault is not possible now.
@@ -150,7 +150,7 @@ public final class FaultInjector {
     // ---- Processes ----
 
     /// A member may crash during a disk operation, and again while it recovers.
-    private Runnable crash(SimulatedMember member, SplittableRandom random) {
+    private Runnable crash(SimulatedServer member, SplittableRandom random) {
         if (random.nextBoolean() || !member.isUp()) {
             member.crash();
         } else {
@@ -163,12 +163,12 @@ public final class FaultInjector {
         };
     }
 
-    private Runnable restart(SimulatedMember member) {
+    private Runnable restart(SimulatedServer member) {
         member.stop(true);
         return () -> startWhenDown(member);
     }
 
-    private void startWhenDown(SimulatedMember member) {
+    private void startWhenDown(SimulatedServer member) {
         if (member.isStopping()) {
             world.time().after(MILLISECONDS.toNanos(50), () -> startWhenDown(member));
         } else {
@@ -195,8 +195,8 @@ public final class FaultInjector {
 
     // ---- Disks ----
 
-    private Runnable slowDisk(SimulatedMember member) {
-        var normal = cluster.conditions().processing();
+    private Runnable slowDisk(SimulatedServer member) {
+        var normal = cluster.hardware().processing();
         var machine = member.host().machine();
         member.narrate("has a slow disk");
         machine.setProcessingDelays(
@@ -204,26 +204,26 @@ public final class FaultInjector {
         return repair(member, () -> machine.setProcessingDelays(normal));
     }
 
-    private Runnable hangDisk(SimulatedMember member) {
+    private Runnable hangDisk(SimulatedServer member) {
         member.narrate("has a hanging disk");
         member.host().machine().hangDisk();
         return repair(member, member.host().machine()::unhangDisk);
     }
 
-    private Runnable fillDisk(SimulatedMember member) {
+    private Runnable fillDisk(SimulatedServer member) {
         member.narrate("has a full disk");
         member.disk().limitCapacity(0);
         return repair(member, () -> member.disk().limitCapacity(Long.MAX_VALUE));
     }
 
-    private Runnable failReads(SimulatedMember member, SplittableRandom random) {
+    private Runnable failReads(SimulatedServer member, SplittableRandom random) {
         member.narrate("has an unreadable disk");
         member.failReads(random.nextDouble(0.01, 1));
         return repair(member, () -> member.failReads(0));
     }
 
     /// The fault may have stopped the member, or kept it from starting.
-    private Runnable repair(SimulatedMember member, Runnable repair) {
+    private Runnable repair(SimulatedServer member, Runnable repair) {
         return () -> {
             member.narrate("has a working disk again");
             repair.run();
@@ -235,7 +235,7 @@ public final class FaultInjector {
         return cluster.redundancy().canSpareADisk();
     }
 
-    private Runnable loseDisk(SimulatedMember member) {
+    private Runnable loseDisk(SimulatedServer member) {
         member.crash();
         member.narrate("loses its disk");
         cluster.redundancy().onDataLost();
@@ -248,7 +248,7 @@ public final class FaultInjector {
 
     /// A leader isolates a member that has lost what it acknowledged, until an operator replaces
     /// it. This operator lets it catch up under its old id instead, which is harder on the member.
-    private void readmitWhenIsolated(SimulatedMember member) {
+    private void readmitWhenIsolated(SimulatedServer member) {
         var leader = cluster.leader();
         var follower = leader == null ? null : leader.state().followers().get(member.id());
         if (leader != null
@@ -270,7 +270,7 @@ public final class FaultInjector {
         }
     }
 
-    private Runnable corrupt(SimulatedMember member, SplittableRandom random) {
+    private Runnable corrupt(SimulatedServer member, SplittableRandom random) {
         var corruption = Choice.any(List.of(FileCorruption.values()), random);
         member.crash();
         member.narrate("has a corrupt file");
@@ -287,7 +287,7 @@ public final class FaultInjector {
 
     // ---- Clocks ----
 
-    private Runnable skewClock(SimulatedMember member, SplittableRandom random) {
+    private Runnable skewClock(SimulatedServer member, SplittableRandom random) {
         var isSlow = random.nextInt(4) > 0;
         member.narrate(isSlow ? "has a slow clock" : "has a fast clock");
         member.host().skewClock(isSlow ? random.nextDouble(0.1, 0.5) : random.nextDouble(2, 5));
@@ -295,7 +295,7 @@ public final class FaultInjector {
         return random.nextInt(4) > 0 ? all(List.of(restore, partitions.isolate(member))) : restore;
     }
 
-    private Runnable jumpWallClock(SimulatedMember member, SplittableRandom random) {
+    private Runnable jumpWallClock(SimulatedServer member, SplittableRandom random) {
         member.narrate("has the wrong time of day");
         member.host().offsetWallClock(random.nextLong(-JUMP_NANOS_MAX, JUMP_NANOS_MAX));
         return () -> member.host().offsetWallClock(0);

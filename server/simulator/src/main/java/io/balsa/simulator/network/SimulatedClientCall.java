@@ -22,7 +22,7 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /// A call as its client sees it. Responses wait until the client requests them.
-final class ClientSide<Q, A> extends ClientCall<Q, A> {
+final class SimulatedClientCall<Q, A> extends ClientCall<Q, A> {
     private static final Status REFUSED =
             Status.UNAVAILABLE
                     .withDescription("io exception")
@@ -37,12 +37,12 @@ final class ClientSide<Q, A> extends ClientCall<Q, A> {
     private final Queue<Response<A>> unread = new ArrayDeque<>();
 
     /// What the client has sent before its credentials were available.
-    private final List<Consumer<ServerSide<?, ?>>> unsent = new ArrayList<>();
+    private final List<Consumer<SimulatedServerCall<?, ?>>> unsent = new ArrayList<>();
 
     private Listener<A> listener = new Listener<>() {};
     private List<CallObserver> observers = List.of();
     private @Nullable Connection connection;
-    private @Nullable ServerSide<?, ?> server;
+    private @Nullable SimulatedServerCall<?, ?> server;
     private @Nullable Runnable closeWhenRead;
     private long requested;
     private boolean isDelivering;
@@ -50,7 +50,8 @@ final class ClientSide<Q, A> extends ClientCall<Q, A> {
 
     private record Response<A>(A message, int bytes) {}
 
-    ClientSide(SimulatedChannel channel, MethodDescriptor<Q, A> method, CallOptions options) {
+    SimulatedClientCall(
+            SimulatedChannel channel, MethodDescriptor<Q, A> method, CallOptions options) {
         this.channel = channel;
         this.process = channel.caller().process();
         this.method = method;
@@ -91,7 +92,7 @@ final class ClientSide<Q, A> extends ClientCall<Q, A> {
             process.execute(() -> close(Status.UNIMPLEMENTED, new Metadata()));
             return;
         }
-        var other = new ServerSide<>(channel.network(), opened, definition, this);
+        var other = new SimulatedServerCall<>(channel.network(), opened, definition, this);
         connection = opened;
         server = other;
         opened.clientSides().add(this);
@@ -108,7 +109,7 @@ final class ClientSide<Q, A> extends ClientCall<Q, A> {
 
     @Override
     public void halfClose() {
-        toServer(ServerSide::onHalfClose);
+        toServer(SimulatedServerCall::onHalfClose);
     }
 
     @Override
@@ -125,11 +126,11 @@ final class ClientSide<Q, A> extends ClientCall<Q, A> {
     }
 
     private void abort(Status status) {
-        toServer(ServerSide::onCancel);
+        toServer(SimulatedServerCall::onCancel);
         close(status, new Metadata());
     }
 
-    private void toServer(Consumer<ServerSide<?, ?>> arrival) {
+    private void toServer(Consumer<SimulatedServerCall<?, ?>> arrival) {
         var other = server;
         if (other == null || connection == null) {
             unsent.add(arrival);

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The clients that contend for one lock, and the properties that every lock has.
-final class Contenders<A> {
+final class LockContenders<A> {
     private final LockHistory history;
-    private final List<Contender<A>> contenders = new ArrayList<>();
+    private final List<LockContender<A>> contenders = new ArrayList<>();
 
     /// @param title what its clients are called in the story
-    Contenders(WorkloadContext context, LockApi<A> api, ByteString name, String title) {
+    LockContenders(WorkloadContext context, LockApi<A> api, ByteString name, String title) {
         history = new LockHistory(context.cluster(), name);
         context.checking(new MutualExclusion(history));
         context.checking(new LocksAreGrantedInOrder(history));
@@ -27,7 +27,7 @@ final class Contenders<A> {
         context.checking(new FencingTokensGrow(history));
         // One more than the plan says, because a single client would never wait.
         for (var number = 1; number <= context.clients() + 1; number++) {
-            contenders.add(new Contender<>(context, api, title + " " + number));
+            contenders.add(new LockContender<>(context, api, title + " " + number));
         }
     }
 
@@ -36,14 +36,14 @@ final class Contenders<A> {
     }
 
     void start() {
-        contenders.forEach(Contender::start);
+        contenders.forEach(LockContender::start);
     }
 
     void finish() {
-        contenders.forEach(Contender::finish);
+        contenders.forEach(LockContender::finish);
     }
 
     Stream<String> pending() {
-        return contenders.stream().flatMap(Contender::pending);
+        return contenders.stream().flatMap(LockContender::pending);
     }
 }

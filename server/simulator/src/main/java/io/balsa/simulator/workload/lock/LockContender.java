@@ -1,6 +1,6 @@
 package io.balsa.simulator.workload.lock;
 
-import io.balsa.simulator.cluster.SimulatedClient;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.simulator.workload.lease.OpenCall;
 import io.balsa.simulator.workload.lease.RenewedLease;
@@ -14,17 +14,17 @@ import java.util.stream.Stream;
 /// If its request fails, it retries with the same lease. If it waits for long, it may give up,
 /// crash, or suspect its member: it then sends a second request, and cancels the one that is left
 /// when the other succeeds.
-final class Contender<A> {
+final class LockContender<A> {
     private static final long TTL_MILLIS = 1_500;
 
     private final WorkloadContext context;
     private final LockApi<A> api;
-    private final SimulatedClient client;
+    private final SimulatedApiClient client;
     private final List<OpenCall<?, A>> requests = new ArrayList<>();
     private boolean isFinishing;
     private boolean isDone;
 
-    Contender(WorkloadContext context, LockApi<A> api, String name) {
+    LockContender(WorkloadContext context, LockApi<A> api, String name) {
         this.context = context;
         this.api = api;
         this.client = context.cluster().newClient(name);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param endNanos the virtual time at which the run ended
 /// @param violation null if all properties held
 /// @param story what happened, one line per event; empty unless it was requested
-public record Report(
+public record SeedReport(
         Plan plan,
         long digest,
         long endNanos,
