@@ -38,7 +38,7 @@ final class WatchingClient {
     /// The watches that the current stream has confirmed. A progress notification is about these.
     private final Set<Long> confirmed = new HashSet<>();
 
-    private @Nullable WatchCall stream;
+    private @Nullable ClientWatchCall stream;
     private long lastId;
     private boolean isActing = true;
 
@@ -70,7 +70,7 @@ final class WatchingClient {
     }
 
     private void connect() {
-        stream = new WatchCall(context, client, this::onResponse, this::connectLater);
+        stream = new ClientWatchCall(context, client, this::onResponse, this::connectLater);
         stream.open(isActing && context.oneIn(2));
         subscriptions.values().forEach(each -> send(each.createRequest()));
     }

@@ -13,7 +13,7 @@ import io.grpc.Status;
 import java.util.function.Consumer;
 
 /// One `Watch` call, whose client may read slowly.
-final class WatchCall extends ClientCall.Listener<WatchResponse> {
+final class ClientWatchCall extends ClientCall.Listener<WatchResponse> {
     private static final Metadata.Key<String> REQUIRE_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
     private static final long SLOW_READ_MILLIS = 150;
@@ -28,7 +28,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> {
     private boolean isCancelled;
 
     /// @param onEnd called once, when the stream has broken or was cancelled
-    WatchCall(
+    ClientWatchCall(
             WorkloadContext context,
             SimulatedApiClient client,
             Consumer<WatchResponse> onResponse,
