@@ -27,13 +27,13 @@ import java.util.concurrent.atomic.AtomicReference;
 /// Each can take minutes, and pins a point-in-time view in memory. So each runs on a background
 /// thread instead of a worker, and only one of a kind at a time.
 public final class BackupRequests {
-    private final BackupFactory source;
+    private final BackupFactory factory;
     private final AtomicBoolean isDownloading = new AtomicBoolean();
     private final AtomicReference<CompletableFuture<?>> lastChecksum =
             new AtomicReference<>(completedFuture(null));
 
-    public BackupRequests(BackupFactory source) {
-        this.source = source;
+    public BackupRequests(BackupFactory factory) {
+        this.factory = factory;
     }
 
     /// Where a backup is sent.
@@ -87,17 +87,17 @@ public final class BackupRequests {
         return content(call, Consistency.LINEARIZABLE)
                 .exceptionallyCompose(failure ->
                         RequestFailure.problem(failure) == null
-                                        && !NotAMember.isRemoved(source.store().state())
+                                        && !NotAMember.isRemoved(factory.store().state())
                                 ? content(call, Consistency.LOCAL)
                                 : failedFuture(failure));
     }
 
     private CompletableFuture<StoreContent> content(Call call, Consistency consistency) {
-        return source.store().query(call, PermissionCheck.ROOT, KvStore::content, consistency);
+        return factory.store().query(call, PermissionCheck.ROOT, KvStore::content, consistency);
     }
 
     private void send(StoreContent content, Download download) {
-        try (var backup = source.writer(content)) {
+        try (var backup = factory.writer(content)) {
             download.send(backup);
         } catch (IOException | RuntimeException | Error failure) {
             download.fail(failure);
@@ -129,7 +129,7 @@ public final class BackupRequests {
             throw new CompletionException(RequestFailure.of(Problem.COMPACTED));
         }
         try {
-            var value = KvHash.of(content, revision, source.sorting());
+            var value = KvHash.of(content, revision, factory.sorting());
             return new Checksum(value, revision, content.compactedRevision(), content.revision());
         } catch (IOException failure) {
             throw new CompletionException(failure);

@@ -31,7 +31,7 @@ public final class ScheduledBackups {
 
     private final Schedule schedule;
     private final BackupDirectory directory;
-    private final BackupFactory source;
+    private final BackupFactory factory;
     private final ServiceRuntime runtime;
     private volatile @Nullable Instant newest;
 
@@ -47,21 +47,21 @@ public final class ScheduledBackups {
     private ScheduledBackups(
             Schedule schedule,
             BackupStorage storage,
-            BackupFactory source,
+            BackupFactory factory,
             ServiceRuntime runtime) {
         this.schedule = schedule;
         this.runtime = runtime;
-        this.directory = new BackupDirectory(storage, source.store().state().member().value());
-        this.source = source;
+        this.directory = new BackupDirectory(storage, factory.store().state().member().value());
+        this.factory = factory;
     }
 
     /// Starts the schedule, which runs until the scheduler shuts down.
     public static ScheduledBackups start(
             Schedule schedule,
             BackupStorage storage,
-            BackupFactory source,
+            BackupFactory factory,
             ServiceRuntime runtime) {
-        var backups = new ScheduledBackups(schedule, storage, source, runtime);
+        var backups = new ScheduledBackups(schedule, storage, factory, runtime);
         var period = Math.min(POLL_SECONDS, Math.max(1, schedule.interval.toSeconds()));
         runtime.scheduler().schedule(backups::poll, SECONDS.toNanos(1));
         runtime.scheduler().repeat(backups::poll, SECONDS.toNanos(period));
@@ -79,7 +79,7 @@ public final class ScheduledBackups {
         }
         isBusy = true;
         var _ =
-                source.store()
+                factory.store()
                         .queryAsCluster(KvStore::content, Consistency.LINEARIZABLE)
                         .thenAcceptAsync(this::save, runtime.background())
                         .whenCompleteAsync(
@@ -105,7 +105,7 @@ public final class ScheduledBackups {
     }
 
     private void save(StoreContent content) {
-        try (var snapshot = source.writer(content)) {
+        try (var snapshot = factory.writer(content)) {
             var now = runtime.wallClock().instant();
             var file =
                     directory.save(
