@@ -16,6 +16,8 @@ import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.TxnRequest;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -150,8 +152,22 @@ class EngineIT {
         var server = withMoreThanItsHistoryHolds();
         var leases = LeaseGrpc.newBlockingStub(members.channel(server));
 
-        var _ = leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(7).build());
+        TestMembers.await(() -> tryToRevoke(leases, 7));
 
         assertThat(all(server).getCount()).isZero();
+    }
+
+    /// False if the first step is rejected, because compaction has not caught up with the puts. A
+    /// later step that fails has another status.
+    private static boolean tryToRevoke(LeaseGrpc.LeaseBlockingStub leases, long id) {
+        try {
+            var _ = leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(id).build());
+            return true;
+        } catch (StatusRuntimeException failure) {
+            if (failure.getStatus().getCode() != Status.Code.RESOURCE_EXHAUSTED) {
+                throw failure;
+            }
+            return false;
+        }
     }
 }
