@@ -36,7 +36,7 @@ public final class Ledger {
     private KvStore store =
             new KvStore(
                     new MemoryDisk(),
-                    StoreOptions.DEFAULT.supporting(SimulatedMember.NEXT_VERSION));
+                    StoreOptions.DEFAULT.supporting(SimulatedServer.NEXT_VERSION));
     private long lastIndex;
 
     /// An applied command.
