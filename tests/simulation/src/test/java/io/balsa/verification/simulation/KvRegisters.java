@@ -33,13 +33,21 @@ import java.util.List;
 /// the state: large ones, which need many chunks.
 final class KvRegisters implements RegisterStateMachine<KvResult> {
     private final List<Applied> history = new ArrayList<>();
-    private final KvStore store = new KvStore();
+    private final KvStore store;
 
     /// How many commands the latest snapshot has; 0 if there is none.
     private int stored;
 
     @SuppressWarnings("ArrayRecordComponent") // They are never compared.
     private record Applied(EntryId id, byte[] command) {}
+
+    KvRegisters() {
+        this(new KvStore());
+    }
+
+    KvRegisters(KvStore store) {
+        this.store = store;
+    }
 
     @Override
     public ByteBuffer command(String name, Action action) {
