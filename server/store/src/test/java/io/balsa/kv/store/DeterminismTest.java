@@ -2,13 +2,13 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.store.index.MemoryStore;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
-import io.balsa.kv.store.storage.MemoryStore;
 import io.balsa.raft.node.StateDigest;
 
 import org.junit.jupiter.api.Test;

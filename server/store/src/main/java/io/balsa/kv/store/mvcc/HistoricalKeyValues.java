@@ -1,11 +1,11 @@
 package io.balsa.kv.store.mvcc;
 
+import io.balsa.kv.store.index.LatestKeyValues;
+import io.balsa.kv.store.index.OrderedKeyValues;
+import io.balsa.kv.store.index.OrderedKeyValues.Visitor;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.storage.LatestKeyValues;
-import io.balsa.kv.store.storage.OrderedKeyValues;
-import io.balsa.kv.store.storage.OrderedKeyValues.Visitor;
 
 import org.jspecify.annotations.Nullable;
 

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.RevisionFiles;
 import io.balsa.kv.store.files.ValueCache;
+import io.balsa.kv.store.index.MemoryStore;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.lease.LeaseCommands;
 import io.balsa.kv.store.lease.LeaseTable;
@@ -14,7 +15,6 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueSource;
-import io.balsa.kv.store.storage.MemoryStore;
 
 import org.jspecify.annotations.Nullable;
 

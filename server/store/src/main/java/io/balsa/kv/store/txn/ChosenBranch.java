@@ -1,5 +1,6 @@
 package io.balsa.kv.store.txn;
 
+import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.Attribute;
@@ -9,7 +10,6 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.mvcc.WorkBudget;
-import io.balsa.kv.store.storage.OrderedKeyValues;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.balsa.kv.store.txn;
 
+import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.RangeQuery;
@@ -10,7 +11,6 @@ import io.balsa.kv.store.model.RangeQuery.Sort;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.mvcc.HistoricalKeyValues;
 import io.balsa.kv.store.mvcc.WorkBudget;
-import io.balsa.kv.store.storage.OrderedKeyValues;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package io.balsa.kv.store.storage;
+package io.balsa.kv.store.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

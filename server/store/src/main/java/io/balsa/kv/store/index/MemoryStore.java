@@ -1,4 +1,4 @@
-package io.balsa.kv.store.storage;
+package io.balsa.kv.store.index;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
