@@ -10,7 +10,7 @@ import com.google.protobuf.util.JsonFormat;
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
-import io.balsa.simulator.cluster.SimulatedMember;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.Event;
@@ -56,7 +56,7 @@ class LargeResponsesTest {
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
     private final VirtualHttpClient http = members.http();
-    private final SimulatedMember server = members.alone();
+    private final SimulatedServer server = members.alone();
     private final KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(members.channel(server));
     private final List<KeyValue> stored = IntStream.range(0, KEYS).mapToObj(this::put).toList();
 
