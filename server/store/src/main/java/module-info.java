@@ -10,8 +10,8 @@ module io.balsa.kv.store {
     exports io.balsa.kv.store.codec;
     exports io.balsa.kv.store.command;
     exports io.balsa.kv.store.files;
+    exports io.balsa.kv.store.index;
     exports io.balsa.kv.store.lease;
     exports io.balsa.kv.store.model;
     exports io.balsa.kv.store.mvcc;
-    exports io.balsa.kv.store.storage;
 }

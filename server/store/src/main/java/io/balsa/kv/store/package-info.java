@@ -8,7 +8,8 @@
 /// - `auth`: users and roles
 /// - `command`, `codec`: the commands in the Raft log, and their encoding
 /// - `lease`: leases and their expiry
-/// - `storage`: the engines for the latest key-values, in memory or in RocksDB
+/// - `files`: the revision files, which hold values and changes, and the value cache
+/// - `index`: the latest version of each key
 /// - `mvcc`: revisions, history and compaction
 /// - `txn`: execution of operations
 /// - `session`: deduplication of retried commands

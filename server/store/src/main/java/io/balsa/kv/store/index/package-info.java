@@ -1,0 +1,7 @@
+/// The index of the latest version of each key, in key order. It refers to values, but holds none.
+///
+/// Start with [MemoryStore].
+@NullMarked
+package io.balsa.kv.store.index;
+
+import org.jspecify.annotations.NullMarked;
