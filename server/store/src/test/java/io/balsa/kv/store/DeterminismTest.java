@@ -2,7 +2,7 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.index.MemoryStore;
+import io.balsa.kv.store.index.KeyIndex;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
@@ -74,8 +74,8 @@ class DeterminismTest {
     /// If the digest depended on update order, members would falsely report divergence.
     @Test
     void theStateDigestDependsOnTheStateAlone() {
-        var one = new MemoryStore();
-        var other = new MemoryStore();
+        var one = new KeyIndex();
+        var other = new KeyIndex();
         for (var i = 0; i < 2_000; i++) {
             var keyValue = KeyValue.created(Bytes.of("key-" + i), Bytes.of("value"), i, 0, 0);
             one.put(keyValue);

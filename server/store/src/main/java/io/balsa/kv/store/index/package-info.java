@@ -1,6 +1,6 @@
 /// The index of the latest version of each key, in key order. It refers to values, but holds none.
 ///
-/// Start with [MemoryStore].
+/// Start with [KeyIndex].
 @NullMarked
 package io.balsa.kv.store.index;
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.RevisionFiles;
 import io.balsa.kv.store.files.ValueCache;
-import io.balsa.kv.store.index.MemoryStore;
+import io.balsa.kv.store.index.KeyIndex;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.lease.LeaseCommands;
 import io.balsa.kv.store.lease.LeaseTable;
@@ -44,7 +44,7 @@ public final class MvccStore implements LeaseCommands.Keys {
 
     private final RevisionFiles files;
     private final ValueCache cache;
-    private final MemoryStore latest = new MemoryStore();
+    private final KeyIndex latest = new KeyIndex();
     private final History history;
     private final HistorySize historySize = new HistorySize();
     private final KeyChangeLog log;
@@ -90,7 +90,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     }
 
     /// The latest key-values.
-    public MemoryStore latest() {
+    public KeyIndex latest() {
         return latest;
     }
 

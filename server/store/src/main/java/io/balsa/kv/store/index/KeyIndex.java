@@ -14,7 +14,7 @@ import java.util.List;
 ///
 /// Runs are copy-on-write. A frozen view shares them, and a run from an earlier generation is
 /// copied before its first change.
-public final class MemoryStore extends SortedRunList {
+public final class KeyIndex extends SortedRunList {
     private long size;
     private long bytes;
     private long digest;
@@ -35,7 +35,7 @@ public final class MemoryStore extends SortedRunList {
     private long[] bytesBefore = {};
     private boolean isSummedUp;
 
-    public MemoryStore() {
+    public KeyIndex() {
         super(new ArrayList<>());
     }
 

@@ -15,10 +15,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /// The index of the latest key-values equals a sorted map.
-class MemoryStoreTest {
+class KeyIndexTest {
     private static final int ROUNDS = 200;
 
-    private final MemoryStore store = new MemoryStore();
+    private final KeyIndex store = new KeyIndex();
     private final TreeMap<Bytes, KeyValue> map = new TreeMap<>();
 
     @Test
