@@ -167,7 +167,7 @@ final class SimulatedServerCall<Q, A> extends ServerCall<Q, A> {
     /// A piece is taken only while the client waits for a response, as with HTTP/2's flow control.
     /// The message arrives with its last piece.
     private final class Pieces implements MessageSink {
-        private final MessageSink whole = new AssemblingSink<>(ServerSide.this);
+        private final MessageSink whole = new AssemblingSink<>(SimulatedServerCall.this);
 
         @Override
         public MessageEncoding encoding() {
