@@ -54,6 +54,7 @@ nav:
       - docs/internals/simulation.md
       - docs/internals/log-format.md
       - docs/internals/snapshot-format.md
+      - docs/internals/storage-engine.md
       - docs/internals/peer-tcp.md
       - docs/internals/peer-http.md
       - docs/internals/lease-reads.md

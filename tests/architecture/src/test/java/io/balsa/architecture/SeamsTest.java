@@ -2,7 +2,6 @@ package io.balsa.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -19,12 +18,10 @@ class SeamsTest {
     private static final JavaClasses SIMULATED =
             Classes.BALSA.that(
                     resideInAnyPackage(
-                                    "io.balsa.raft.core..",
-                                    "io.balsa.raft.log..",
-                                    "io.balsa.raft.node..",
-                                    "io.balsa.kv.store..")
-                            // RocksDB has files and threads of its own.
-                            .and(resideOutsideOfPackage("io.balsa.kv.store.storage.rocksdb..")));
+                            "io.balsa.raft.core..",
+                            "io.balsa.raft.log..",
+                            "io.balsa.raft.node..",
+                            "io.balsa.kv.store.."));
 
     private static final Set<String> CLOCK = Set.of("nanoTime", "currentTimeMillis");
 
@@ -35,9 +32,6 @@ class SeamsTest {
     /// Part of the real disk: zero-fills the next file in the background.
     private static final String PREALLOCATION = "io.balsa.raft.log.disk.PreallocatedFile";
 
-    /// A snapshot restore waits for this class's thread, so its timing affects nothing.
-    private static final String RESTORE_PIPELINE = "io.balsa.kv.store.snapshot.BackgroundConsumer";
-
     @Test
     void onlyRuntimesReadClocksAndStartThreads() {
         noClasses()
@@ -45,8 +39,7 @@ class SeamsTest {
                         areNot(
                                 "io.balsa.raft.node.runtime.ThreadRuntime",
                                 "io.balsa.raft.node.runtime.ExecutorRuntime",
-                                PREALLOCATION,
-                                RESTORE_PIPELINE))
+                                PREALLOCATION))
                 .should()
                 .accessTargetWhere(
                         describe(
