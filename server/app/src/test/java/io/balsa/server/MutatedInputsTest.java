@@ -24,7 +24,6 @@ import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -80,9 +79,7 @@ class MutatedInputsTest {
     void aBackupIsReadOrRejected() throws IOException {
         var out = new ByteArrayOutputStream();
         var content = new ExampleState().content();
-        try (var writer = new SnapshotWriter(content, 1, new EntryId(1, 1), SortSpace.HEAP)) {
-            writer.writeTo(out);
-        }
+        new SnapshotWriter(content, 1, new EntryId(1, 1), Progress.IGNORED).writeTo(out);
         check(
                 Arrays.copyOf(out.toByteArray(), out.size() - CHECKSUM_BYTES),
                 input -> {
@@ -90,7 +87,6 @@ class MutatedInputsTest {
                     try (var backup =
                             SnapshotFile.open(
                                     FileDisk.openReadOnly(file),
-                                    SortSpace.HEAP,
                                     Progress.IGNORED,
                                     Checksum.OPTIONAL)) {
                         var _ = backup.auth();

@@ -21,14 +21,11 @@ import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.process.SortFile;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 
-import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,11 +78,8 @@ public final class SnapshotRestore {
         var target = config.node().dataDirectory().toAbsolutePath().normalize();
         var unfinished = target.resolveSibling(target.getFileName() + ".restoring");
         try (var snapshot =
-                SnapshotFile.open(
-                        FileDisk.openReadOnly(file),
-                        SortFile.spaceIn(unfinished),
-                        progress,
-                        options.checksum)) {
+                SnapshotFile.open(FileDisk.openReadOnly(file), progress, options.checksum)) {
+
             check(snapshot, config, target);
             var restore = new SnapshotRestore(snapshot, options, progress);
             FileDisk.deleteDirectory(unfinished);
@@ -146,8 +140,7 @@ public final class SnapshotRestore {
         }
     }
 
-    /// The data passes through the member's own engine, so a restore needs no more heap than the
-    /// member will.
+    /// Values go straight to the revision files, so a restore needs no more heap than the member.
     private void create(Path target, ServerConfig config) throws StartException, IOException {
         try (var directory = DataDirectory.open(target, ClusterId.of(config), config.node().id());
                 var parts = new OpenResources();
@@ -165,37 +158,18 @@ public final class SnapshotRestore {
     /// atomic: discard them if it fails.
     ///
     /// @param membership the initial members of the new cluster
-    /// @param store an empty store, which encodes the state
+    /// @param store an empty store on the member's disk, which writes the revision files
     public void writeTo(LogStore log, DiskSnapshots snapshots, Membership membership, KvStore store)
             throws IOException {
         store.restore(content);
         var metadata = new SnapshotMetadata(FIRST, new MembershipEntry(FIRST, membership));
         try (var view = store.view();
                 var draft = snapshots.begin(metadata)) {
-            var expectedBytes = store.sizeBytes() + store.historyBytes();
-            view.writeTo(new ProgressOutputStream(draft.stream(), expectedBytes, progress));
+            progress.report("saving the index of", 0);
+            view.writeTo(draft.stream());
             draft.finish();
             log.write(LogWrite.reset(new Ballot(FIRST.term(), null), FIRST));
-        }
-    }
-
-    /// Reports approximate progress while the state is written.
-    private static final class ProgressOutputStream extends FilterOutputStream {
-        private final long expectedBytes;
-        private final Progress progress;
-        private long writtenBytes;
-
-        ProgressOutputStream(OutputStream out, long expectedBytes, Progress progress) {
-            super(out);
-            this.expectedBytes = Math.max(1, expectedBytes);
-            this.progress = progress;
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int count) throws IOException {
-            out.write(bytes, offset, count);
-            writtenBytes += count;
-            progress.report("restoring", Math.min(1, (double) writtenBytes / expectedBytes));
+            progress.report("saving the index of", 1);
         }
     }
 

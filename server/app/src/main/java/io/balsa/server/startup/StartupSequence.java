@@ -120,9 +120,7 @@ public final class StartupSequence {
                 cluster,
                 parts.add(new ProcessRuntime()),
                 new MemberEnvironment.Disks(
-                        new ProbeFile(config.node().dataDirectory()),
-                        BackupFiles::new,
-                        StoreOpener.sortSpace(config)),
+                        new ProbeFile(config.node().dataDirectory()), BackupFiles::new),
                 adminToken(),
                 Passwords.Cost.DEFAULT,
                 metrics.storeListener(),

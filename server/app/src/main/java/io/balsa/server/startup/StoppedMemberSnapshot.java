@@ -8,7 +8,7 @@ import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.server.process.SortFile;
+import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 
 import java.io.Closeable;
@@ -32,26 +32,23 @@ public final class StoppedMemberSnapshot {
         this.store = store;
     }
 
-    /// Writes the data of a member in the format of `balsa snapshot save`.
+    /// Writes the data of a member in the format of `balsa snapshot save`. Its revision files are
+    /// read in place and not changed.
     ///
     /// @param data the data directory that holds `stores`
-    /// @param scratch a directory for temporary files, if the member used the on-disk engine
+    /// @param scratch a directory for the revisions that are only in the log
     /// @throws IOException if the data is missing, corrupt or unreadable
-    public static void write(Path data, MemberStores stores, Path scratch, OutputStream out)
+    public static void write(
+            Path data, MemberStores stores, Path scratch, OutputStream out, Progress progress)
             throws IOException {
         var cluster = DataDirectory.clusterOf(data).orElseThrow();
-
         try (var parts = new OpenResources()) {
             var member = new StoppedMemberSnapshot(temporaryStore(data, scratch, parts));
-            member.read(stores);
+            member.read(stores, progress);
             if (member.last.equals(EntryId.NONE)) {
                 throw new IOException("the member has no data: neither a snapshot nor a log");
             }
-            var sorting = SortFile.spaceIn(scratch);
-            try (var snapshot =
-                    new SnapshotWriter(member.store.content(), cluster, member.last, sorting)) {
-                snapshot.writeTo(out);
-            }
+            new SnapshotWriter(member.store.content(), cluster, member.last, progress).writeTo(out);
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
         }
@@ -62,15 +59,13 @@ public final class StoppedMemberSnapshot {
         var directory = Files.createTempDirectory(parent, "balsa-store-");
         Closeable deletion = () -> FileDisk.deleteDirectory(directory);
         parts.add(deletion);
-        try (var files = Files.list(data.resolve(StoreOpener.DIRECTORY))) {
-            for (var file : files.toList()) {
-                Files.copy(file, directory.resolve(file.getFileName()));
-            }
-        }
-        return parts.add(new KvStore(FileDisk.open(directory), StoreOptions.DEFAULT));
+        var files = FileDisk.open(data.resolve(StoreOpener.DIRECTORY));
+        var overlay = new OverlayDisk(files, FileDisk.open(directory));
+        return parts.add(new KvStore(overlay, StoreOptions.DEFAULT));
     }
 
-    private void read(MemberStores stores) throws IOException {
+    private void read(MemberStores stores, Progress progress) throws IOException {
+        progress.report("reading the index for", 0);
         stores.verify();
         try (var latest = stores.snapshots().open()) {
             if (latest != null) {
@@ -78,11 +73,15 @@ public final class StoppedMemberSnapshot {
                 last = latest.metadata().last();
             }
         }
+        var start = last.index();
         var end = stores.log().recovery().log().lastIndex();
         while (last.index() < end) {
             for (var entry : stores.log().read(last.index() + 1, end, BATCH_BYTES)) {
                 apply(entry);
             }
+            store.upkeep().sync();
+            progress.report(
+                    "replaying the log for", (double) (last.index() - start) / (end - start));
         }
     }
 

@@ -4,8 +4,6 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.process.SortFile;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,10 +23,5 @@ final class StoreOpener {
         } catch (IOException failure) {
             throw StartExceptions.data(config.node().dataDirectory(), failure);
         }
-    }
-
-    /// Where a running member sorts key-values for a backup.
-    static SortSpace sortSpace(ServerConfig config) {
-        return SortFile.spaceIn(config.node().dataDirectory());
     }
 }

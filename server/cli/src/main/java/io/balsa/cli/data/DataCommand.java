@@ -4,16 +4,20 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
+import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.kv.store.codec.CommandReader;
 import io.balsa.kv.store.codec.MalformedCommandException;
+import io.balsa.kv.store.files.RevisionFileReport;
 import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
+import io.balsa.raft.log.repair.StateFilesCheck;
 import io.balsa.raft.log.segment.SegmentReport;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
@@ -31,6 +35,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -48,26 +53,38 @@ public final class DataCommand {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     /// The open directories of a member.
-    record Disks(DataDirectory directory, LogDirectories logs, FileDisk snapshots)
+    record Disks(
+            DataDirectory directory, LogDirectories logs, FileDisk snapshots, FileDisk revisions)
             implements AutoCloseable {
         static Disks open(Path path) throws IOException {
             var directory = DataDirectory.openExisting(path);
             var logs = new LogDirectories(directory, SegmentedLog.SEGMENT_BYTES);
-            return new Disks(directory, logs, directory.disk("snapshots"));
+            return new Disks(
+                    directory, logs, directory.disk("snapshots"), directory.disk("revisions"));
         }
 
-        MemberStores stores(boolean isRepairing) throws IOException {
-            return MemberStores.open(logs.files(kind()), snapshots, isRepairing);
+        MemberStores stores() throws IOException {
+            return MemberStores.open(logs.files(kind()), snapshots, false);
+        }
+
+        MemberStores stores(ReadProgress read) throws IOException {
+            return MemberStores.open(log(read), read.counting(snapshots), false);
+        }
+
+        /// Also verifies the snapshot, and the revision files that it needs.
+        MemberStores verifiedStores(StateFilesCheck files, boolean isRepairing, ReadProgress read)
+                throws IOException {
+            return MemberStores.open(log(read), read.counting(snapshots), files, isRepairing);
         }
 
         /// RocksDB reads its own files, so with a RocksDB log only snapshot reads count as
         /// progress.
-        MemberStores stores(boolean isRepairing, ReadProgress read) throws IOException {
+        private LogFiles log(ReadProgress read) throws IOException {
             var log = logs.files(kind());
             if (log instanceof SegmentFiles(var disk, var segmentBytes)) {
                 log = new SegmentFiles(read.counting(disk), segmentBytes);
             }
-            return MemberStores.open(log, read.counting(snapshots), isRepairing);
+            return log;
         }
 
         LogKind kind() throws IOException {
@@ -93,12 +110,13 @@ public final class DataCommand {
             out.flush();
             out.print(snapshots(disks));
             out.flush();
+            var isDamaged = printRevisionFiles(disks);
             var read = new ReadProgress();
             var verdict =
                     progress()
                             .during(
                                     () -> read.step("reading log and snapshot"),
-                                    () -> verdict(disks, read));
+                                    () -> verdict(disks, isDamaged, read));
             if (verdict.corruption == null) {
                 out.println(verdict.snapshot);
                 out.println(
@@ -171,6 +189,29 @@ public final class DataCommand {
         return text.toString();
     }
 
+    /// Verifies every block, regardless of the log and the snapshots. Returns whether any is
+    /// corrupt.
+    private boolean printRevisionFiles(Disks disks) throws IOException {
+        var read = new ReadProgress();
+        var disk = read.counting(disks.revisions);
+        var reports =
+                progress()
+                        .during(
+                                () -> read.step("checking revision files"),
+                                () -> RevisionFileReport.of(disk));
+        var intact = reports.stream().filter(report -> report.corruption().isEmpty()).toList();
+        var out = spec.commandLine().getOut();
+        out.printf(
+                "intact: %,d of %,d finished revision files, %,d bytes%n",
+                intact.size(),
+                reports.size(),
+                intact.stream().mapToLong(RevisionFileReport::bytes).sum());
+        reports.forEach(
+                report -> report.corruption().forEach(place -> out.println("corrupt: " + place)));
+        out.flush();
+        return intact.size() < reports.size();
+    }
+
     private static String[] columns(SegmentReport file) {
         return new String[] {
             file.file(),
@@ -191,9 +232,11 @@ public final class DataCommand {
         }
     }
 
-    private static Verdict verdict(Disks disks, ReadProgress read) throws IOException {
-        try (var stores = disks.stores(false, read)) {
-            stores.verify();
+    /// @param isDamaged whether a revision file has a corrupt block. The snapshot may not need it
+    private static Verdict verdict(Disks disks, boolean isDamaged, ReadProgress read)
+            throws IOException {
+        var files = new RevisionFilesCheck(disks.revisions, isDamaged ? Long.MAX_VALUE : 0);
+        try (var stores = disks.verifiedStores(files, false, read)) {
             var latest = stores.snapshots().latest();
             return new Verdict(
                     latest == null ? "no snapshot" : "snapshot up to entry " + latest.last(),
@@ -216,7 +259,7 @@ public final class DataCommand {
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
         var out = spec.commandLine().getOut();
         try (var disks = Disks.open(directory);
-                var stores = open(disks, "checking and repairing", true)) {
+                var stores = repaired(disks)) {
             if (stores.repairs().isEmpty()) {
                 out.println("The data is intact. Nothing was changed.");
             }
@@ -228,9 +271,32 @@ public final class DataCommand {
         }
     }
 
-    private MemberStores open(Disks disks, String what, boolean isRepairing) throws IOException {
+    private MemberStores repaired(Disks disks) throws IOException {
         var read = new ReadProgress();
-        return progress().during(() -> read.step(what), () -> disks.stores(isRepairing, read));
+        var files =
+                new KeptFiles(
+                        new RevisionFilesCheck(read.counting(disks.revisions), Long.MAX_VALUE));
+        return progress()
+                .during(
+                        () -> read.step("checking and repairing"),
+                        () -> disks.verifiedStores(files, true, read));
+    }
+
+    /// This command cannot tell whether the member has peers, so it deletes nothing that may be the
+    /// only copy. The member does, once it has received a snapshot.
+    private record KeptFiles(StateFilesCheck check) implements StateFilesCheck {
+        @Override
+        public void verify(InputStream snapshot) throws IOException {
+            check.verify(snapshot);
+        }
+
+        @Override
+        public void deleteFiles() {}
+    }
+
+    private MemberStores open(Disks disks) throws IOException {
+        var read = new ReadProgress();
+        return progress().during(() -> read.step("reading the log"), () -> disks.stores(read));
     }
 
     @Command(
@@ -254,7 +320,7 @@ public final class DataCommand {
                             description = "The maximum number of entries.")
                     long limit) {
         try (var disks = Disks.open(directory);
-                var stores = open(disks, "reading the log", false)) {
+                var stores = open(disks)) {
             var log = stores.log().recovery().log();
             var first = Math.max(from, log.previous().index() + 1);
             print(stores.log(), first, first - 1 + Math.min(limit, log.lastIndex() - first + 1));

@@ -1,10 +1,12 @@
 package io.balsa.cli.data;
 
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.cli.snapshot.FileProgress;
 import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.server.process.SortFile;
 import io.balsa.server.startup.StoppedMemberSnapshot;
 
 import picocli.CommandLine.Command;
@@ -55,25 +57,27 @@ final class DataSnapshotCommand implements Callable<Integer> {
     }
 
     private void writeWithProgress(OutputStream out) throws IOException {
+        var progress = new FileProgress(file);
         ProgressBar.to(spec.commandLine().getErr())
                 .during(
-                        () -> ProgressBar.Step.of("reading log and snapshot"),
+                        progress::step,
                         () -> {
-                            writeTo(out);
+                            writeTo(out, progress);
                             return true;
                         });
     }
 
-    private void writeTo(OutputStream out) throws IOException {
+    private void writeTo(OutputStream out, FileProgress progress) throws IOException {
         try (var disks = DataCommand.Disks.open(directory);
-                var stores = disks.stores(false)) {
+                var stores = disks.stores()) {
             if (stores.log().recovery().ballot().unproven() && !allowsIncomplete) {
                 throw new IOException(
                         "the member may lack committed writes: it is new, was wiped or was"
                                 + " repaired, and has not caught up. Use another member's data."
                                 + " If there is none, --allow-incomplete saves what is left");
             }
-            StoppedMemberSnapshot.write(directory, stores, SortFile.directoryNear(file), out);
+            var scratch = requireNonNull(file.toAbsolutePath().getParent());
+            StoppedMemberSnapshot.write(directory, stores, scratch, out, progress);
         }
     }
 }

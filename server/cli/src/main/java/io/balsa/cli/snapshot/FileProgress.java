@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.OptionalDouble;
 
 /// Publishes the progress of a file operation to the thread that displays it.
-final class FileProgress implements Progress {
+public final class FileProgress implements Progress {
     private final Path file;
     private volatile String step = "opening";
     private volatile double part;
 
-    FileProgress(Path file) {
+    public FileProgress(Path file) {
         this.file = file;
     }
 
@@ -22,7 +22,7 @@ final class FileProgress implements Progress {
         this.part = part;
     }
 
-    ProgressBar.Step step() {
+    public ProgressBar.Step step() {
         return new ProgressBar.Step(step + " " + file.getFileName(), OptionalDouble.of(part));
     }
 }

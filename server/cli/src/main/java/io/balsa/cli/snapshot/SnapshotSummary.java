@@ -6,7 +6,6 @@ import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.raft.log.disk.FileDisk;
-import io.balsa.server.process.SortFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 
@@ -46,17 +45,14 @@ public record SnapshotSummary(long revision, long keys, int leases, long bytes, 
     /// Checks a saved file and reads it, with the progress on `err`.
     static SnapshotSummary read(Path file, Checksum checksum, PrintWriter err) throws IOException {
         var progress = new FileProgress(file);
-        var space = SortFile.spaceIn(SortFile.directoryNear(file));
         return ProgressBar.to(err)
                 .during(
                         progress::step,
                         () -> {
                             try (var snapshot =
                                     SnapshotFile.open(
-                                            FileDisk.openReadOnly(file),
-                                            space,
-                                            progress,
-                                            checksum)) {
+                                            FileDisk.openReadOnly(file), progress, checksum)) {
+
                                 return of(snapshot);
                             }
                         });

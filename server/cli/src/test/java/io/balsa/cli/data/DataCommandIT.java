@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
@@ -161,7 +162,7 @@ class DataCommandIT {
         var read = new ReadProgress();
         assertThat(read.step("repairing").part()).isEmpty();
         try (var disks = DataCommand.Disks.open(Path.of(data))) {
-            disks.stores(true, read).close();
+            disks.verifiedStores(new RevisionFilesCheck(disks.revisions(), 0), true, read).close();
         }
         assertThat(read.step("repairing").part().orElseThrow()).isGreaterThan(0.9);
     }

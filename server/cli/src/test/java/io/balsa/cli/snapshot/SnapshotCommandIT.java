@@ -10,8 +10,8 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
@@ -141,10 +141,10 @@ class SnapshotCommandIT {
 
     private Path saveEmptyStore() throws Exception {
         var file = directory.resolve("saved");
-        try (var writer =
-                        new SnapshotWriter(
-                                new KvStore().content(), 17, new EntryId(1, 1), SortSpace.HEAP);
-                var out = Files.newOutputStream(file)) {
+        var writer =
+                new SnapshotWriter(
+                        new KvStore().content(), 17, new EntryId(1, 1), Progress.IGNORED);
+        try (var out = Files.newOutputStream(file)) {
             writer.writeTo(out);
         }
         return file;

@@ -23,7 +23,6 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.CallErrorInterceptor;
 import io.balsa.server.service.auth.Passwords;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.ShutdownSteps;
 import io.balsa.server.service.store.RequestListener;
@@ -200,7 +199,7 @@ public final class SimulatedServer {
         return new MemberEnvironment(
                 ClusterId.of(config),
                 process,
-                new MemberEnvironment.Disks(this::probeDisk, _ -> backups, SortSpace.HEAP),
+                new MemberEnvironment.Disks(this::probeDisk, _ -> backups),
                 token == null ? null : token::equals,
                 PASSWORD_COST,
                 listener,

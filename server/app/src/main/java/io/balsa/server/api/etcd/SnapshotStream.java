@@ -1,6 +1,6 @@
 package io.balsa.server.api.etcd;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
 
 import com.google.protobuf.ByteString;
 
@@ -18,22 +18,17 @@ import java.io.OutputStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Streams a snapshot as fast as its client reads. The client must sustain a minimum rate, because
-/// the snapshot pins a point-in-time view in memory.
+/// Streams a snapshot as fast as its client reads, however slowly. A client that stops reading is
+/// cut off, because the snapshot keeps disk space from being freed.
 final class SnapshotStream extends OutputStream implements BackupRequests.Download {
     private static final int PART_BYTES = 1 << 16;
 
-    /// How far a client may fall behind [#SLOWEST_BYTES_PER_SECOND].
-    private static final long GRACE_NANOS = SECONDS.toNanos(60);
-
-    private static final long SLOWEST_BYTES_PER_SECOND = 1 << 18;
+    private static final long STALL_MINUTES_MAX = 5;
 
     private final ServerStream<SnapshotResponse> client;
     private final Supplier<ResponseHeader> header;
     private final ServiceRuntime runtime;
     private volatile CompletableFuture<Boolean> wakeUp = new CompletableFuture<>();
-    private long startNanos;
-    private long sentBytes;
     private long leftBytes;
 
     SnapshotStream(ServerStream<SnapshotResponse> client, Supplier<ResponseHeader> header) {
@@ -42,6 +37,16 @@ final class SnapshotStream extends OutputStream implements BackupRequests.Downlo
         this.header = header;
         client.onReady(this::wake);
         client.onCancel(this::wake);
+    }
+
+    private static final class StalledException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        StalledException() {
+            super(
+                    "balsa: the client has not read any of the snapshot for %d minutes"
+                            .formatted(STALL_MINUTES_MAX));
+        }
     }
 
     private void wake() {
@@ -54,19 +59,19 @@ final class SnapshotStream extends OutputStream implements BackupRequests.Downlo
     }
 
     @Override
-    public void send(SnapshotWriter snapshot) {
+    public void send(SnapshotWriter snapshot) throws IOException {
         try {
-            startNanos =
-                    runtime.scheduler().nanoTime(); // Sorting does not count against the client.
             leftBytes = snapshot.bytes();
             var parts = new BufferedOutputStream(this, PART_BYTES);
             snapshot.writeTo(parts);
             parts.flush();
             client.complete();
-        } catch (IOException given) {
+        } catch (StalledException stalled) {
             if (!client.isCancelled()) {
                 client.fail(
-                        Status.DEADLINE_EXCEEDED.withDescription(given.getMessage()).asException());
+                        Status.DEADLINE_EXCEEDED
+                                .withDescription(stalled.getMessage())
+                                .asException());
             }
         }
     }
@@ -79,7 +84,6 @@ final class SnapshotStream extends OutputStream implements BackupRequests.Downlo
     @Override
     public void write(byte[] bytes, int offset, int count) throws IOException {
         awaitClient();
-        sentBytes += count;
         leftBytes -= count;
         client.send(
                 SnapshotResponse.newBuilder()
@@ -91,16 +95,16 @@ final class SnapshotStream extends OutputStream implements BackupRequests.Downlo
     }
 
     private void awaitClient() throws IOException {
-        var allowed = GRACE_NANOS + SECONDS.toNanos(sentBytes / SLOWEST_BYTES_PER_SECOND);
+        var deadline = runtime.scheduler().nanoTime() + MINUTES.toNanos(STALL_MINUTES_MAX);
         while (true) {
             var next = new CompletableFuture<Boolean>();
             wakeUp = next; // Before the checks, so that no wake-up is missed.
             if (client.isReady()) {
                 return;
             }
-            var left = startNanos + allowed - runtime.scheduler().nanoTime();
+            var left = deadline - runtime.scheduler().nanoTime();
             if (client.isCancelled() || left <= 0) {
-                throw new IOException("balsa: the client is reading the snapshot too slowly");
+                throw new StalledException();
             }
             runtime.await(runtime.scheduler().completeOnTimeout(next, false, left));
         }

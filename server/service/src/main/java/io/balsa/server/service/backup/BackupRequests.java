@@ -24,8 +24,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /// Creates the requests that read the whole store: backups and checksums.
 ///
-/// Each can take minutes, and pins a point-in-time view in memory. So each runs on a background
-/// thread instead of a worker, and only one of a kind at a time.
+/// Each can take minutes. Meanwhile it holds a point-in-time view of the index, and keeps the disk
+/// space of compacted values from being freed. So each runs on a background thread instead of a
+/// worker, and only one of a kind at a time.
 public final class BackupRequests {
     private final BackupFactory factory;
     private final AtomicBoolean isDownloading = new AtomicBoolean();
@@ -39,7 +40,7 @@ public final class BackupRequests {
     /// Where a backup is sent.
     public interface Download {
         /// Sends the whole backup. Called on a background thread, so it may block.
-        void send(SnapshotWriter backup);
+        void send(SnapshotWriter backup) throws IOException;
 
         /// The backup could not be written.
         void fail(Throwable failure);
@@ -70,15 +71,23 @@ public final class BackupRequests {
                             if (!isDownloading.compareAndSet(false, true)) {
                                 throw new BusyException();
                             }
-                            var content = content(call);
-                            var _ =
-                                    content.thenAcceptAsync(
-                                                    found -> send(found, download),
-                                                    call.runtime().background())
-                                            .whenComplete((_, _) -> isDownloading.set(false));
-                            return content.thenApply(_ -> true);
+                            return start(call, download);
                         })
                 .loggedAs(AuditEvent.change("download", "a backup"));
+    }
+
+    private CompletableFuture<Boolean> start(Call call, Download download) {
+        var pin = factory.pins().get();
+        var view = completedFuture(call).thenCompose(this::content);
+        var _ =
+                view.thenAcceptAsync(
+                                content -> send(call, content, download),
+                                call.runtime().background())
+                        .whenComplete((_, _) -> {
+                            pin.close();
+                            isDownloading.set(false);
+                        });
+        return view.thenApply(_ -> true);
     }
 
     /// Without a quorum, falls back to this member's local state. The pipeline has ensured that the
@@ -96,16 +105,16 @@ public final class BackupRequests {
         return factory.store().query(call, PermissionCheck.ROOT, KvStore::content, consistency);
     }
 
-    private void send(StoreContent content, Download download) {
-        try (var backup = factory.writer(content)) {
-            download.send(backup);
+    private void send(Call call, StoreContent content, Download download) {
+        try {
+            var scan = new PacedScan("a backup for a client", call.runtime(), call::isCancelled);
+            download.send(factory.writer(content, scan));
         } catch (IOException | RuntimeException | Error failure) {
             download.fail(failure);
         }
     }
 
-    /// Computes a checksum of this member's state. Fails with an [IOException] if the key-values
-    /// cannot be sorted.
+    /// Computes a checksum of this member's state. Fails if a revision file is damaged.
     ///
     /// @param revision 0 or less for the latest
     public Request<Checksum> checksum(long revision) {
@@ -113,14 +122,22 @@ public final class BackupRequests {
             var done = new CompletableFuture<Boolean>();
             return lastChecksum
                     .getAndSet(done)
-                    .thenApplyAsync(
-                            _ -> checksum(call.await(content(call, Consistency.LOCAL)), revision),
-                            call.runtime().background())
+                    .thenApplyAsync(_ -> checksum(call, revision), call.runtime().background())
                     .whenComplete((_, _) -> done.complete(true));
         });
     }
 
-    private Checksum checksum(StoreContent content, long requested) {
+    private Checksum checksum(Call call, long revision) {
+        try (var _ = factory.pins().get()) {
+            var content = call.await(content(call, Consistency.LOCAL));
+            return checksum(
+                    content,
+                    revision,
+                    new PacedScan("the store for HashKV", call.runtime(), call::isCancelled));
+        }
+    }
+
+    private static Checksum checksum(StoreContent content, long requested, PacedScan scan) {
         var revision = requested <= 0 ? content.revision() : requested;
         if (revision > content.revision()) {
             throw new CompletionException(RequestFailure.of(Problem.FUTURE_REVISION));
@@ -129,7 +146,7 @@ public final class BackupRequests {
             throw new CompletionException(RequestFailure.of(Problem.COMPACTED));
         }
         try {
-            var value = KvHash.of(content, revision, factory.sorting());
+            var value = KvHash.of(content, revision, scan);
             return new Checksum(value, revision, content.compactedRevision(), content.revision());
         } catch (IOException failure) {
             throw new CompletionException(failure);

@@ -78,12 +78,14 @@ public final class ScheduledBackups {
             return;
         }
         isBusy = true;
+        var pin = factory.pins().get();
         var _ =
                 factory.store()
                         .queryAsCluster(KvStore::content, Consistency.LINEARIZABLE)
                         .thenAcceptAsync(this::save, runtime.background())
                         .whenCompleteAsync(
                                 (_, failure) -> {
+                                    pin.close();
                                     isBusy = false;
                                     if (failure != null) {
                                         logFailure(FailureCauses.of(failure));
@@ -105,7 +107,10 @@ public final class ScheduledBackups {
     }
 
     private void save(StoreContent content) {
-        try (var snapshot = factory.writer(content)) {
+        try {
+            var snapshot =
+                    factory.writer(
+                            content, new PacedScan("a scheduled backup", runtime, () -> false));
             var now = runtime.wallClock().instant();
             var file =
                     directory.save(

@@ -130,10 +130,10 @@ public final class Member implements AutoCloseable {
         this.locks = Locks.start(requests, watches, leases, scheduler);
         this.readiness = new Readiness(store, runtime);
         this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
-        this.backupRequests = new BackupRequests(backupFactory());
+        this.backupRequests = new BackupRequests(backupFactory(replica));
         this.diskProbe = new DiskProbe(environment.disks().probe(), runtime);
         this.applyProbe = new ApplyProbe(store, scheduler);
-        this.backups = startBackups();
+        this.backups = startBackups(replica);
         this.compactions = core.compactions;
         this.upkeep = startUpkeep(replica);
     }
@@ -210,11 +210,11 @@ public final class Member implements AutoCloseable {
         }
     }
 
-    private BackupFactory backupFactory() {
-        return new BackupFactory(store, environment.cluster(), environment.disks().sorting());
+    private BackupFactory backupFactory(KvStore replica) {
+        return new BackupFactory(store, environment.cluster(), replica::pin);
     }
 
-    private @Nullable ScheduledBackups startBackups() {
+    private @Nullable ScheduledBackups startBackups(KvStore replica) {
         var schedule = settings.backups();
         var disks = environment.disks();
         return schedule == null
@@ -222,7 +222,7 @@ public final class Member implements AutoCloseable {
                 : ScheduledBackups.start(
                         schedule,
                         disks.backups().apply(schedule.directory()),
-                        backupFactory(),
+                        backupFactory(replica),
                         environment.runtime());
     }
 

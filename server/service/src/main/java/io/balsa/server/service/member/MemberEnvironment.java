@@ -2,7 +2,6 @@ package io.balsa.server.service.member;
 
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.backup.BackupStorage;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.RequestListener;
@@ -29,6 +28,5 @@ public record MemberEnvironment(
     /// The files of a member, other than its log and its snapshots.
     ///
     /// @param backups opens the configured backup directory
-    public record Disks(
-            DiskProbe.Target probe, Function<Path, BackupStorage> backups, SortSpace sorting) {}
+    public record Disks(DiskProbe.Target probe, Function<Path, BackupStorage> backups) {}
 }

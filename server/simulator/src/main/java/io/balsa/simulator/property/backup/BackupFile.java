@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,7 +24,6 @@ public record BackupFile(ByteString bytes) {
     SnapshotFile open() throws IOException {
         var file = new SimulatedDisk(new SplittableRandom(0)).create("backup.db", bytes.size());
         file.write(0, bytes.asReadOnlyByteBuffer());
-        return SnapshotFile.open(
-                file, SortSpace.HEAP, Progress.IGNORED, SnapshotFile.Checksum.REQUIRED);
+        return SnapshotFile.open(file, Progress.IGNORED, SnapshotFile.Checksum.REQUIRED);
     }
 }

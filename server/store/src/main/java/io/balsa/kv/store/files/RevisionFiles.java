@@ -128,6 +128,20 @@ public final class RevisionFiles implements ValueSource, Closeable {
     ///
     /// @throws UncheckedIOException if the disk fails
     public void append(List<KeyChange> changes) {
+        append(changes, true);
+    }
+
+    /// Appends one change of a backup, whose revisions may be too large for the heap.
+    ///
+    /// @param isLast whether it completes its revision
+    public void importChange(KeyChange change, boolean isLast) throws IOException {
+        append(List.of(change), isLast);
+        if (tail == null) {
+            sync(); // Frees the buffer of the full file.
+        }
+    }
+
+    private void append(List<KeyChange> changes, boolean endsRevision) {
         try {
             if (!isRecovered) {
                 restore(Checkpoint.NONE);
@@ -135,7 +149,10 @@ public final class RevisionFiles implements ValueSource, Closeable {
             synchronized (this) {
                 var file = tail != null ? tail : beginTail();
                 for (var i = 0; i < changes.size(); i++) {
-                    file.writer().append(changes.get(i), i == changes.size() - 1);
+                    file.writer().append(changes.get(i), endsRevision && i == changes.size() - 1);
+                }
+                if (!endsRevision) {
+                    return;
                 }
                 lastRevision = changes.getFirst().keyValue().modRevision();
                 if (file.bytes() >= fileBytes) {
@@ -168,6 +185,9 @@ public final class RevisionFiles implements ValueSource, Closeable {
 
     /// Ends an import, whose revisions may have gaps: the files now cover all up to `revision`.
     public void endImport(long revision) throws IOException {
+        if (!isRecovered) {
+            restore(Checkpoint.NONE);
+        }
         synchronized (this) {
             if (tail == null && revision > lastRevision) {
                 beginTail();

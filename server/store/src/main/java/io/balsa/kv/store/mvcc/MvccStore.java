@@ -297,9 +297,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     public void load(Revisions revisions, Source keyValues, List<Lease> stored) throws IOException {
         try {
             keyValues.forEach(this::load);
-            if (!changes.isEmpty()) {
-                writeChanges();
-            }
+            importChange(true);
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
         }
@@ -307,17 +305,31 @@ public final class MvccStore implements LeaseCommands.Keys {
         finish(revisions, stored);
     }
 
+    /// Only the previous change is pending, until this one shows whether it ends its revision.
     private void load(KeyValue keyValue) {
-        if (!changes.isEmpty()
-                && changes.getFirst().keyValue().modRevision() < keyValue.modRevision()) {
-            writeChanges();
-        }
         var old = latest.get(keyValue.key());
+        if (keyValue.version() == 0 && old == null) {
+            return;
+        }
+        try {
+            var previous = changes.isEmpty() ? 0 : changes.getFirst().keyValue().modRevision();
+            importChange(previous < keyValue.modRevision());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
         if (keyValue.version() > 0) {
             put(old == null ? keyValue : keyValue.withKey(old.key()), old);
         } else if (old != null) {
             latest.remove(old.key());
             addDeletion(old, keyValue.modRevision());
+        }
+    }
+
+    private void importChange(boolean isLast) throws IOException {
+        if (!changes.isEmpty()) {
+            files.importChange(changes.getFirst(), isLast);
+            cache.onWritten(changes);
+            changes.clear();
         }
     }
 

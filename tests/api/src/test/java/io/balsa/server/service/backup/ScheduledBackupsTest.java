@@ -8,7 +8,6 @@ import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
@@ -73,8 +72,7 @@ class ScheduledBackupsTest {
 
     private static long revision(SimulatedServer server, String name) throws IOException {
         var file = server.backups().disk().open(name);
-        try (var snapshot =
-                SnapshotFile.open(file, SortSpace.HEAP, Progress.IGNORED, Checksum.REQUIRED)) {
+        try (var snapshot = SnapshotFile.open(file, Progress.IGNORED, Checksum.REQUIRED)) {
             return snapshot.revision();
         }
     }

@@ -7,7 +7,6 @@ import io.balsa.raft.testkit.world.SimulatedDisk;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
-import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -43,8 +42,7 @@ final class Backups {
         var options = new SnapshotRestore.Options(0, Duration.ZERO, Checksum.REQUIRED);
         var file = new SimulatedDisk(new SplittableRandom(0)).create("backup", backup.length);
         file.write(0, ByteBuffer.wrap(backup));
-        try (var snapshot =
-                        SnapshotFile.open(file, SortSpace.HEAP, (_, _) -> {}, options.checksum());
+        try (var snapshot = SnapshotFile.open(file, (_, _) -> {}, options.checksum());
                 var stores = member.openStores()) {
             new SnapshotRestore(snapshot, options, (_, _) -> {})
                     .writeTo(

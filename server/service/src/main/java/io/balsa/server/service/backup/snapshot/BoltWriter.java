@@ -12,8 +12,11 @@ import static io.balsa.server.service.backup.snapshot.BoltFormat.META_BYTES;
 import static io.balsa.server.service.backup.snapshot.BoltFormat.PAGE_BYTES;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
+import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.model.Bytes;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /// Writes a file in [BoltFormat] sequentially.
 ///
@@ -47,11 +51,16 @@ final class BoltWriter {
     @FunctionalInterface
     interface EntryConsumer {
         void take(byte[] key, byte[] value) throws IOException;
+
+        /// Receives an entry whose value is expensive to get, and not needed to count pages.
+        default void take(byte[] key, int valueBytes, Supplier<byte[]> value) throws IOException {
+            take(key, value.get());
+        }
     }
 
     BoltWriter(SortedMap<String, Bucket> buckets) throws IOException {
         this.buckets = buckets;
-        var count = new Pass(OutputStream.nullOutputStream());
+        var count = new Pass(null);
         for (var bucket : buckets.entrySet()) {
             roots.put(bucket.getKey(), count.write(bucket.getValue()));
         }
@@ -68,16 +77,16 @@ final class BoltWriter {
         out.write(meta(1));
         out.write(new Page(FREE_LIST).encoded(FREE_LIST_PAGE));
         var root = new Page(LEAF);
-        roots.forEach((name, page) ->
-                root.add(
-                        new Element(
-                                Bytes.of(name),
-                                Bytes.copyOf(BoltFormat.buffer(BUCKET_BYTES).putLong(page).clear()),
-                                IS_BUCKET)));
+        roots.forEach((name, page) -> {
+            var bucket = BoltFormat.buffer(BUCKET_BYTES).putLong(page);
+            root.add(new Element(Bytes.of(name), BUCKET_BYTES, bucket::array, 0, IS_BUCKET));
+        });
         out.write(root.encoded(ROOT_PAGE));
         var pass = new Pass(out);
-        for (var bucket : buckets.values()) {
-            pass.write(bucket);
+        for (var bucket : buckets.entrySet()) {
+            if (pass.write(bucket.getValue()) != requireNonNull(roots.get(bucket.getKey()))) {
+                throw new IOException("the content changed while it was being written");
+            }
         }
     }
 
@@ -93,44 +102,53 @@ final class BoltWriter {
 
     /// @param page the child page, in a branch
     /// @param kind the element's flags, in a leaf
-    private record Element(Bytes key, Bytes value, long page, int kind) {
-        Element(Bytes key, Bytes value, int kind) {
-            this(key, value, 0, kind);
-        }
-
+    private record Element(Bytes key, int valueBytes, Supplier<byte[]> value, long page, int kind) {
         int bytes() {
-            return ELEMENT_BYTES + key.size() + value.size();
+            return ELEMENT_BYTES + key.size() + valueBytes;
         }
     }
 
     /// Writes the buckets one after the other.
-    private static final class Pass {
-        private final OutputStream out;
+    private static final class Pass implements EntryConsumer {
+        private final @Nullable OutputStream out;
         private long pages = ROOT_PAGE + 1;
 
-        Pass(OutputStream out) {
+        /// The page that is being filled on each level, the leaf first.
+        private final List<Page> levels = new ArrayList<>();
+
+        /// @param out null to count the pages only
+        Pass(@Nullable OutputStream out) {
             this.out = out;
         }
 
         /// Returns the page of its root.
         long write(Bucket bucket) throws IOException {
-            var levels = new ArrayList<>(List.of(new Page(LEAF)));
-            bucket.forEach((key, value) ->
-                    add(new Element(Bytes.owning(key), Bytes.owning(value), 0), levels, 0));
+            levels.clear();
+            levels.add(new Page(LEAF));
+            bucket.forEach(this);
             for (var level = 1; level < levels.size(); level++) {
-                add(write(levels.get(level - 1)), levels, level);
+                add(write(levels.get(level - 1)), level);
             }
             return write(levels.getLast()).page;
         }
 
-        /// @param levels the page that is being filled on each level, the leaf first
-        private void add(Element element, List<Page> levels, int level) throws IOException {
+        @Override
+        public void take(byte[] key, byte[] value) throws IOException {
+            take(key, value.length, () -> value);
+        }
+
+        @Override
+        public void take(byte[] key, int valueBytes, Supplier<byte[]> value) throws IOException {
+            add(new Element(Bytes.owning(key), valueBytes, value, 0, 0), 0);
+        }
+
+        private void add(Element element, int level) throws IOException {
             if (level == levels.size()) {
                 levels.add(new Page(BRANCH));
             }
             var page = levels.get(level);
             if (!page.hasCapacityFor(element)) {
-                add(write(page), levels, level + 1);
+                add(write(page), level + 1);
             }
             page.add(element);
         }
@@ -139,11 +157,12 @@ final class BoltWriter {
         private Element write(Page page) throws IOException {
             var at = pages;
             var first = page.elements.isEmpty() ? Bytes.EMPTY : page.elements.getFirst().key;
-            var bytes = page.encoded(at);
-            pages += bytes.length / PAGE_BYTES;
-            out.write(bytes);
+            pages += page.count();
+            if (out != null) {
+                out.write(page.encoded(at));
+            }
             page.clear();
-            return new Element(first, Bytes.EMPTY, at, 0);
+            return new Element(first, 0, Bytes.EMPTY::array, at, 0);
         }
     }
 
@@ -174,8 +193,13 @@ final class BoltWriter {
             bytes = HEADER_BYTES;
         }
 
+        /// Itself and its overflow pages.
+        int count() {
+            return Math.ceilDiv(bytes, PAGE_BYTES);
+        }
+
         byte[] encoded(long id) {
-            var count = (bytes + PAGE_BYTES - 1) / PAGE_BYTES;
+            var count = count();
             var encoded = new byte[count * PAGE_BYTES];
             var page = ByteBuffer.wrap(encoded).order(LITTLE_ENDIAN);
             page.putLong(id).putShort((short) kind).putShort((short) elements.size());
@@ -187,11 +211,15 @@ final class BoltWriter {
                     page.putInt(position).putInt(element.key.size()).putLong(element.page);
                 } else {
                     page.putInt(element.kind).putInt(position);
-                    page.putInt(element.key.size()).putInt(element.value.size());
+                    page.putInt(element.key.size()).putInt(element.valueBytes);
                 }
                 page.put(key, element.key.array());
-                page.put(key + element.key.size(), element.value.array());
-                key += element.key.size() + element.value.size();
+                var value = element.value.get();
+                if (value.length != element.valueBytes) {
+                    throw new IllegalStateException("a value does not have its announced size");
+                }
+                page.put(key + element.key.size(), value);
+                key += element.key.size() + element.valueBytes;
             }
             return encoded;
         }

@@ -1,80 +1,83 @@
 package io.balsa.server.service.backup.snapshot;
 
-import static java.util.Comparator.comparingLong;
+import com.google.protobuf.CodedOutputStream;
 
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
 import io.balsa.server.service.codec.EtcdMessages;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Comparator;
 import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 
 /// The rows that etcd's `key` bucket would have for the same content: one per change, in revision
 /// order. Of the compacted history, only the surviving key-values have one.
-final class ChangeRows implements Closeable {
-    private static final Comparator<KeyValue> ORDER =
-            comparingLong(KeyValue::modRevision).thenComparingInt(KeyValue::subRevision);
-
+final class ChangeRows {
     private final StoreContent content;
     private final long last;
-    private final SortedKeyValues old;
+    private final boolean isHashed;
 
     private long revision;
     private long subRevision;
 
-    private ChangeRows(StoreContent content, long last, SortedKeyValues old) {
+    private ChangeRows(StoreContent content, long last, boolean isHashed) {
         this.content = content;
         this.last = last;
-        this.old = old;
+        this.isHashed = isHashed;
     }
 
     /// All rows.
-    static ChangeRows of(StoreContent content, SortSpace space) throws IOException {
-        return new ChangeRows(
-                content, content.revision(), SortedKeyValues.of(content::keyValues, ORDER, space));
+    static ChangeRows of(StoreContent content) {
+        return new ChangeRows(content, content.revision(), false);
     }
 
     /// The rows that etcd hashes for a revision: of the compacted history, only the key-values that
     /// still exist at that revision. If no key exists then, etcd hashes all rows.
-    static ChangeRows hashed(StoreContent content, long last, SortSpace space) throws IOException {
-        var old =
-                SortedKeyValues.of(
-                        consumer -> hashedKeyValues(content, last, consumer), ORDER, space);
-        return new ChangeRows(content, last, old);
+    static ChangeRows hashed(StoreContent content, long last) {
+        return new ChangeRows(content, last, true);
     }
 
-    private static void hashedKeyValues(
-            StoreContent content, long last, Consumer<KeyValue> consumer) throws IOException {
-        var isEmpty = new boolean[] {true};
-        content.keyValuesAt(
-                last,
-                keyValue -> {
-                    isEmpty[0] = false;
-                    if (keyValue.modRevision() <= content.compactedRevision()) {
-                        consumer.accept(keyValue);
-                    }
-                });
-        if (isEmpty[0]) {
-            content.keyValues(consumer);
-        }
-    }
-
-    void forEach(EntryConsumer consumer) throws IOException {
+    /// @param progress receives the share of the uncompacted revisions that is done, for each row
+    /// @throws ValueUnavailableException if a revision file is damaged
+    void forEach(EntryConsumer consumer, DoubleConsumer progress) throws IOException {
         revision = 0;
+        var first = Math.max(0, content.compactedRevision());
+        var revisions = Math.max(1, content.revision() - first);
+        Consumer<KeyValue> rows =
+                keyValue -> {
+                    if (keyValue.modRevision() <= last) {
+                        pass(keyValue, consumer);
+                    }
+                    progress.accept(
+                            (double) Math.max(0, keyValue.modRevision() - first) / revisions);
+                };
         try {
-            old.forEach(keyValue -> pass(keyValue, consumer));
-            content.changes(keyValue -> {
-                if (keyValue.modRevision() <= last) {
-                    pass(keyValue, consumer);
-                }
-            });
+            if (!isHashed || !passHashedKeyValues(rows)) {
+                content.keyValues(rows);
+            }
+            content.changes(rows);
+        } catch (ValueUnavailableException damage) {
+            throw damage;
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
         }
+    }
+
+    /// Returns whether any key exists at the last revision.
+    private boolean passHashedKeyValues(Consumer<KeyValue> rows) throws IOException {
+        var hasKeys = new boolean[1];
+        content.keyValuesAt(
+                last,
+                keyValue -> {
+                    hasKeys[0] = true;
+                    if (keyValue.modRevision() <= content.compactedRevision()) {
+                        rows.accept(keyValue);
+                    }
+                });
+        return hasKeys[0];
     }
 
     private void pass(KeyValue keyValue, EntryConsumer consumer) {
@@ -85,21 +88,23 @@ final class ChangeRows implements Closeable {
                         : keyValue.subRevision();
         revision = keyValue.modRevision();
         var isDelete = keyValue.version() == 0;
-        var kept =
-                isDelete
-                        ? KeyValue.deleted(keyValue.key(), 0)
-                        : keyValue; // As in etcd, only the key.
+        // As in etcd, a deletion has only the key.
+        var kept = isDelete ? KeyValue.deleted(keyValue.key(), 0) : keyValue;
         try {
             consumer.take(
                     new RowKey(revision, subRevision, isDelete).encoded(),
-                    EtcdMessages.keyValue(kept).toByteArray());
+                    encodedBytes(kept),
+                    () -> EtcdMessages.keyValue(kept).toByteArray());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    @Override
-    public void close() throws IOException {
-        old.close();
+    /// The size of a row's value, without reading the key-value's value from disk.
+    private static int encodedBytes(KeyValue keyValue) {
+        var bytes = EtcdMessages.keyValue(keyValue.withoutValue()).getSerializedSize();
+        var size = keyValue.valueSize();
+        var field = io.balsa.wire.etcd.KeyValue.VALUE_FIELD_NUMBER;
+        return size == 0 ? bytes : bytes + CodedOutputStream.computeUInt32Size(field, size) + size;
     }
 }

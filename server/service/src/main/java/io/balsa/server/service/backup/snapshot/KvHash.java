@@ -10,15 +10,17 @@ public final class KvHash {
     private KvHash() {}
 
     /// The checksum of the changes up to a revision that can be read.
-    public static int of(StoreContent content, long revision, SortSpace space) throws IOException {
+    public static int of(StoreContent content, long revision, Progress progress)
+            throws IOException {
         var checksum = new CRC32C();
         checksum.update(SnapshotWriter.bytes(SnapshotWriter.CHANGES));
-        try (var rows = ChangeRows.hashed(content, revision, space)) {
-            rows.forEach((key, value) -> {
-                checksum.update(key);
-                checksum.update(value);
-            });
-        }
+        ChangeRows.hashed(content, revision)
+                .forEach(
+                        (key, value) -> {
+                            checksum.update(key);
+                            checksum.update(value);
+                        },
+                        part -> progress.report("hashing", part));
         return (int) checksum.getValue();
     }
 }

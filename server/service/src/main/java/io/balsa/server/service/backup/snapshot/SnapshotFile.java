@@ -20,14 +20,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /// A snapshot written by `etcdctl snapshot save` or `balsa snapshot save`, or the database file of
 /// a stopped etcd member.
@@ -55,19 +53,16 @@ public final class SnapshotFile implements StoreContent, Closeable {
     private final BoltReader database;
     private final String checksum;
     private final long bytes;
-    private final SortSpace space;
     private final Progress progress;
     private final Map<String, byte[]> meta = new HashMap<>();
     private final long compactedRevision;
     private final long revision;
 
-    private SnapshotFile(
-            BoltReader database, String checksum, long bytes, SortSpace space, Progress progress)
+    private SnapshotFile(BoltReader database, String checksum, long bytes, Progress progress)
             throws IOException {
         this.database = database;
         this.checksum = checksum;
         this.bytes = bytes;
-        this.space = space;
         this.progress = progress;
         database.forEach(
                 SnapshotWriter.META, (key, value) -> meta.put(new String(key, US_ASCII), value));
@@ -114,8 +109,8 @@ public final class SnapshotFile implements StoreContent, Closeable {
     /// @param file is closed with the snapshot, or if this method fails
     /// @param progress receives the progress of this and every later pass over the file
     /// @throws IOException if it is corrupt or not a snapshot; the message says which
-    public static SnapshotFile open(
-            DiskFile file, SortSpace space, Progress progress, Checksum policy) throws IOException {
+    public static SnapshotFile open(DiskFile file, Progress progress, Checksum policy)
+            throws IOException {
         try {
             var size = file.size();
             var checksum = size % SMALLEST_UNIT == Sha256.BYTES ? verified(file, progress) : "";
@@ -123,7 +118,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
             if (checksum.isEmpty()) {
                 checkWithoutChecksum(size, policy);
             }
-            return new SnapshotFile(database, checksum, size, space, progress);
+            return new SnapshotFile(database, checksum, size, progress);
         } catch (IOException | RuntimeException failure) {
             file.close();
             throw failure;
@@ -184,9 +179,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
 
     /// How many keys there are at the latest revision.
     public long keyCount() throws IOException {
-        var count = new long[1];
-        latest(revision, KeyValue::withoutValue, _ -> count[0]++);
-        return count[0];
+        return rowsAt(revision).cardinality();
     }
 
     @Override
@@ -244,52 +237,42 @@ public final class SnapshotFile implements StoreContent, Closeable {
 
     @Override
     public void keyValuesAt(long revision, Consumer<KeyValue> consumer) throws IOException {
-        var survivors = new HashSet<RowKey>();
-        latest(
-                revision,
-                KeyValue::withoutValue,
-                keyValue ->
-                        survivors.add(
-                                new RowKey(keyValue.modRevision(), keyValue.subRevision(), false)));
+        if (revision <= FIRST_REVISION) {
+            return;
+        }
+        var survivors = rowsAt(revision);
+        var number = new int[1];
         rows(
                 "reading the values of",
                 (row, value) -> {
-                    if (survivors.contains(row)) {
+                    if (survivors.get(number[0]++)) {
                         consumer.accept(keyValue(row, value));
                     }
                 });
     }
 
-    /// Passes the latest change of each key up to a revision to `consumer`, unless it is a
-    /// deletion.
-    ///
-    /// @param needed projects a key-value to the part that `consumer` needs
-    private void latest(long last, UnaryOperator<KeyValue> needed, Consumer<KeyValue> consumer)
-            throws IOException {
-        SortedKeyValues.Source changes =
-                sorting ->
-                        rows(
-                                "sorting",
-                                (row, value) -> {
-                                    if (row.revision() <= last) {
-                                        sorting.accept(needed.apply(keyValue(row, value)));
-                                    }
-                                });
-        try (var sorted = SortedKeyValues.of(changes, Comparator.comparing(KeyValue::key), space)) {
-            var previous = new KeyValue[] {KeyValue.deleted(Bytes.EMPTY, 0)};
-            var done = new long[1];
-            sorted.forEach(keyValue -> {
-                if (previous[0].version() != 0 && !previous[0].key().equals(keyValue.key())) {
-                    consumer.accept(previous[0]);
-                }
-                previous[0] = keyValue;
-                done[0]++;
-                progress.report("reading the keys of", (double) done[0] / sorted.size());
-            });
-            if (previous[0].version() != 0) {
-                consumer.accept(previous[0]);
-            }
-        }
+    /// The positions of the rows that hold the key-values at a revision. Meanwhile all keys are in
+    /// memory, but no values: less than the index of a member with this data.
+    private BitSet rowsAt(long revision) throws IOException {
+        var latest = new HashMap<Bytes, Integer>();
+        var number = new int[1];
+        rows(
+                "reading the keys of",
+                (row, value) -> {
+                    checkRange("the number of changes", number[0], 0, Integer.MAX_VALUE - 1);
+                    if (row.revision() <= revision) {
+                        var keyValue = keyValue(row, value);
+                        if (keyValue.version() == 0) {
+                            latest.remove(keyValue.key());
+                        } else {
+                            latest.put(keyValue.key(), number[0]);
+                        }
+                    }
+                    number[0]++;
+                });
+        var positions = new BitSet();
+        latest.values().forEach(positions::set);
+        return positions;
     }
 
     @Override

@@ -7,12 +7,12 @@ import com.google.protobuf.CodedOutputStream;
 
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.core.EntryId;
 import io.balsa.server.service.backup.snapshot.BoltWriter.Bucket;
 import io.balsa.server.service.backup.snapshot.BoltWriter.EntryConsumer;
 import io.balsa.server.service.codec.Sha256;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /// followed by its SHA-256.
 ///
 /// The cluster's members and settings are omitted; a restore supplies new members.
-public final class SnapshotWriter implements Closeable {
+public final class SnapshotWriter {
     /// The bucket with a row for each change.
     static final String CHANGES = "key";
 
@@ -45,29 +45,28 @@ public final class SnapshotWriter implements Closeable {
     private static final List<String> EMPTY =
             List.of("alarm", "cluster", "members", "members_removed");
 
-    private final ChangeRows rows;
+    private final Progress progress;
     private final BoltWriter database;
+    private boolean isWriting;
 
-    /// Sorts the key-values and counts the pages, which is slow for a large store.
+    /// Counts the pages, for which it reads the history, but not the values that survived the last
+    /// compaction. That is slow for a large store.
     ///
     /// @param cluster the cluster id
     /// @param last the last log entry that `content` includes
-    public SnapshotWriter(StoreContent content, long cluster, EntryId last, SortSpace space)
+    /// @param progress of this and of [#writeTo]
+    /// @throws ValueUnavailableException if a revision file is damaged
+    public SnapshotWriter(StoreContent content, long cluster, EntryId last, Progress progress)
             throws IOException {
-        this.rows = ChangeRows.of(content, space);
-        try {
-            this.database = database(content, rows, cluster, last);
-        } catch (IOException | RuntimeException failure) {
-            rows.close();
-            throw failure;
-        }
+        this.progress = progress;
+        this.database = database(content, cluster, last);
     }
 
-    private static BoltWriter database(
-            StoreContent content, ChangeRows rows, long cluster, EntryId last) throws IOException {
+    private BoltWriter database(StoreContent content, long cluster, EntryId last)
+            throws IOException {
         var buckets = new TreeMap<String, Bucket>();
         EMPTY.forEach(name -> buckets.put(name, _ -> {}));
-        buckets.put(CHANGES, rows::forEach);
+        buckets.put(CHANGES, consumer -> ChangeRows.of(content).forEach(consumer, this::onRow));
         var users = new UserRows(content.auth());
         buckets.put(UserRows.SETTINGS, users::settings);
         buckets.put(UserRows.USERS, users::users);
@@ -82,14 +81,34 @@ public final class SnapshotWriter implements Closeable {
         return new BoltWriter(buckets);
     }
 
+    private void onRow(double part) {
+        if (!isWriting) {
+            progress.report("measuring", part);
+        }
+    }
+
     /// The size of the snapshot.
     public long bytes() {
         return database.bytes() + Sha256.BYTES;
     }
 
+    /// Holds one page of each tree level in memory. After a failure, the output lacks its checksum.
+    ///
+    /// @throws ValueUnavailableException if a revision file is damaged
     public void writeTo(OutputStream out) throws IOException {
+        isWriting = true;
         var digest = Sha256.digest();
-        database.writeTo(new DigestOutputStream(out, digest));
+        database.writeTo(
+                new DigestOutputStream(out, digest) {
+                    private long written;
+
+                    @Override
+                    public void write(byte[] page, int offset, int count) throws IOException {
+                        super.write(page, offset, count);
+                        written += count;
+                        progress.report("writing", (double) written / database.bytes());
+                    }
+                });
         out.write(digest.digest());
     }
 
@@ -132,10 +151,5 @@ public final class SnapshotWriter implements Closeable {
 
     static byte[] bytes(String text) {
         return text.getBytes(US_ASCII);
-    }
-
-    @Override
-    public void close() throws IOException {
-        rows.close();
     }
 }

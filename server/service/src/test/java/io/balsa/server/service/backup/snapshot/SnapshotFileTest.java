@@ -102,26 +102,22 @@ class SnapshotFileTest {
     }
 
     @Test
-    void isIdenticalWhenSortedOnDisk() throws Exception {
+    void hasTheKeyValuesOfEachRevisionInRevisionOrder() throws Exception {
         write(300);
         for (var i = 0; i < KEYS; i++) {
             apply(CommandFormat.encode(new Put(key(random.nextInt(KEYS)), key(i), 0L, false)));
         }
         apply(new Command.Compact(store.revision()));
         write(20);
-        var small = new SortSpace(1_000, MemoryScratchFile::new);
-        var expected = Files.readAllBytes(save());
+        var file = save();
 
-        var file = save(small);
-
-        assertThat(file).hasBinaryContent(expected);
         var content = store.content();
         var restored = new KvStore();
-        try (var snapshot = open(file, small, Progress.IGNORED)) {
+        try (var snapshot = open(file)) {
             assertThat(snapshot.keyCount()).isEqualTo(store.keyStats().keys());
             for (var at : List.of(store.compactedRevision(), store.revision())) {
-                assertThat(KvHash.of(content, at, small))
-                        .isEqualTo(KvHash.of(content, at, SortSpace.HEAP));
+                assertThat(KvHash.of(snapshot, at, Progress.IGNORED))
+                        .isEqualTo(KvHash.of(content, at, Progress.IGNORED));
                 assertThat(list(consumer -> snapshot.keyValuesAt(at, consumer)))
                         .isEqualTo(list(consumer -> content.keyValuesAt(at, consumer)));
             }
@@ -136,10 +132,11 @@ class SnapshotFileTest {
         var parts = new TreeMap<String, List<Double>>();
         Progress progress =
                 (step, part) -> parts.computeIfAbsent(step, _ -> new ArrayList<>()).add(part);
-        try (var snapshot = open(save(), SortSpace.HEAP, progress)) {
+        try (var snapshot = open(save(progress), progress)) {
             assertThat(snapshot.keyCount()).isEqualTo(store.keyStats().keys());
         }
-        assertThat(parts).containsKeys("checking", "reading", "sorting", "reading the keys of");
+        assertThat(parts)
+                .containsKeys("checking", "reading", "measuring", "writing", "reading the keys of");
         for (var ofStep : parts.values()) {
             assertThat(ofStep).isSorted();
             assertThat(ofStep.getLast()).isBetween(0.7, 1.0);
@@ -276,17 +273,15 @@ class SnapshotFileTest {
     }
 
     private static SnapshotFile open(Path file) throws IOException {
-        return open(file, SortSpace.HEAP, Progress.IGNORED);
+        return open(file, Progress.IGNORED);
     }
 
-    private static SnapshotFile open(Path file, SortSpace space, Progress progress)
-            throws IOException {
-        return SnapshotFile.open(FileDisk.openReadOnly(file), space, progress, Checksum.REQUIRED);
+    private static SnapshotFile open(Path file, Progress progress) throws IOException {
+        return SnapshotFile.open(FileDisk.openReadOnly(file), progress, Checksum.REQUIRED);
     }
 
     private static SnapshotFile openDatabase(Path file) throws IOException {
-        return SnapshotFile.open(
-                FileDisk.openReadOnly(file), SortSpace.HEAP, Progress.IGNORED, Checksum.OPTIONAL);
+        return SnapshotFile.open(FileDisk.openReadOnly(file), Progress.IGNORED, Checksum.OPTIONAL);
     }
 
     /// A copied database has no checksum, so anything may be in it.
@@ -372,13 +367,13 @@ class SnapshotFileTest {
     }
 
     private Path save() throws IOException {
-        return save(SortSpace.HEAP);
+        return save(Progress.IGNORED);
     }
 
-    private Path save(SortSpace space) throws IOException {
+    private Path save(Progress progress) throws IOException {
         var file = directory.resolve("snapshot");
-        try (var writer = new SnapshotWriter(store.content(), 17, new EntryId(3, index), space);
-                var out = Files.newOutputStream(file)) {
+        var writer = new SnapshotWriter(store.content(), 17, new EntryId(3, index), progress);
+        try (var out = Files.newOutputStream(file)) {
             writer.writeTo(out);
             assertThat(file).hasSize(writer.bytes());
         }

@@ -149,7 +149,7 @@ class SnapshotRangesTest {
 
     private SnapshotFile open(Row... rows) throws IOException {
         var file = FileDisk.openReadOnly(write(rows));
-        return SnapshotFile.open(file, SortSpace.HEAP, Progress.IGNORED, Checksum.REQUIRED);
+        return SnapshotFile.open(file, Progress.IGNORED, Checksum.REQUIRED);
     }
 
     private Path write(Row... rows) throws IOException {
