@@ -14,12 +14,15 @@ import io.balsa.kv.store.model.Compare.OfNumber;
 import io.balsa.kv.store.model.Compare.OfValue;
 import io.balsa.kv.store.model.Compare.Relation;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.Txn;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -99,5 +102,24 @@ class CompareTest {
     private boolean holds(Compare compare) {
         var result = store.store.read(new Txn(List.of(compare), List.of(), List.of()));
         return ((TxnResult) result).succeeded();
+    }
+
+    @Test
+    void manyComparesReadEachLargeValueOnce() {
+        var large = new LoggedStore();
+        for (var i = 0; i < 100; i++) {
+            large.put("large/" + i, "v".repeat(140_000));
+        }
+        var keys = KeyRange.prefix(Bytes.of("large/"));
+        var compares = new ArrayList<Compare>();
+        for (var i = 0; i < 128; i++) {
+            compares.add(new Compare.OfValue(keys, Compare.Relation.GREATER, Bytes.of("a" + i)));
+        }
+        var put = new Operation.Put(Bytes.of("done"), Bytes.EMPTY, false);
+
+        var result = large.apply(new Operation.Txn(compares, List.of(put), List.of()));
+
+        assertThat(((KvResult.TxnResult) result).succeeded()).isTrue();
+        assertThat(large.store.upkeep().statistics().cacheMisses()).isEqualTo(100);
     }
 }

@@ -237,21 +237,20 @@ class LeaseTest {
     }
 
     @Test
-    void revokingLeasesWithLargeValuesTakesSeveralSteps() {
+    void revokesALeaseWithLargeValuesInOneRevisionWithoutReadingThem() {
         apply(new GrantLease(7, TTL));
-        apply(new GrantLease(8, TTL));
-        var third = Bytes.owning(new byte[(int) Lease.REVOKE_BYTES_MAX / 3]);
-        for (var key : List.of("a", "b", "c", "d", "e")) {
-            log.apply(new Put(Bytes.of(key), third, key.compareTo("c") < 0 ? 7L : 8L, false));
+        var value = Bytes.owning(new byte[200_000]);
+        for (var i = 0; i < 115; i++) {
+            log.apply(new Put(Bytes.of("key-" + i), value, 7L, false));
         }
-        var ends = new CheckpointLeases(List.of(new Remaining(7, 1, 0), new Remaining(8, 2, 0)));
+        var before = store.revision();
 
-        apply(ends);
-        assertThat(log.keys(RangeQuery.of(KeyRange.ALL))).isEqualTo("d e");
+        apply(new RevokeLease(7));
 
-        apply(ends);
+        assertThat(store.revision()).isEqualTo(before + 1);
         assertThat(store.keyStats().keys()).isZero();
-        assertThat(store.lease(8)).isNull();
+        assertThat(store.lease(7)).isNull();
+        assertThat(store.upkeep().statistics().cacheMisses()).isZero();
     }
 
     @Test

@@ -38,8 +38,8 @@ public sealed interface Command {
     /// Creates a lease.
     record GrantLease(long id, long ttlMillis) implements Command {}
 
-    /// Revokes a lease and deletes its keys in one revision. Beyond `KvStore.REVOKE_KEYS_MAX` or
-    /// `Lease.REVOKE_BYTES_MAX` only the first keys are deleted, and the command must be repeated.
+    /// Revokes a lease and deletes its keys in one revision. Beyond `KvStore.REVOKE_KEYS_MAX`, only
+    /// the first keys are deleted, and the command must be repeated.
     record RevokeLease(long id) implements Command {}
 
     /// Resets the leases' remaining time to their TTL.

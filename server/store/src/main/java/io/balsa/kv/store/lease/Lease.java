@@ -9,10 +9,6 @@ package io.balsa.kv.store.lease;
 /// @param renewals increases with each renewal, and exceeds that of any earlier lease with the same
 ///   id
 public record Lease(long id, long ttlMillis, long remainingMillis, long renewals) {
-    /// A command that revokes leases stops once it has deleted this many bytes, because deleted
-    /// values stay on the heap until compaction. Part of the format: must never differ between
-    /// members.
-    public static final long REVOKE_BYTES_MAX = 16 << 20;
 
     /// A new lease.
     ///

@@ -21,9 +21,8 @@ public final class LeaseCommands {
         /// The current revision.
         long revision();
 
-        /// Deletes an existing key and detaches it from its lease. Returns the bytes of key and
-        /// value.
-        long deleteKey(Bytes key);
+        /// Deletes an existing key and detaches it from its lease.
+        void deleteKey(Bytes key);
 
         /// Commits the deletions as one revision.
         void commit();
@@ -48,18 +47,14 @@ public final class LeaseCommands {
         return new LeaseResult(store.revision(), List.of(ttlMillis));
     }
 
-    /// The revocations of one command, which share its limits.
+    /// The revocations of one command, which share its limit.
     private final class Revocation {
         private int keysLeft = revokeKeysMax;
-        private long bytesLeft = Lease.REVOKE_BYTES_MAX;
 
-        /// Deletes the lease's keys in order, up to the limits. The lease goes with its last key.
+        /// Deletes the lease's keys in order, up to the limit. The lease goes with its last key.
         void revoke(Lease lease) {
             for (var key : leases.keys(lease.id(), Bytes.EMPTY, keysLeft)) {
-                if (bytesLeft <= 0) {
-                    break;
-                }
-                bytesLeft -= store.deleteKey(key);
+                store.deleteKey(key);
                 keysLeft--;
             }
             if (leases.nextKey(lease.id(), Bytes.EMPTY) == null) {

@@ -131,11 +131,10 @@ public final class MvccStore implements LeaseCommands.Keys {
     }
 
     @Override
-    public long deleteKey(Bytes key) {
+    public void deleteKey(Bytes key) {
         var old = requireNonNull(latest.get(key));
         latest.remove(key);
         addDeletion(old, revision + 1);
-        return old.bytes();
     }
 
     private void addDeletion(KeyValue old, long at) {
