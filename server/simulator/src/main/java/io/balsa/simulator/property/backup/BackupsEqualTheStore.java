@@ -93,6 +93,7 @@ public final class BackupsEqualTheStore implements Property {
     private void verifyKeys(String name, StoreContent content) throws IOException {
         var first = Math.max(KvStore.FIRST_REVISION, content.compactedRevision());
         var expected = new ArrayList<>(ledger.keyValuesAt(first).values());
+        expected.sort(KeyValue.REVISION_ORDER);
         for (var revision = first + 1; revision <= content.revision(); revision++) {
             ledger.changesAt(revision).forEach(change -> expected.add(change.keyValue()));
         }

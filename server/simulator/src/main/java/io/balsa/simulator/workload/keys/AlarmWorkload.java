@@ -9,7 +9,9 @@ import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
 import io.balsa.wire.etcd.AlarmType;
+import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
+import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RequestOp;
@@ -91,7 +93,18 @@ public final class AlarmWorkload implements Workload {
     private void recover() {
         Runnable retry = () -> operator.startAfter(context.drawNanos(RETRY_MILLIS), this::recover);
         Runnable probe = () -> put("probe", 1, this::onRecovered, retry);
-        deleteAll(() -> setAlarm(false, probe, retry), retry);
+        deleteAll(() -> compact(() -> setAlarm(false, probe, retry)), retry);
+    }
+
+    /// Deleted values count towards the quota until they are compacted. The probe shows whether
+    /// that has succeeded.
+    private void compact(Runnable then) {
+        if (!hasSmallQuota) {
+            then.run();
+            return;
+        }
+        var request = CompactionRequest.newBuilder().setRevision(context.ledger().revision());
+        context.call(operator, KVGrpc.getCompactMethod(), request.build(), (_, _) -> then.run());
     }
 
     private void onRecovered() {
