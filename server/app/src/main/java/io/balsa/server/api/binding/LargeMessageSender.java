@@ -48,6 +48,9 @@ public final class LargeMessageSender {
     /// Null between messages.
     private @Nullable MessagePieces pieces;
 
+    /// Completes when the next piece may follow.
+    private CompletableFuture<?> taken = CompletableFuture.completedFuture(true);
+
     /// How long the client may still keep this waiting. Each piece adds some, up to the timeout.
     private long creditNanos;
 
@@ -77,24 +80,26 @@ public final class LargeMessageSender {
         }
         var _ =
                 call.compute(this::writePiece)
-                        .whenComplete((taken, failure) -> {
+                        .whenComplete((isMore, failure) -> {
                             if (failure != null) {
                                 onFailure(failure);
-                            } else if (pieces == null && !messages.hasNext()) {
-                                done.complete(true);
+                            } else if (isMore) {
+                                awaitClient();
                             } else {
-                                awaitClient(taken);
+                                done.complete(true);
                             }
                         });
     }
 
-    private CompletableFuture<?> writePiece() throws StatusException {
+    /// Returns whether more pieces follow.
+    private boolean writePiece() throws StatusException {
         var current = pieces == null ? new MessagePieces(messages.next(), sink.encoding()) : pieces;
         var piece = current.next();
         pieces = piece.isLast() ? null : current;
         var earned = SECONDS.toNanos(piece.size()) / SLOWEST_BYTES_PER_SECOND;
         creditNanos = Math.min(creditNanos + earned, timeoutNanos);
-        return sink.write(piece);
+        taken = sink.write(piece);
+        return !piece.isLast() || messages.hasNext();
     }
 
     /// A response that has begun outlasts a busy moment, or its client would start all over.
@@ -107,7 +112,7 @@ public final class LargeMessageSender {
         }
     }
 
-    private void awaitClient(CompletableFuture<?> taken) {
+    private void awaitClient() {
         var start = scheduler.nanoTime();
         var inTime = scheduler.completeOnTimeout(taken.thenApply(_ -> true), false, creditNanos);
         var _ =

@@ -1,9 +1,12 @@
 package io.balsa.server.service.watch;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.files.Pin;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Operation;
@@ -24,10 +27,14 @@ import java.util.List;
 /// A store's change log, plus a record of all changes that compaction does not affect. Few of them
 /// stay in memory, so watches that are behind read the revision files.
 final class LoggedChanges {
+    private final MemoryDisk disk = new MemoryDisk();
     private final KvStore store =
             new KvStore(
-                    new MemoryDisk(),
-                    StoreOptions.DEFAULT.withRecentChangesMax(64).withFileBytes(64 << 10));
+                    disk,
+                    StoreOptions.DEFAULT
+                            .withCacheBytes(4 << 10)
+                            .withRecentChangesMax(64)
+                            .withFileBytes(64 << 10));
     private final List<RevisionChanges> all = new ArrayList<>();
     private long index;
 
@@ -46,7 +53,9 @@ final class LoggedChanges {
     }
 
     void put(String key) {
-        write(new Operation.Put(Bytes.of(key), Bytes.of("at " + (store.revision() + 1)), false));
+        write(
+                new Operation.Put(
+                        Bytes.of(key), Bytes.of("at " + (store.revision() + 1) + "."), false));
     }
 
     void delete(String key) {
@@ -56,6 +65,29 @@ final class LoggedChanges {
     /// Deletes the existing keys of a range, in one revision.
     void delete(KeyRange range) {
         write(new Operation.DeleteRange(range, false));
+    }
+
+    Pin pin() {
+        return store.pin();
+    }
+
+    int pins() {
+        return store.upkeep().statistics().pins();
+    }
+
+    /// Overwrites the value that a revision has put, in the files.
+    void damage(long revision) throws IOException {
+        var value = "at " + revision;
+        for (var name : disk.list()) {
+            try (var file = disk.open(name)) {
+                var bytes = ByteBuffer.allocate((int) file.size());
+                file.read(0, bytes);
+                var position = new String(bytes.array(), ISO_8859_1).indexOf(value + ".");
+                if (position >= 0) {
+                    file.write(position, ISO_8859_1.encode("AT"));
+                }
+            }
+        }
     }
 
     void compact(long revision) {

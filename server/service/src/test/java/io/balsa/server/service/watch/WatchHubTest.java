@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
@@ -35,11 +36,12 @@ class WatchHubTest {
     private final WatchStream stream = hub.open(client, "owner", "connection", _ -> denial);
 
     private WatchHub hub(WatchLimits limits) {
-        return hub(log, limits, 1);
+        return hub(log, limits, 1, Runnable::run);
     }
 
     /// @param stepNanos how long each step takes
-    private static WatchHub hub(KeyChangeLog log, WatchLimits limits, long stepNanos) {
+    private static WatchHub hub(
+            KeyChangeLog log, WatchLimits limits, long stepNanos, Executor readers) {
         var now = new AtomicLong();
         return new WatchHub(
                 log,
@@ -50,7 +52,7 @@ class WatchHubTest {
                         () -> now.addAndGet(stepNanos),
                         new SplittableRandom(1),
                         _ -> new IdleLane(),
-                        new DiskReads(new KvStore()::pin, Runnable::run)));
+                        new DiskReads(new KvStore()::pin, readers)));
     }
 
     private WeakReference<WatchClient> openForOtherOwner() {
@@ -362,8 +364,9 @@ class WatchHubTest {
         assertThat(client.configured.getLast()).contains("limits.watch_heap_percent");
     }
 
-    /// Watches of several owners start and pause while the store is written, and slices end after
-    /// any step. Each sees all changes of its keys once, in order.
+    /// Watches of several owners start and pause while the store is written, reads of the disk
+    /// finish in any order, and slices end after any step. Each sees all changes of its keys once,
+    /// in order.
     @Test
     void everyWatchSeesEveryChangeOfItsKeysOnceAndInOrder() {
         for (var seed = 0; seed < 40; seed++) {
@@ -402,11 +405,12 @@ class WatchHubTest {
         private final RecordingClient client = new RecordingClient();
         private final List<WatchStream> streams = new ArrayList<>();
         private final Map<Long, WatchOptions> watches = new HashMap<>();
+        private final List<Runnable> reads = new ArrayList<>();
         private long nextId = 1;
 
         RandomWatches(int seed) {
             random = new SplittableRandom(seed);
-            hub = hub(changes.log(), limits(1 << 30, 1_000), 1L << random.nextInt(20));
+            hub = hub(changes.log(), limits(1 << 30, 1_000), 1L << random.nextInt(20), reads::add);
             var owners = random.nextInt(1, 20);
             for (var i = 0; i < 20; i++) {
                 streams.add(hub.open(client, i % owners, i, _ -> null));
@@ -415,7 +419,7 @@ class WatchHubTest {
 
         void run() {
             for (var i = 0; i < 600; i++) {
-                switch (random.nextInt(12)) {
+                switch (random.nextInt(13)) {
                     case 0 -> create();
                     case 1 -> client.capacity = random.nextInt(20);
                     case 2 -> {
@@ -425,6 +429,7 @@ class WatchHubTest {
                     case 3 -> changes.put(key(), random.nextInt(80));
                     case 4 -> changes.delete(KeyRange.prefix(Bytes.of(key())));
                     case 5, 6 -> hub.turn();
+                    case 7 -> finishAnyRead();
                     default -> changes.put(key());
                 }
             }
@@ -434,8 +439,15 @@ class WatchHubTest {
             streams.forEach(WatchStream::requestProgress);
             while (client.configured.size() < watches.size() + streams.size()) {
                 hub.turn();
+                finishAnyRead();
             }
             watches.forEach(this::check);
+        }
+
+        private void finishAnyRead() {
+            if (!reads.isEmpty()) {
+                reads.remove(random.nextInt(reads.size())).run();
+            }
         }
 
         private void create() {
@@ -447,7 +459,10 @@ class WatchHubTest {
                         default -> KeyRange.of(Bytes.of(key()));
                     };
             var last = changes.log().lastRevision();
-            var options = WatchOptions.of(keys, random.nextLong(1, last + 50));
+            var start = random.nextLong(1, last + 50);
+            var options =
+                    new WatchOptions(
+                            keys, start, Filter.NOTHING, random.nextBoolean(), false, false);
             streams.get(random.nextInt(streams.size())).create(options, nextId);
             watches.put(nextId++, options);
         }

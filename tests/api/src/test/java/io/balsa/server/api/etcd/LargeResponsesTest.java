@@ -3,6 +3,7 @@ package io.balsa.server.api.etcd;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
@@ -33,12 +34,15 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -56,7 +60,7 @@ class LargeResponsesTest {
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
     private final VirtualHttpClient http = members.http();
-    private final SimulatedServer server = members.alone();
+    private final SimulatedServer server = members.alone(Map.of("storage.cache_bytes", "0"));
     private final KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(members.channel(server));
     private final List<KeyValue> stored = IntStream.range(0, KEYS).mapToObj(this::put).toList();
 
@@ -73,6 +77,20 @@ class LargeResponsesTest {
         assertThat(range.getMore()).isTrue();
         assertThat(range.getCount()).isEqualTo(KEYS);
         assertThat(range.getHeader()).isEqualTo(kv.range(single(0)).getHeader());
+    }
+
+    /// What a Kubernetes API server does when it starts, with 800 Secrets of 100 KB.
+    @Test
+    @Tag("nightly")
+    void eightyMegabytesCanBeListedAndWatched() {
+        var all = new ArrayList<>(stored);
+        IntStream.range(KEYS, 800).forEach(index -> all.add(put(index)));
+        var watcher = WatchClient.open(members, server);
+
+        assertSame(kv.range(ALL).getKvsList(), all);
+        watcher.create(
+                WatchCreateRequest.newBuilder().setKey(FROM).setRangeEnd(END).setStartRevision(1));
+        assertSame(watcher.events(all.size()).stream().map(Event::getKv).toList(), all);
     }
 
     @Test
@@ -264,6 +282,23 @@ class LargeResponsesTest {
         }
     }
 
+    @Test
+    void aDamagedValueFailsWhatNeedsItAsUnavailable() throws IOException {
+        var disk = server.disk();
+        var file = disk.list().stream().filter(name -> name.matches(".*\\.(rev|tail)")).findAny();
+        disk.flipBit(file.orElseThrow(), 8L * (20 * VALUE_BYTES + VALUE_BYTES / 2));
+        var watcher = watch(false);
+
+        assertThatThrownBy(() -> kv.range(ALL))
+                .hasMessageStartingWith("UNAVAILABLE: balsa: this member cannot read");
+        assertThatThrownBy(() -> kv.range(single(20)))
+                .hasMessageStartingWith("UNAVAILABLE: balsa: this member cannot read");
+        assertThat(http.get(server, "/kv/k020")).startsWith("503 ");
+        kv.deleteRange(DELETE_ALL);
+        assertThat(watcher.end().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(server.isUp()).isTrue();
+    }
+
     private static TxnRequest mixed() {
         var count = RequestOp.newBuilder().setRequestRange(ALL.toBuilder().setCountOnly(true));
         var inner = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(ALL));
@@ -321,7 +356,7 @@ class LargeResponsesTest {
     }
 
     private static ByteString key(int index) {
-        return copyFromUtf8("k%02d".formatted(index));
+        return copyFromUtf8("k%03d".formatted(index));
     }
 
     /// Without printing megabytes if they differ.

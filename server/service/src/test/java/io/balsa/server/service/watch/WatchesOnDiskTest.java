@@ -1,0 +1,162 @@
+package io.balsa.server.service.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.server.service.runtime.IdleLane;
+import io.balsa.server.service.watch.WatchOptions.Filter;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Watches that need the disk. The test decides when the hub's reader threads run.
+class WatchesOnDiskTest {
+    private final LoggedChanges changes = new LoggedChanges();
+    private final Queue<Runnable> reads = new ArrayDeque<>();
+    private final AtomicLong now = new AtomicLong();
+    private final WatchHub hub =
+            new WatchHub(
+                    changes.log(),
+                    WatchesOnDiskTest::encode,
+                    new WatchLimits(1 << 20, 1_000, Long.MAX_VALUE / 2),
+                    1,
+                    new WatchHub.Environment(
+                            now::incrementAndGet,
+                            new SplittableRandom(1),
+                            _ -> new IdleLane(),
+                            new DiskReads(changes::pin, reads::add)));
+
+    @Test
+    void aWatchThatWaitsForTheDiskDoesNotDelayOneOfTheSameOwner() {
+        changes.put("a", 500);
+        var behind = watch("a", 2);
+        var current = watch("a", 0);
+        settle();
+
+        changes.put("a");
+        settle();
+
+        assertThat(current.shown(0)).hasSize(1);
+        assertThat(behind.shown(0)).isEmpty();
+        finishReads();
+        assertThat(behind.shown(0)).hasSize(501);
+        assertThat(changes.pins()).isZero();
+    }
+
+    /// The clock counts steps.
+    @Test
+    void theHubIsIdleWhileAllWatchesWaitForTheDisk() {
+        watch("a", 0);
+        settle();
+        changes.put("a", 2_000);
+        for (var i = 0; i < 20; i++) {
+            watch("a", 2);
+            settle();
+        }
+
+        var before = now.get();
+        hub.turn();
+
+        assertThat(reads).isNotEmpty();
+        assertThat(now.get() - before).isOne();
+    }
+
+    @Test
+    void aWatchThatIsUpToDateFollowsABurstThroughTheFiles() {
+        var client = watch("a", 0);
+        settle();
+
+        changes.put("a", 500);
+        settle();
+
+        assertThat(client.shown(0)).isEmpty();
+        finishReads();
+        assertThat(client.shown(0)).hasSize(500);
+    }
+
+    @Test
+    void aDamagedRevisionFailsOnlyTheStreamsThatNeedIt() throws IOException {
+        changes.put("a", 3_000);
+        changes.damage(100);
+        var needsIt = watch("a", 2);
+        var later = watch("a", 1_500);
+        finishReads();
+        changes.put("a");
+        finishReads();
+
+        assertThat(needsIt.configured).endsWith("failed: VALUE_UNAVAILABLE");
+        assertThat(needsIt.shown(0)).allMatch(change -> change.keyValue().modRevision() < 100);
+        assertThat(later.shown(0)).hasSize(1_503);
+        assertThat(hub.statistics().streams()).isOne();
+        assertThat(changes.pins()).isZero();
+    }
+
+    @Test
+    void aDamagedPreviousValueEndsItsStreamBeforeAnyLaterEventOrProgress() throws IOException {
+        changes.put("a");
+        changes.put("b", 3_000);
+        changes.damage(2);
+        var plain = watch("a", 0);
+        var client = new RecordingClient();
+        var stream = hub.open(client, "owner", client, _ -> null);
+        stream.create(options("a", 0, true), 0);
+        stream.create(options("b", 0, false), 0);
+        settle();
+
+        changes.put("a");
+        changes.put("b");
+        stream.requestProgress();
+        settle();
+
+        assertThat(client.configured).endsWith("failed: VALUE_UNAVAILABLE");
+        assertThat(client.responses).isZero();
+        assertThat(plain.shown(0)).hasSize(1);
+    }
+
+    @Test
+    void closingReleasesThePinsOfUnfinishedReads() {
+        changes.put("a", 500);
+        watch("a", 2);
+        settle();
+        assertThat(changes.pins()).isOne();
+
+        hub.close();
+
+        assertThat(changes.pins()).isZero();
+    }
+
+    private static byte[] encode(KeyChange change, boolean previous) {
+        var value = change.keyValue().value();
+        return (previous ? change.previous().value() : value).array();
+    }
+
+    private RecordingClient watch(String key, long startRevision) {
+        var client = new RecordingClient();
+        hub.open(client, "owner", client, _ -> null).create(options(key, startRevision, false), 0);
+        return client;
+    }
+
+    private static WatchOptions options(String key, long startRevision, boolean previous) {
+        return new WatchOptions(
+                KeyRange.of(Bytes.of(key)), startRevision, Filter.NOTHING, previous, false, false);
+    }
+
+    private void settle() {
+        for (var i = 0; i < 50; i++) {
+            hub.turn();
+        }
+    }
+
+    private void finishReads() {
+        for (settle(); !reads.isEmpty(); settle()) {
+            reads.remove().run();
+        }
+    }
+}
