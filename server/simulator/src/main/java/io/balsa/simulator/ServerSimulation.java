@@ -15,8 +15,16 @@ import io.balsa.simulator.property.BudgetsReturnToZero;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.property.NoInternalErrors;
 import io.balsa.simulator.property.Property;
+import io.balsa.simulator.property.storage.DamageIsRepaired;
+import io.balsa.simulator.property.storage.FilesSurviveCrashes;
+import io.balsa.simulator.property.storage.NoDamageIsServed;
+import io.balsa.simulator.property.storage.OnlyCompactionRemovesHistory;
+import io.balsa.simulator.property.storage.SizesAgree;
+import io.balsa.simulator.property.storage.SpaceIsReclaimed;
+import io.balsa.simulator.property.storage.ValuesStayReadable;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
+import io.balsa.simulator.workload.storage.StorageWorkload;
 import io.balsa.simulator.world.World;
 
 import java.util.ArrayList;
@@ -35,6 +43,9 @@ public final class ServerSimulation {
     private static final int JOINERS_MAX = 3;
 
     private static final int SEGMENT_BYTES = 4 << 10;
+
+    /// Waiting for the cleaning takes another virtual second, so only one run in this many does.
+    private static final int RUNS_PER_CLEANUP = 3;
 
     private final Plan plan;
     private final World world;
@@ -62,6 +73,7 @@ public final class ServerSimulation {
                         plan.members() + joiners,
                         hasLeaseReads,
                         new TreeMap<>());
+        cluster.limitRecentChanges(settings::recentChangesMax);
         if (random.nextBoolean()) {
             cluster.clientNetwork().setWindowBytes(random.nextInt(1, 500));
         }
@@ -125,8 +137,10 @@ public final class ServerSimulation {
 
     private void runAllPhases() {
         properties.add(NoInternalErrors.of(cluster));
+        properties.add(NoDamageIsServed.of(cluster));
         plan.workloads().forEach(this::addWorkload);
         properties.add(new BudgetsReturnToZero(cluster));
+        addStorage();
         for (var id = 1; id <= plan.members(); id++) {
             cluster.add(settings.of(id, 0));
         }
@@ -148,11 +162,26 @@ public final class ServerSimulation {
     }
 
     private void addWorkload(WorkloadKind kind, int clients) {
-        var random = new SplittableRandom(Fingerprint.mix(plan.seed(), kind.name().hashCode()));
-        workloads.add(
-                kind.create(
-                        new WorkloadContext(
-                                cluster, faults, random, clients, settings, properties::add)));
+        workloads.add(kind.create(context(kind.name(), clients)));
         world.count("workload " + kind);
+    }
+
+    /// The order matters: history is read once it is repaired, and before it is compacted.
+    private void addStorage() {
+        var context = context("storage", 1);
+        workloads.add(new StorageWorkload(context));
+        properties.add(new SizesAgree(world, cluster.ledger()));
+        properties.add(FilesSurviveCrashes.of(cluster));
+        properties.add(new DamageIsRepaired(cluster));
+        properties.add(new OnlyCompactionRemovesHistory(cluster));
+        if (context.oneIn(RUNS_PER_CLEANUP)) {
+            properties.add(new SpaceIsReclaimed(cluster));
+        }
+        properties.add(ValuesStayReadable.of(cluster));
+    }
+
+    private WorkloadContext context(String name, int clients) {
+        var random = new SplittableRandom(Fingerprint.mix(plan.seed(), name.hashCode()));
+        return new WorkloadContext(cluster, faults, random, clients, settings, properties::add);
     }
 }

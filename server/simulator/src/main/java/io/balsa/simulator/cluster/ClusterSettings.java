@@ -1,5 +1,6 @@
 package io.balsa.simulator.cluster;
 
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.testkit.world.Fingerprint;
 
 import java.util.Map;
@@ -49,6 +50,7 @@ public record ClusterSettings(
         if (random.nextInt(5) == 0) {
             drawn.put("history.retention_revisions", random.nextInt(5, 50));
         }
+        drawStorage(drawn, random);
         var settings = SimulatedCluster.settings(id, size);
         drawn.forEach((key, value) -> settings.put(key, value.toString()));
         settings.putAll(overrides);
@@ -57,5 +59,21 @@ public record ClusterSettings(
                 "limits.store_bytes_max",
                 (_, bytes) -> Long.toString((long) (quotaFactor * Long.parseLong(bytes))));
         return settings;
+    }
+
+    /// A run writes only a few KB. With these sizes, most reads still go to the disk, and files are
+    /// finished, cleaned and scrubbed.
+    private static void drawStorage(Map<String, Object> drawn, SplittableRandom random) {
+        if (random.nextInt(8) > 0) {
+            drawn.put("storage.cache_bytes", random.nextBoolean() ? 0 : random.nextInt(2_000));
+        }
+        drawn.put("storage.file_bytes", random.nextInt(400, random.nextBoolean() ? 800 : 4_000));
+        drawn.put("storage.scrub_interval_secs", random.nextInt(1, 4));
+    }
+
+    /// How many recent changes a member keeps in memory, which no setting decides.
+    public int recentChangesMax(MemberId member) {
+        var random = new SplittableRandom(Fingerprint.mix(~seed, member.value()));
+        return random.nextInt(1, random.nextInt(4) > 0 ? 8 : 1_000);
     }
 }

@@ -33,6 +33,7 @@ public final class Ledger {
     private final World world;
     private final List<RevisionChanges> revisions = new ArrayList<>();
     private final List<Consumer<Commit>> listeners = new ArrayList<>();
+    private final List<ReplicaListener> replicaListeners = new ArrayList<>();
     private KvStore store =
             new KvStore(
                     new MemoryDisk(),
@@ -52,6 +53,13 @@ public final class Ledger {
             AuthState authBefore,
             List<KeyChange> changes) {}
 
+    /// Sees each member apply each command.
+    @FunctionalInterface
+    public interface ReplicaListener {
+        /// @param replica the member's store, right after the command. Do not change it
+        void onApplied(SimulatedServer member, KvStore replica, EntryId id);
+    }
+
     Ledger(World world) {
         this.world = world;
     }
@@ -66,8 +74,13 @@ public final class Ledger {
         listeners.add(listener);
     }
 
+    /// Calls `listener` whenever a member applies a command, after the ledger has applied it.
+    public void listenToReplicas(ReplicaListener listener) {
+        replicaListeners.add(listener);
+    }
+
     /// Records what one member applies.
-    Observer recorder() {
+    Observer recorder(SimulatedServer member, KvStore replica) {
         return new Observer() {
             @Override
             public void onApplied(Entry command) {
@@ -81,6 +94,7 @@ public final class Ledger {
                         world.fail(failure);
                     }
                 }
+                replicaListeners.forEach(each -> each.onApplied(member, replica, command.id()));
             }
         };
     }

@@ -20,12 +20,19 @@ public final class Redundancy {
         var leader = cluster.leader();
         return leader != null
                 && cluster.isHealthy()
+                && !hasBitRot()
                 && leader.state().membership().voters().size() > 2
                 && cluster.members().stream()
                         .allMatch(member ->
                                 member.isUp()
                                         && !departing.contains(member)
                                         && !member.config().cluster().peers().isEmpty());
+    }
+
+    /// A member with bit rot looks healthy, but loses its data if it restarts before the repair.
+    private boolean hasBitRot() {
+        return cluster.members().stream()
+                .anyMatch(member -> !member.disk().filesWithFlippedBits().isEmpty());
     }
 
     /// A member has lost its disk, or a part of it.
@@ -36,7 +43,7 @@ public final class Redundancy {
     /// Asks whether `member` may be removed or demoted. If so, no disk is lost until it is
     /// decommissioned, because the request may take effect at any later time.
     public boolean allowDeparture(SimulatedServer member) {
-        hasLostData = hasLostData && !cluster.isHealthy();
+        hasLostData = hasBitRot() || (hasLostData && !cluster.isHealthy());
         if (!hasLostData) {
             departing.add(member);
         }

@@ -3,6 +3,7 @@ package io.balsa.simulator.cluster;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.SessionLimits;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.MemoryDisk;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -42,6 +44,7 @@ public final class SimulatedCluster {
     private @Nullable String adminToken;
     private SessionLimits sessionLimits = SessionLimits.DEFAULT;
     private int revokeKeysMax = KvStore.REVOKE_KEYS_MAX;
+    private ToIntFunction<MemberId> recentChangesMax = _ -> StoreOptions.DEFAULT.recentChangesMax();
     private int clientCount;
     private int versionOfNewMachines = KvStore.VERSION;
 
@@ -128,6 +131,15 @@ public final class SimulatedCluster {
         return List.copyOf(members);
     }
 
+    /// The running members that belong to the leader's membership; none if there is no leader.
+    public List<SimulatedServer> activeMembers() {
+        var leader = leader();
+        return members.stream()
+                .filter(member -> leader != null && member.follows(leader))
+                .filter(member -> member.state().membership().members().contains(member.id()))
+                .toList();
+    }
+
     /// The member with this client address; null if there is none.
     public @Nullable SimulatedServer memberAt(String address) {
         return members.stream()
@@ -184,6 +196,15 @@ public final class SimulatedCluster {
     public void limitRevocations(int keysMax) {
         revokeKeysMax = keysMax;
         ledger.use(newStore(new MemoryDisk(), StoreOptions.DEFAULT, SimulatedServer.NEXT_VERSION));
+    }
+
+    /// Changes how many recent changes each member keeps in memory, from its next start on.
+    public void limitRecentChanges(ToIntFunction<MemberId> changesMax) {
+        recentChangesMax = changesMax;
+    }
+
+    int recentChangesMax(MemberId member) {
+        return recentChangesMax.applyAsInt(member);
     }
 
     /// An empty store with the limits of this cluster.

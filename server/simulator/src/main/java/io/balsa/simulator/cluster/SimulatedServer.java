@@ -5,9 +5,11 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RevisionFilesCheck;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.DiskFullException;
+import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.node.RaftSetup;
@@ -53,11 +55,17 @@ public final class SimulatedServer {
     /// The cluster version of a made-up next release.
     public static final int NEXT_VERSION = KvStore.VERSION + 1;
 
+    /// The directory of the revision files on its [#disk].
+    public static final String STORE_DIRECTORY = "revisions";
+
     /// Hashing is not what the simulation tests.
     private static final Passwords.Cost PASSWORD_COST = new Passwords.Cost(8, 1);
 
     /// How long a shutdown waits for the calls in flight.
     private static final long DRAIN_NANOS = MILLISECONDS.toNanos(100);
+
+    /// How long a service manager waits before it restarts a member that has failed.
+    private static final long RESTART_NANOS = MILLISECONDS.toNanos(100);
 
     /// The simulated network has no frames or connections to count.
     private static final TransportStatistics NO_TRAFFIC =
@@ -80,6 +88,8 @@ public final class SimulatedServer {
     private int runningVersion;
     private boolean isStopping;
     private boolean hasBadReads;
+    private boolean hadBadReads;
+    private boolean hadCorruption;
     private boolean isRetired;
 
     SimulatedServer(
@@ -135,6 +145,9 @@ public final class SimulatedServer {
         try {
             var stores = openStores();
             narrate(stores.repairs().isEmpty() ? "starts" : "starts and quarantines corrupt data");
+            if (!stores.repairs().isEmpty()) {
+                cluster.redundancy().onDataLost();
+            }
             run(process, stores);
         } catch (IOException failure) {
             onFailedStart(process, failure);
@@ -147,7 +160,7 @@ public final class SimulatedServer {
     public MemberStores openStores() throws IOException {
         var segments = new SegmentFiles(disk(), cluster.hardware().segmentBytes());
         var isRepairing = config.repairsFromPeers();
-        var check = RevisionFilesCheck.atStartup(disk(), isRepairing);
+        var check = RevisionFilesCheck.atStartup(storeDisk(), isRepairing);
         return MemberStores.open(segments, disk(), check, isRepairing);
     }
 
@@ -162,7 +175,8 @@ public final class SimulatedServer {
     private void run(SimulatedProcess process, MemberStores stores) {
         var meters = metrics.get();
         runningVersion = installedVersion;
-        var replica = cluster.newStore(disk(), config.storage().store(), runningVersion);
+        var options = config.storage().store().withRecentChangesMax(cluster.recentChangesMax(id()));
+        var replica = cluster.newStore(storeDisk(), options, runningVersion);
         var raft =
                 new RaftSetup.Environment(
                         process.control(),
@@ -170,7 +184,7 @@ public final class SimulatedServer {
                         stores.snapshots(),
                         cluster.peers().transport(id(), process.control()),
                         random.split(),
-                        observer(meters));
+                        observer(meters, replica));
         var listener = meters == null ? (RequestListener) (_, _) -> {} : meters.storeListener();
         var member = new MemberStarter(config).start(replica, raft, environment(process, listener));
         if (meters != null) {
@@ -179,7 +193,7 @@ public final class SimulatedServer {
         }
         var apis = new ClientApis(config, member, urls(), tracing);
         var services = apis.grpc().stream().map(CallErrorInterceptor::around).toList();
-        var started = new Incarnation(process, member, replica, apis);
+        var started = new Incarnation(process, member, replica, apis, stores.repairs());
         incarnation = started;
         cluster.clientNetwork().listen(address(), process, services);
         member.onListening();
@@ -187,8 +201,8 @@ public final class SimulatedServer {
         cluster.onStarted(this);
     }
 
-    private Observer observer(@Nullable ServerMetrics meters) {
-        var recorder = cluster.ledger().recorder();
+    private Observer observer(@Nullable ServerMetrics meters, KvStore replica) {
+        var recorder = cluster.ledger().recorder(this, replica);
         var measured =
                 meters == null ? recorder : new CompositeObserver(meters.observer(), recorder);
         return tracing == null ? measured : new CompositeObserver(measured, tracing.entries());
@@ -229,10 +243,17 @@ public final class SimulatedServer {
         if (!failed.process().control().isAlive()) {
             return;
         }
-        if (hasBadReads
-                && (cause instanceof IOException || cause instanceof UncheckedIOException)) {
+        var isOfDisk =
+                cause instanceof IOException
+                        || cause instanceof UncheckedIOException
+                        || cause instanceof ValueUnavailableException;
+        if (isOfDisk && hasBadReads) {
             narrate("stops because of its disk");
             kill();
+        } else if (isOfDisk && !disk().filesWithFlippedBits().isEmpty()) {
+            narrate("stops because of bit rot");
+            kill();
+            world.time().after(RESTART_NANOS, this::start);
         } else if (isTooOld(cause)) {
             narrate("exits because it is too old");
             kill();
@@ -321,7 +342,24 @@ public final class SimulatedServer {
     /// Lets this share of disk reads fail, which may stop the member. 0 ends that.
     public void failReads(double share) {
         hasBadReads = share > 0;
+        hadBadReads |= hasBadReads;
         disk().setReadFaults(new ReadFaults(share, 0));
+    }
+
+    /// A fault has changed durable data on its disk.
+    public void onCorrupted() {
+        hadCorruption = true;
+        cluster.redundancy().onDataLost();
+    }
+
+    /// Whether its disk has ever been corrupted.
+    public boolean hadCorruption() {
+        return hadCorruption;
+    }
+
+    /// Whether its disk has ever been unreadable.
+    public boolean hadBadReads() {
+        return hadBadReads;
     }
 
     /// Adds a line about this member to the story, and counts it.
@@ -354,9 +392,14 @@ public final class SimulatedServer {
         return host;
     }
 
-    /// The disk with its log and its snapshots.
+    /// The disk with its log, its snapshots and its revision files.
     public SimulatedDisk disk() {
         return host.machine().disk();
+    }
+
+    /// The directory of its revision files.
+    public Disk storeDisk() {
+        return disk().directory(STORE_DIRECTORY);
     }
 
     public SimulatedBackups backups() {

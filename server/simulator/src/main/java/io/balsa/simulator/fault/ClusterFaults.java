@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /// Injects faults into a cluster, and into its leader more often than into other members.
 public final class ClusterFaults {
@@ -30,6 +31,7 @@ public final class ClusterFaults {
     private final World world;
     private final List<Runnable> repairs = new ArrayList<>();
     private final Partitions partitions;
+    private Consumer<SimulatedServer> bitRotListener = _ -> {};
     private boolean hasDeposedALeader;
     private boolean hasEnded;
 
@@ -135,6 +137,7 @@ public final class ClusterFaults {
             case LOST_DISK ->
                     canSpareADisk() ? loseDisk(Choice.any(cluster.members(), random)) : null;
             case CORRUPT_FILE -> canSpareADisk() ? corrupt(victim, random) : null;
+            case BIT_ROT -> canSpareADisk() ? rot(victim, random) : null;
             case BAD_CLOCK -> skewClock(victim, random);
             case WALL_CLOCK_JUMP -> jumpWallClock(victim, random);
             case CONNECTION_RESET -> resetConnections(random);
@@ -274,7 +277,7 @@ public final class ClusterFaults {
         var corruption = Choice.any(List.of(FileCorruption.values()), random);
         member.crash();
         member.narrate("has a corrupt file");
-        cluster.redundancy().onDataLost();
+        member.onCorrupted();
         member.disk().powerOn();
         member.failReads(0);
         try {
@@ -283,6 +286,27 @@ public final class ClusterFaults {
             throw new UncheckedIOException(failure);
         }
         return member::start;
+    }
+
+    private @Nullable Runnable rot(SimulatedServer member, SplittableRandom random) {
+        member.failReads(0);
+        var file = new BitRot(member, cluster.ledger(), random).inflict();
+        if (file == null) {
+            return null;
+        }
+        world.narrate(() -> "a bit flips in %s of %s".formatted(file, member));
+        member.onCorrupted();
+        if (random.nextInt(4) == 0) {
+            member.crash();
+            return member::start;
+        }
+        bitRotListener.accept(member);
+        return all(List.of());
+    }
+
+    /// Calls `listener` whenever a bit has flipped at a member that keeps running.
+    public void onBitRot(Consumer<SimulatedServer> listener) {
+        bitRotListener = listener;
     }
 
     // ---- Clocks ----

@@ -29,6 +29,9 @@ public enum FaultKind {
     /// A member restarts with bit rot, or a lost or misdirected write, in its log or a snapshot.
     /// Only while the cluster can tolerate the loss of that disk.
     CORRUPT_FILE,
+    /// A bit flips in a revision file of a member, which is running or then restarts. Only while
+    /// the cluster can tolerate the loss of that disk.
+    BIT_ROT,
     /// A member's monotonic clock runs much too slow or too fast, usually while it is cut off.
     BAD_CLOCK,
     /// A member's time of day jumps forward or back.

@@ -12,6 +12,7 @@ final class FileContents {
     private byte[] bytes;
     private int size;
     private int durable;
+    private int firstFlipped = Integer.MAX_VALUE;
 
     /// A durable file of zeros.
     FileContents(int size) {
@@ -41,6 +42,7 @@ final class FileContents {
         Arrays.fill(bytes, newSize, size, (byte) 0);
         size = newSize;
         durable = Math.min(durable, size);
+        firstFlipped = firstFlipped < size ? firstFlipped : Integer.MAX_VALUE;
     }
 
     void sync() {
@@ -70,6 +72,12 @@ final class FileContents {
     }
 
     void flipBit(long bit) {
-        bytes[Math.toIntExact(bit / Byte.SIZE)] ^= (byte) (1 << (bit % Byte.SIZE));
+        var position = Math.toIntExact(bit / Byte.SIZE);
+        bytes[position] ^= (byte) (1 << (bit % Byte.SIZE));
+        firstFlipped = Math.min(firstFlipped, position);
+    }
+
+    boolean hasFlippedBit() {
+        return firstFlipped < size;
     }
 }

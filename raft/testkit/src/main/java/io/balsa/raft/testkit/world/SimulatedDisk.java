@@ -261,6 +261,11 @@ public final class SimulatedDisk implements Disk {
         return files.values().stream().mapToLong(FileContents::size).sum();
     }
 
+    /// The files in which a bit was flipped and has not been cut off, by their current names.
+    public List<String> filesWithFlippedBits() {
+        return files.keySet().stream().filter(name -> files.get(name).hasFlippedBit()).toList();
+    }
+
     /// The number of writes so far.
     public long writes() {
         return writes;

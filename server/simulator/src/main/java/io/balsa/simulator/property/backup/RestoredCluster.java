@@ -73,7 +73,7 @@ final class RestoredCluster implements AutoCloseable {
                         stores.log(),
                         stores.snapshots(),
                         Membership.ofVoters(voters),
-                        new KvStore(member.disk(), StoreOptions.DEFAULT));
+                        new KvStore(member.storeDisk(), StoreOptions.DEFAULT));
             }
             member.narrate("is restored from a backup");
             member.start();

@@ -49,7 +49,7 @@ final class Backups {
                             stores.log(),
                             stores.snapshots(),
                             voters,
-                            new KvStore(member.disk(), StoreOptions.DEFAULT));
+                            new KvStore(member.storeDisk(), StoreOptions.DEFAULT));
         }
         member.start();
         return member;

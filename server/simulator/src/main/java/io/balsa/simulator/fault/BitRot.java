@@ -1,0 +1,62 @@
+package io.balsa.simulator.fault;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.balsa.simulator.cluster.Ledger;
+import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.simulator.world.Choice;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.SplittableRandom;
+
+/// Flips one bit in the revision files of a member.
+record BitRot(SimulatedServer member, Ledger ledger, SplittableRandom random) {
+    /// Returns the name of the file, or null if no file has any content.
+    @Nullable String inflict() {
+        try {
+            var names = new ArrayList<>(member.storeDisk().list());
+            names.removeIf(name -> !name.endsWith(".rev") && !name.endsWith(".tail"));
+            while (!names.isEmpty()) {
+                var name = names.remove(random.nextInt(names.size()));
+                var content = content(name);
+                if (!content.isEmpty()) {
+                    var bit = (long) Byte.SIZE * position(content) + random.nextInt(Byte.SIZE);
+                    member.disk().flipBit(SimulatedServer.STORE_DIRECTORY + "/" + name, bit);
+                    return name;
+                }
+            }
+            return null;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /// Values are tiny here, so the latest ones are preferred. Otherwise nearly all flips would hit
+    /// metadata, or history that no client reads.
+    private int position(String content) {
+        var positions = new ArrayList<Integer>();
+        for (var keyValue : ledger.keyValuesAt(ledger.revision()).values()) {
+            var value = new String(keyValue.value().array(), ISO_8859_1);
+            var start = content.lastIndexOf(value);
+            if (start >= 0 && !value.isEmpty()) {
+                positions.add(start + random.nextInt(value.length()));
+            }
+        }
+        return positions.isEmpty() || random.nextInt(3) == 0
+                ? random.nextInt(content.length())
+                : Choice.any(positions, random);
+    }
+
+    private String content(String name) throws IOException {
+        try (var file = member.storeDisk().open(name)) {
+            var bytes = new byte[Math.toIntExact(file.size())];
+            file.read(0, ByteBuffer.wrap(bytes));
+            return new String(bytes, ISO_8859_1);
+        }
+    }
+}
