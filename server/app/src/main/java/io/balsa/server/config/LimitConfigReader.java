@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.model.KvLimits;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.server.config.ServerConfig.Limits;
@@ -21,7 +22,8 @@ final class LimitConfigReader {
     private static final int COUNT_MAX = 64 << 20;
     private static final int LEASES_MAX = 500_000;
 
-    private static final long STORE_DISK_BYTES = 16L << 30;
+    /// The default limit of the index. A million keys and as many old versions fit in 512 MiB.
+    private static final int INDEX_HEAP_PERCENT = 45;
 
     private static final int HEAP_PERCENT_MAX = 50;
 
@@ -46,7 +48,7 @@ final class LimitConfigReader {
                 requests,
                 port(),
                 watches(),
-                new StoreLimits(storeBytes(), count("leases_max", LEASES_MAX)),
+                new StoreLimits(quota(), count("leases_max", LEASES_MAX)),
                 member());
     }
 
@@ -77,11 +79,17 @@ final class LimitConfigReader {
                 millis("watch_progress_interval_ms", WatchLimits.PROGRESS_INTERVAL_NANOS));
     }
 
-    /// 0 selects the default.
-    private long storeBytes() {
-        var bounds = new Bounds(0, BYTES_MAX, "store_bytes_max cannot be negative");
-        var bytes = settings.number("limits.store_bytes_max", 0, bounds);
-        return bytes > 0 ? bytes : STORE_DISK_BYTES;
+    private Quota quota() {
+        var bytes = bytesOrZero("store_bytes_max");
+        var index = bytesOrZero("index_bytes_max");
+        var heap = Runtime.getRuntime().maxMemory();
+        return new Quota(bytes, index > 0 ? index : INDEX_HEAP_PERCENT * (heap / 100));
+    }
+
+    /// 0 selects the default, which depends on the machine.
+    private long bytesOrZero(String key) {
+        var bounds = new Bounds(0, BYTES_MAX, key + " cannot be negative");
+        return settings.number("limits." + key, 0, bounds);
     }
 
     private int percent(String key, int defaultValue) {

@@ -2,6 +2,7 @@ package io.balsa.server.config;
 
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KvLimits;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.RaftOptions;
 import io.balsa.raft.core.Timing;
@@ -164,9 +165,9 @@ public record ServerConfig(
 
     /// The storage quotas. The leader's values apply.
     ///
-    /// @param bytesMax the size of all keys and values, plus a per-key overhead
+    /// @param quota its `bytes` are 0 for as many as fit the disk
     /// @param leasesMax the maximum number of leases
-    public record StoreLimits(long bytesMax, int leasesMax) {}
+    public record StoreLimits(Quota quota, int leasesMax) {}
 
     /// What to log, and in which format.
     public record Logging(Level level, Format format, Audit audit) {}

@@ -129,9 +129,8 @@ public final class ClientApis implements AutoCloseable {
     }
 
     private EtcdMaintenance maintenance(ResponseHeaders headers) {
-        var quota = config.limits().store().bytesMax();
         return new EtcdMaintenance(
-                member.requests(), member.membership(), member.backupRequests(), headers, quota);
+                member.requests(), member.membership(), member.backupRequests(), headers);
     }
 
     private EtcdCluster.Urls memberUrls() {

@@ -53,7 +53,7 @@ public record MemberStarter(ServerConfig config) {
                 limits.requests(),
                 limits.watches(),
                 config.history(),
-                limits.store().bytesMax(),
+                limits.store().quota(),
                 config.storage().scrubIntervalNanos(),
                 limits.store().leasesMax(),
                 config.backups(),

@@ -83,7 +83,7 @@ public final class StartupSequence {
         var member = startMember(disks, transport, metrics);
         var _ = member.failure().thenAccept(failure::complete);
         var _ = transport.failure().thenAccept(failure::complete);
-        metrics.bind(member, transport::statistics, config.limits().store().bytesMax());
+        metrics.bind(member, transport::statistics);
         metrics.bindSnapshots(disks.snapshots()::chain);
         loading.join();
         return openForClients(member, transport, metrics);

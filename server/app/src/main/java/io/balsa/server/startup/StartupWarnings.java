@@ -38,6 +38,7 @@ public final class StartupWarnings {
 
     public static void logAll(ServerConfig config, RaftNode<?> node) {
         plaintext(config).forEach(LOG::warn);
+        warnOfSmallHeap(config.limits().store().quota().indexBytes());
         var idle = config.storage().unusedKeys();
         if (!idle.isEmpty()) {
             LOG.warn(
@@ -57,6 +58,18 @@ public final class StartupWarnings {
                 node.await()
                         .until("its cluster", StartupWarnings::knowsItsCluster, TIMEOUT)
                         .thenAccept(state -> compare(config, state));
+    }
+
+    private static void warnOfSmallHeap(long indexBytes) {
+        var heap = Runtime.getRuntime().maxMemory();
+        if (indexBytes > heap / 3 * 2) {
+            LOG.warn(
+                    "the quota cannot be met: limits.index_bytes_max is {} MiB, but the heap is only"
+                            + " {} MiB, so the member may run out of memory. Raise -Xmx, or lower"
+                            + " the limit",
+                    indexBytes >> 20,
+                    heap >> 20);
+        }
     }
 
     private static boolean knowsItsCluster(RaftState state) {

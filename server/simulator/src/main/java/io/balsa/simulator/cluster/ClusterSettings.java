@@ -35,6 +35,7 @@ public record ClusterSettings(
         drawn.put("raft.lease_reads", hasLeaseReads);
         drawn.put("raft.transfer_on_shutdown", random.nextInt(4) > 0);
         drawn.put("limits.store_bytes_max", 1 << 30);
+        drawn.put("limits.index_bytes_max", 1 << 30); // The default depends on the heap.
         drawn.put("limits.watch_progress_interval_ms", random.nextLong(100, 2_000));
         if (random.nextBoolean()) {
             drawn.put("raft.max_payload_entries", random.nextInt(1, 20));

@@ -188,7 +188,7 @@ public final class SimulatedServer {
         var listener = meters == null ? (RequestListener) (_, _) -> {} : meters.storeListener();
         var member = new MemberStarter(config).start(replica, raft, environment(process, listener));
         if (meters != null) {
-            meters.bind(member, () -> NO_TRAFFIC, config.limits().store().bytesMax());
+            meters.bind(member, () -> NO_TRAFFIC);
             meters.bindSnapshots(stores.snapshots()::chain);
         }
         var apis = new ClientApis(config, member, urls(), tracing);

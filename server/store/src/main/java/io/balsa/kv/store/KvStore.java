@@ -42,6 +42,7 @@ import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.ValueLoading;
@@ -160,9 +161,9 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private volatile AuthState auth = AuthState.EMPTY;
     private long authDigest;
     private int version = FIRST_VERSION;
-    private long quota;
+    private volatile Quota quota = Quota.NONE;
     private boolean rejectsPuts;
-    private volatile boolean isFull;
+    private volatile @Nullable Problem noSpace;
     private CompactionListener compactionListener = (_, _) -> {};
 
     /// Notified on the apply thread of each compaction.
@@ -225,7 +226,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 switch (wanted) {
                     case Execute execute -> execute(sessionOwner(principal), execute);
                     case Compact(var revision) -> compact(revision);
-                    case SetQuota(var bytes) -> setQuota(bytes);
+                    case SetQuota(var limits) -> setQuota(limits);
                     case RejectPuts(var isRejecting) -> rejectPuts(isRejecting);
                     case RaiseVersion(var raised) -> raiseVersion(raised);
                     case GrantLease(var lease, var ttlMillis) ->
@@ -247,11 +248,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     public @Nullable Problem problem(Principal principal, Command command) {
         return switch (command) {
             case Execute execute when !sessions.isNew(sessionOwner(principal), execute) -> null;
-            case Execute execute when !hasCapacityFor(execute) -> Problem.STORE_FULL;
+            case Execute execute when !hasCapacityFor(execute) -> noSpace;
             case Execute execute -> execution(execute).problem(execute.operation());
             case Compact(var revision) when revision > revision() -> Problem.FUTURE_REVISION;
             case Compact(var revision) when revision <= compactedRevision() -> Problem.COMPACTED;
-            case GrantLease _ when isFull -> Problem.STORE_FULL;
+            case GrantLease _ when isFull() -> noSpace;
             case GrantLease(var id, _) when lease(id) != null -> Problem.LEASE_EXISTS;
             case RevokeLease(var id) when lease(id) == null -> Problem.LEASE_NOT_FOUND;
 
@@ -309,8 +310,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
     private LazyResult executeNew(Execute command) {
         var problem = CommandRules.problem(command.operation(), Integer.MAX_VALUE);
-        if (problem != null || !hasCapacityFor(command)) {
-            return new Rejected(revision(), problem != null ? problem : Problem.STORE_FULL);
+        if (problem == null && !hasCapacityFor(command)) {
+            problem = noSpace;
+        }
+        if (problem != null) {
+            return new Rejected(revision(), problem);
         }
         var outcome = execution(command).run(command.operation());
         store.commit();
@@ -318,7 +322,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     private boolean hasCapacityFor(Execute command) {
-        return !isFull || !command.operation().mayPut();
+        return !isFull() || !command.operation().mayPut();
     }
 
     private WriteExecution execution(Execute command) {
@@ -339,14 +343,14 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     private void compareWithQuota() {
-        var isFullNow = rejectsPuts || (quota > 0 && sizeBytes() >= quota);
-        if (isFullNow != isFull) {
-            isFull = isFullNow;
+        var problem = rejectsPuts ? Problem.ALARM_RAISED : quota.problem(sizeBytes(), indexBytes());
+        if (problem != noSpace) {
+            noSpace = problem;
         }
     }
 
-    private KvResult setQuota(long bytes) {
-        quota = bytes;
+    private KvResult setQuota(Quota limits) {
+        quota = limits;
         return new SettingResult(revision());
     }
 
@@ -475,7 +479,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     public StateDigest stateDigest() {
         var written = StateHash.mix(store.latest().digest(), revision());
         written = StateHash.mix(written, store.compactedRevision());
-        written = StateHash.mix(written, quota);
+        written = StateHash.mix(written, quota.bytes());
+        written = StateHash.mix(written, 2 * quota.indexBytes() + (quota.isDiskFull() ? 1 : 0));
         written = StateHash.mix(written, store.leases().digest()) + authDigest;
         written = StateHash.mix(written, 2L * version + (rejectsPuts ? 1 : 0));
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
@@ -613,7 +618,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// The logical size of the latest key-values and the history, including their entries in the
     /// index. Identical on all members.
     public long sizeBytes() {
-        return keyStats().sizeBytes + historyBytes();
+        return store.latest().bytes() + store.latest().size() * KEY_VALUE_BYTES + historyBytes();
     }
 
     /// The approximate heap size of the index. Identical on all members.
@@ -621,8 +626,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return store.latest().size() * KEY_VALUE_BYTES + store.keyAndHistoryHeapBytes();
     }
 
-    /// The limit on [#sizeBytes]; 0 for none.
-    public long quota() {
+    /// The limits on [#sizeBytes] and [#indexBytes]. Thread-safe.
+    public Quota quota() {
         return quota;
     }
 
@@ -638,11 +643,15 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     /// Whether the store has reached its quota or [#rejectsPuts]. If so, it rejects lease grants,
-    /// puts and transactions containing a put with [Problem#STORE_FULL], until a compaction frees
-    /// space or the alarm is cleared. All members agree, because the quota is replicated.
-    /// Thread-safe.
+    /// puts and transactions containing a put with [#noSpace], until a compaction frees space or
+    /// the alarm is cleared. All members agree, because the quota is replicated. Thread-safe.
     public boolean isFull() {
-        return isFull;
+        return noSpace != null;
+    }
+
+    /// Why the store [#isFull], or null. Thread-safe.
+    public @Nullable Problem noSpace() {
+        return noSpace;
     }
 
     /// The key count and size of the whole store.

@@ -18,6 +18,7 @@ import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +39,7 @@ class QuotaTest {
     @BeforeEach
     void fill() {
         store.apply(CommandFormat.encode(new GrantLease(1, 1_000)));
-        store.apply(CommandFormat.encode(new SetQuota(QUOTA)));
+        store.apply(CommandFormat.encode(new SetQuota(new Quota(QUOTA, 0))));
         var key = 0;
         while (store.apply(put("key-" + key)) instanceof PutResult) {
             key++;
@@ -46,7 +47,23 @@ class QuotaTest {
     }
 
     private Rejected full() {
-        return new Rejected(store.store.revision(), Problem.STORE_FULL);
+        return rejected(Problem.STORE_FULL);
+    }
+
+    private Rejected rejected(Problem problem) {
+        return new Rejected(store.store.revision(), problem);
+    }
+
+    @Test
+    void namesTheLimitThatIsReachedAlsoAfterASnapshot() throws Exception {
+        var quota = new Quota(0, store.store.indexBytes(), true);
+        store.apply(CommandFormat.encode(new SetQuota(quota)));
+        assertThat(store.apply(put("a"))).isEqualTo(rejected(Problem.INDEX_FULL));
+
+        store.delete("key-0");
+
+        assertThat(store.apply(put("a"))).isEqualTo(rejected(Problem.DISK_FULL));
+        assertThat(Snapshots.install(store.store, new KvStore()).quota()).isEqualTo(quota);
     }
 
     @Test
@@ -87,19 +104,19 @@ class QuotaTest {
 
     @Test
     void acceptsPutsOnceTheQuotaIsRaisedOrRemoved() {
-        store.apply(CommandFormat.encode(new SetQuota(2 * QUOTA)));
+        store.apply(CommandFormat.encode(new SetQuota(new Quota(2 * QUOTA, 0))));
         assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
-        store.apply(CommandFormat.encode(new SetQuota(1)));
+        store.apply(CommandFormat.encode(new SetQuota(new Quota(1, 0))));
         assertThat(store.apply(put("a"))).isEqualTo(full());
-        store.apply(CommandFormat.encode(new SetQuota(0)));
+        store.apply(CommandFormat.encode(new SetQuota(new Quota(0, 0))));
         assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
     }
 
     @Test
     void rejectsPutsWhileTheAlarmIsRaised() throws Exception {
-        store.apply(CommandFormat.encode(new SetQuota(0)));
+        store.apply(CommandFormat.encode(new SetQuota(new Quota(0, 0))));
         store.apply(CommandFormat.encode(new Command.RejectPuts(true)));
-        assertThat(store.apply(put("a"))).isEqualTo(full());
+        assertThat(store.apply(put("a"))).isEqualTo(rejected(Problem.ALARM_RAISED));
 
         var restored = Snapshots.install(store.store, new KvStore());
         assertThat(restored.isFull()).isTrue();
@@ -114,7 +131,7 @@ class QuotaTest {
         var restored = Snapshots.install(store.store, new KvStore());
 
         assertThat(restored.isFull()).isTrue();
-        assertThat(restored.quota()).isEqualTo(QUOTA);
+        assertThat(restored.quota().bytes()).isEqualTo(QUOTA);
         assertThat(restored.stateDigest()).isEqualTo(store.store.stateDigest());
     }
 

@@ -59,21 +59,17 @@ public final class EtcdMaintenance {
     private final StoreRequests requests;
     private final MembershipRequests changes;
     private final ResponseHeaders headers;
-    private final long quota;
     private final BackupRequests backups;
 
-    /// @param quota this member's quota, reported until the store has one
     public EtcdMaintenance(
             StoreRequests requests,
             MembershipRequests changes,
             BackupRequests backups,
-            ResponseHeaders headers,
-            long quota) {
+            ResponseHeaders headers) {
         this.store = requests.store();
         this.requests = requests;
         this.changes = changes;
         this.headers = headers;
-        this.quota = quota;
         this.backups = backups;
     }
 
@@ -162,11 +158,11 @@ public final class EtcdMaintenance {
                 .map(this::status);
     }
 
-    /// @param bytes the size of the current key-values, to which the quota applies
-    private record Size(long revision, long bytes, long historyBytes, long quota) {
+    /// @param bytes the logical size of data and history, which clients compare with the quota. It
+    ///   is also the size in use, because there is nothing to defragment
+    private record Size(long revision, long bytes) {
         static Size of(KvStore store) {
-            return new Size(
-                    store.revision(), store.sizeBytes(), store.historyBytes(), store.quota());
+            return new Size(store.revision(), store.sizeBytes());
         }
     }
 
@@ -179,7 +175,7 @@ public final class EtcdMaintenance {
                         .setVersion(VERSION)
                         .setDbSize(size.bytes)
                         .setDbSizeInUse(size.bytes)
-                        .setDbSizeQuota(size.quota == 0 ? quota : size.quota)
+                        .setDbSizeQuota(store.effectiveQuota().bytes())
                         .setLeader(leader == null ? UNKNOWN : leader.value())
                         .setRaftTerm(state.term())
                         .setRaftIndex(state.commitIndex())

@@ -4,13 +4,13 @@ import static io.balsa.server.telemetry.metrics.PrometheusValues.counter;
 import static io.balsa.server.telemetry.metrics.PrometheusValues.gauge;
 import static io.balsa.server.telemetry.metrics.PrometheusValues.times;
 
-import io.balsa.kv.store.KvStore.KeyStats;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Subscription;
 import io.balsa.raft.transport.TransportStatistics;
+import io.balsa.server.service.store.ReplicatedStore;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -25,10 +25,10 @@ import java.util.function.Supplier;
 /// The metrics that etcd's dashboards and alerts use, under etcd's names and without extra labels.
 final class EtcdMetrics implements MultiCollector, AutoCloseable {
     private final RaftNode<?> node;
-    private final Supplier<KeyStats> keyStats;
+    private final Supplier<StoreUsage> usage;
     private final LongSupplier failedWrites;
     private final Supplier<TransportStatistics> peers;
-    private final long quotaBytes;
+    private final ReplicatedStore store;
     private final AtomicLong leaderChanges = new AtomicLong();
     private final Subscription subscription;
 
@@ -37,18 +37,17 @@ final class EtcdMetrics implements MultiCollector, AutoCloseable {
 
     /// @param failedWrites the number of failed writes so far
     /// @param peers the peer traffic statistics
-    /// @param quotaBytes the member's quota; 0 for none
     EtcdMetrics(
             RaftNode<?> node,
-            Supplier<KeyStats> keyStats,
+            Supplier<StoreUsage> usage,
             LongSupplier failedWrites,
             Supplier<TransportStatistics> peers,
-            long quotaBytes) {
+            ReplicatedStore store) {
         this.node = node;
-        this.keyStats = keyStats;
+        this.usage = usage;
         this.failedWrites = failedWrites;
         this.peers = peers;
-        this.quotaBytes = quotaBytes;
+        this.store = store;
         this.subscription = node.watchGroup(this::onState);
     }
 
@@ -104,12 +103,15 @@ final class EtcdMetrics implements MultiCollector, AutoCloseable {
     /// etcd's alerts compare the size with the quota, so this reports the size to which the quota
     /// applies.
     private void addStore(MetricSnapshots.Builder metrics) {
-        var bytes = keyStats.get().sizeBytes();
+        var now = usage.get();
+        var bytes = now.sizeBytes();
         metrics.metricSnapshot(gauge("etcd_mvcc_db_total_size_in_bytes", bytes))
                 .metricSnapshot(gauge("etcd_mvcc_db_total_size_in_use_in_bytes", bytes));
-        if (quotaBytes > 0) {
-            metrics.metricSnapshot(gauge("etcd_server_quota_backend_bytes", quotaBytes));
-        }
+        metrics.metricSnapshot(
+                        gauge("etcd_server_quota_backend_bytes", store.effectiveQuota().bytes()))
+                .metricSnapshot(gauge("etcd_debugging_mvcc_current_revision", now.revision()))
+                .metricSnapshot(
+                        gauge("etcd_debugging_mvcc_compact_revision", now.compactedRevision()));
     }
 
     @Override

@@ -2,8 +2,6 @@ package io.balsa.server.telemetry.metrics;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.KvStore.KeyStats;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.snapshot.SnapshotChain;
@@ -49,7 +47,7 @@ public final class ServerMetrics implements AutoCloseable {
     private final HttpMeters httpMeters;
     private final RecentMetrics recent = new RecentMetrics();
     private final RevisionTimes revisionTimes = new RevisionTimes();
-    private final AtomicReference<KeyStats> keyStats = new AtomicReference<>(new KeyStats(0, 0, 0));
+    private final AtomicReference<StoreUsage> usage = new AtomicReference<>(StoreUsage.EMPTY);
     private final AtomicReference<ReplicatedStore> store = new AtomicReference<>();
 
     private final AtomicReference<Supplier<WatchStatistics>> watchStatistics =
@@ -86,16 +84,16 @@ public final class ServerMetrics implements AutoCloseable {
     /// Adds the meters of a running member.
     ///
     /// @param peers its peer traffic statistics
-    /// @param quotaBytes its storage quota; 0 for none
-    public void bind(Member member, Supplier<TransportStatistics> peers, long quotaBytes) {
+    public void bind(Member member, Supplier<TransportStatistics> peers) {
         var node = member.node();
         store.set(member.store());
         var meters = new RaftMeters(node, Tags.empty());
         meters.bindTo(registry);
         raftMeters.set(meters);
-        MemberGauges.bind(registry, node, keyStats::get);
+        MemberGauges.bind(registry, node, () -> usage.get().keys());
+        new StorageMeters(registry).bind(member, usage::get);
         var etcd =
-                new EtcdMetrics(node, keyStats::get, storeMeters::failedWrites, peers, quotaBytes);
+                new EtcdMetrics(node, usage::get, storeMeters::failedWrites, peers, member.store());
         registry.getPrometheusRegistry().register(etcd);
         etcdMetrics.set(etcd);
         bindRecent(node);
@@ -227,8 +225,8 @@ public final class ServerMetrics implements AutoCloseable {
         return replicated == null
                 ? completedFuture(false)
                 : replicated
-                        .queryAsCluster(KvStore::keyStats, Consistency.LOCAL)
-                        .thenAccept(keyStats::set)
+                        .queryAsCluster(StoreUsage::of, Consistency.LOCAL)
+                        .thenAccept(usage::set)
                         .handle((_, failure) -> failure == null);
     }
 

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.compaction.CompactionPolicy.KeyStats;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
@@ -12,7 +13,7 @@ import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 
-/// Compacts the store when its history exceeds the limits, and frees the memory.
+/// Compacts the store when its history exceeds the retention, and frees the memory of the index.
 public final class AutomaticCompaction {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
@@ -23,16 +24,16 @@ public final class AutomaticCompaction {
     // Confined to the scheduler thread.
     private boolean isBusy;
     private long measuredAt = -1;
-    private KeyStats keyStats = new KeyStats(0, 0);
+    private KeyStats keyStats = new KeyStats(0, 0, false);
 
     /// The size of the history.
     ///
     /// @param isMore whether more memory must be freed before the size is meaningful
     private record Measured(KeyStats keyStats, boolean isMore) {
         /// Frees and measures in one step, so that no compaction can intervene.
-        static Measured of(KvStore store) {
+        static Measured of(KvStore store, Quota quota) {
             var isMore = store.freeSome();
-            return new Measured(KeyStats.of(store), isMore);
+            return new Measured(KeyStats.of(store, quota), isMore);
         }
     }
 
@@ -60,7 +61,9 @@ public final class AutomaticCompaction {
         }
         isBusy = true;
         var _ =
-                store.queryAsCluster(Measured::of, Consistency.LOCAL)
+                store.queryAsCluster(
+                                replica -> Measured.of(replica, store.effectiveQuota()),
+                                Consistency.LOCAL)
                         .whenCompleteAsync((measured, _) -> onMeasured(measured, applied), clock);
     }
 

@@ -1,11 +1,15 @@
 package io.balsa.server.service.compaction;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.model.Quota;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /// Chooses the revision to compact the history at, by the configured retention alone.
+///
+/// Only the leader compacts, but every member tracks the age of revisions, so that a new leader
+/// need not start over.
 public final class CompactionPolicy {
     /// The number of samples per retention period.
     private static final int SAMPLES = 10;
@@ -14,23 +18,25 @@ public final class CompactionPolicy {
     private static final int SLACK_PART = 10;
 
     private final Retention retention;
-    private final Deque<Sample> samples = new ArrayDeque<>();
+    private final AgedRevision expired;
+    private final AgedRevision expendable;
 
-    /// The history retention limits.
+    /// The history retention limits. `Long.MAX_VALUE` means unlimited.
     ///
-    /// @param nanos the minimum time that revisions are kept; `Long.MAX_VALUE` for unlimited
-    /// @param revisions the minimum number of revisions that are kept; `Long.MAX_VALUE` for all
-    public record Retention(long nanos, long revisions) {}
+    /// @param nanos the minimum time that revisions are kept
+    /// @param revisions the minimum number of revisions that are kept
+    /// @param nearQuotaNanos like `nanos`, while the store is above three quarters of its quota
+    public record Retention(long nanos, long revisions, long nearQuotaNanos) {}
 
-    /// The latest revision at a point in time.
-    private record Sample(long nanos, long revision) {}
-
-    /// The size of the history.
+    /// The extent of the history.
     ///
     /// @param compacted the first revision that can be read
-    record KeyStats(long revision, long compacted) {
-        static KeyStats of(KvStore store) {
-            return new KeyStats(store.revision(), store.compactedRevision());
+    record KeyStats(long revision, long compacted, boolean isNearQuota) {
+        static KeyStats of(KvStore store, Quota quota) {
+            var isNearQuota =
+                    store.sizeBytes() > quota.bytes() / 4 * 3
+                            || store.indexBytes() > quota.indexBytes() / 4 * 3;
+            return new KeyStats(store.revision(), store.compactedRevision(), isNearQuota);
         }
 
         private long first() {
@@ -40,11 +46,16 @@ public final class CompactionPolicy {
 
     CompactionPolicy(Retention retention) {
         this.retention = retention;
+        this.expired = new AgedRevision(retention.nanos());
+        this.expendable = new AgedRevision(retention.nearQuotaNanos());
     }
 
     /// The revision to compact at. The store may already be compacted that far.
     long target(KeyStats keyStats, long now, boolean isLeader) {
-        return isLeader ? Math.max(byRevisions(keyStats), byTime(keyStats, now)) : 0;
+        var byTime = expired.at(now, keyStats.revision());
+        var nearQuota = expendable.at(now, keyStats.revision());
+        var target = Math.max(byTime, keyStats.isNearQuota() ? nearQuota : 0);
+        return isLeader ? Math.max(target, byRevisions(keyStats)) : 0;
     }
 
     private long byRevisions(KeyStats keyStats) {
@@ -54,14 +65,27 @@ public final class CompactionPolicy {
                 : 0;
     }
 
-    private long byTime(KeyStats keyStats, long now) {
-        if (samples.isEmpty() || now - samples.getLast().nanos() >= retention.nanos() / SAMPLES) {
-            samples.add(new Sample(now, keyStats.revision()));
+    /// The newest revision that is known to have a certain age.
+    private static final class AgedRevision {
+        private final long ageNanos;
+        private final Deque<Sample> samples = new ArrayDeque<>();
+        private long revision;
+
+        /// The latest revision at a point in time.
+        private record Sample(long nanos, long revision) {}
+
+        AgedRevision(long ageNanos) {
+            this.ageNanos = ageNanos;
         }
-        var target = 0L;
-        while (!samples.isEmpty() && now - samples.getFirst().nanos() >= retention.nanos()) {
-            target = samples.removeFirst().revision();
+
+        long at(long now, long latestRevision) {
+            if (samples.isEmpty() || now - samples.getLast().nanos() >= ageNanos / SAMPLES) {
+                samples.add(new Sample(now, latestRevision));
+            }
+            while (!samples.isEmpty() && now - samples.getFirst().nanos() >= ageNanos) {
+                revision = samples.removeFirst().revision();
+            }
+            return revision;
         }
-        return target;
     }
 }

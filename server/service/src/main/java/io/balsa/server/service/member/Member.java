@@ -36,12 +36,14 @@ import io.balsa.server.service.pipeline.AccessControl;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.StoreRequests;
+import io.balsa.server.service.quota.QuotaReplication;
+import io.balsa.server.service.quota.QuotaSizing;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
-import io.balsa.server.service.store.StoreQuota;
+import io.balsa.server.service.upkeep.DiskSpace;
 import io.balsa.server.service.upkeep.UpkeepTask;
 import io.balsa.server.service.watch.WatchEvent;
 import io.balsa.server.service.watch.WatchHub;
@@ -163,7 +165,9 @@ public final class Member implements AutoCloseable {
                             settings,
                             environment);
             AutomaticCompaction.start(member.store, settings.history(), clock);
-            StoreQuota.start(member.store, settings.quotaBytes(), clock);
+            new QuotaReplication(
+                            member.store, member.upkeep.space()::isFull, member::handOver, clock)
+                    .start();
             return member;
         } catch (RuntimeException | Error failure) {
             node.close();
@@ -175,7 +179,8 @@ public final class Member implements AutoCloseable {
         return new ReplicatedStore.Options(
                 settings.requests().work(),
                 raft.options().hasLease() ? Consistency.LEASE : Consistency.LINEARIZABLE,
-                environment.tracer());
+                environment.tracer(),
+                QuotaSizing.fit(settings.quota(), DiskSpace.capacityBytes(replica.upkeep())));
     }
 
     private AccessControl accessControl(UserTokens tokens) {
@@ -231,6 +236,11 @@ public final class Member implements AutoCloseable {
                 new UpkeepTask.Parts(replica.upkeep(), store, node.trigger(), compactions),
                 settings.scrubIntervalNanos(),
                 environment.runtime());
+    }
+
+    /// Lets another member lead, if there is one.
+    private void handOver() {
+        var _ = node.membership().transferLeadershipIfLeader();
     }
 
     // ---- Life cycle ----

@@ -1,6 +1,7 @@
 package io.balsa.server.service.member;
 
 import io.balsa.kv.store.model.KvLimits;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.watch.WatchLimits;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// What an operator decides about the services of one member. Members of a cluster may differ.
 ///
 /// @param requests the size limits of requests
-/// @param quotaBytes the storage quota, which applies while this member is the leader
+/// @param quota applies while this member is the leader; its `bytes` are 0 to fit the disk
 /// @param scrubIntervalNanos how often the revision files are verified; `Long.MAX_VALUE` for never
 /// @param backups null for no scheduled backups
 /// @param transferNanos how long a shutdown waits for a leadership transfer; 0 for no transfer
@@ -18,7 +19,7 @@ public record MemberSettings(
         KvLimits requests,
         WatchLimits watches,
         Retention history,
-        long quotaBytes,
+        Quota quota,
         long scrubIntervalNanos,
         int leasesMax,
         @Nullable Schedule backups,

@@ -20,6 +20,8 @@ import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.core.EntryId;
@@ -75,7 +77,9 @@ public final class ReplicatedStore {
     ///
     /// @param limits of the work that one request may cause
     /// @param linearizable how clients' linearizable reads are served: by a quorum or by a lease
-    public record Options(WorkLimits limits, Consistency linearizable, WriteTracer tracer) {}
+    /// @param quota applies while this member is the leader
+    public record Options(
+            WorkLimits limits, Consistency linearizable, WriteTracer tracer, Quota quota) {}
 
     /// The store of a member that has just started.
     public ReplicatedStore(
@@ -403,6 +407,27 @@ public final class ReplicatedStore {
     /// The number of open pins.
     public int pins() {
         return store.upkeep().statistics().pins();
+    }
+
+    /// Why the store [#isFull], or null.
+    public @Nullable Problem noSpace() {
+        return store.noSpace();
+    }
+
+    /// The replicated quota; [Quota#NONE] until the store has come near a leader's.
+    public Quota quota() {
+        return store.quota();
+    }
+
+    /// The quota that applies while this member is the leader.
+    public Quota ownQuota() {
+        return options.quota;
+    }
+
+    /// The quota that applies to the next writes, as far as this member knows.
+    public Quota effectiveQuota() {
+        var replicated = store.quota();
+        return replicated.equals(Quota.NONE) ? options.quota : replicated;
     }
 
     /// The state of the cluster, as this member knows it.

@@ -36,6 +36,7 @@ final class Cleaning {
     private static final long CHECKPOINT_PAUSE_NANOS = SECONDS.toNanos(1);
 
     private final Upkeep files;
+    private final DiskSpace space;
     private final Trigger trigger;
     private final CompactionLog compactions;
 
@@ -48,8 +49,9 @@ final class Cleaning {
 
     private long requestedBytes;
 
-    Cleaning(Upkeep files, Trigger trigger, CompactionLog compactions, long now) {
+    Cleaning(Upkeep files, DiskSpace space, Trigger trigger, CompactionLog compactions, long now) {
         this.files = files;
+        this.space = space;
         this.trigger = trigger;
         this.compactions = compactions;
         this.checkpointAt = now;
@@ -57,7 +59,7 @@ final class Cleaning {
 
     /// Returns whether there is more to do.
     boolean advance(Statistics statistics, long now) {
-        var isDiskShort = files.freeBytes() < statistics.bytes() / 2;
+        var isDiskShort = space.isFull() || space.freeBytes() < statistics.bytes() / 2;
         considerCheckpoint(statistics, isDiskShort, now);
         var step = Math.ceilDiv(files.fileBytes(), STEPS_PER_FILE);
         var allowance = step + extraBytes(statistics);

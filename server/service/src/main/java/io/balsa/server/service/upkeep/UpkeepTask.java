@@ -41,6 +41,7 @@ public final class UpkeepTask implements AutoCloseable {
 
     private final Upkeep files;
     private final Scheduler clock;
+    private final DiskSpace space;
     private final Cleaning cleaning;
     private final Scrubbing scrubbing;
     private final Repair repair;
@@ -67,7 +68,8 @@ public final class UpkeepTask implements AutoCloseable {
         this.files = parts.files;
         this.clock = runtime.scheduler();
         this.syncAt = clock.nanoTime();
-        this.cleaning = new Cleaning(files, parts.trigger, parts.compactions, syncAt);
+        this.space = new DiskSpace(files);
+        this.cleaning = new Cleaning(files, space, parts.trigger, parts.compactions, syncAt);
         this.scrubbing = new Scrubbing(files, scrubIntervalNanos, syncAt);
         this.repair = new Repair(files, parts.store, parts.trigger, syncAt);
         this.lane = runtime.lane("upkeep", this::run);
@@ -84,6 +86,7 @@ public final class UpkeepTask implements AutoCloseable {
         try {
             var now = clock.nanoTime();
             var statistics = files.statistics();
+            space.measure(statistics);
             sync(statistics, now);
             var isBusy = statistics.bytes() != lastBytes;
             isBusy |= repair.advance(statistics, now);
@@ -117,6 +120,10 @@ public final class UpkeepTask implements AutoCloseable {
     /// Thread-safe.
     public Progress progress() {
         return new Progress(scrubbing.passes(), scrubbing.share(), repair.replacedFiles());
+    }
+
+    public DiskSpace space() {
+        return space;
     }
 
     /// Completes with the cause if the task has ended unexpectedly.

@@ -3,6 +3,7 @@ package io.balsa.simulator.property.keys;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;
@@ -18,7 +19,7 @@ public final class NoSpaceIsEnforced implements Property {
     private final World world;
     private final Ledger ledger;
     private final List<State> states = new ArrayList<>(List.of(new State(false, false)));
-    private long quota;
+    private Quota quota = Quota.NONE;
 
     private record State(boolean isRaised, boolean isAtQuota) {
         boolean isFull() {
@@ -74,14 +75,14 @@ public final class NoSpaceIsEnforced implements Property {
                     getClass(),
                     "revision %d puts a key into a full store".formatted(ledger.revision()));
         }
-        if (commit.command() instanceof Command.SetQuota(var bytes)) {
-            quota = bytes;
+        if (commit.command() instanceof Command.SetQuota(var limits)) {
+            quota = limits;
         }
         var isRaised =
                 commit.command() instanceof Command.RejectPuts(var rejects)
                         ? rejects
                         : before.isRaised;
-        var after = new State(isRaised, quota > 0 && ledger.store().sizeBytes() >= quota);
+        var after = new State(isRaised, isAtQuota());
         if (after.isAtQuota && !before.isAtQuota) {
             world.count("alarms: the store reaches its quota");
         }
@@ -89,5 +90,11 @@ public final class NoSpaceIsEnforced implements Property {
             world.count("alarms: raised with authentication enabled");
         }
         states.add(after);
+    }
+
+    private boolean isAtQuota() {
+        return quota.isDiskFull()
+                || (quota.bytes() > 0 && ledger.store().sizeBytes() >= quota.bytes())
+                || (quota.indexBytes() > 0 && ledger.store().indexBytes() >= quota.indexBytes());
     }
 }

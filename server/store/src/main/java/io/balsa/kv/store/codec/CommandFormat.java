@@ -23,6 +23,7 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Operation.Txn;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.RangeQuery.Order;
 import io.balsa.kv.store.model.RangeQuery.Projection;
@@ -58,7 +59,7 @@ import java.util.List;
 ///     revoke     = id:number
 ///     renew      = count:number id:number…
 ///     checkpoint = count:number (id:number renewals:number millis:number)…
-///     quota      = bytes:number
+///     quota      = bytes:number index:number isDiskFull:number
 ///     rejectPuts = isRejecting:number                           1 or 0
 ///     raise      = version:number                               at least 1
 ///     auth       = change:1 text… [key:bytes end:bytes]         see `AuthChangeFormat`
@@ -176,7 +177,7 @@ public final class CommandFormat {
     private static void writeBody(CommandWriter writer, Command command) {
         switch (command) {
             case Compact(var revision) -> writeNumber(writer, COMPACT, revision);
-            case SetQuota(var bytes) -> writeNumber(writer, SET_QUOTA, bytes);
+            case SetQuota(var quota) -> writeQuota(writer, quota);
             case RejectPuts(var isRejecting) ->
                     writeNumber(writer, REJECT_PUTS, isRejecting ? 1 : 0);
             case RaiseVersion(var version) -> writeNumber(writer, RAISE_VERSION, version);
@@ -209,6 +210,12 @@ public final class CommandFormat {
             case Execute(var operation, var sessionSerial, var limits) ->
                     write(writer, operation, sessionSerial, limits);
         }
+    }
+
+    private static void writeQuota(CommandWriter writer, Quota quota) {
+        writeNumber(writer, SET_QUOTA, quota.bytes());
+        writer.number(quota.indexBytes());
+        writer.number(quota.isDiskFull() ? 1 : 0);
     }
 
     private static void writeNumber(CommandWriter writer, int kind, long number) {

@@ -24,6 +24,7 @@ import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
 import io.balsa.kv.store.model.RangeQuery.Sort;
@@ -96,17 +97,17 @@ public final class CommandReader {
             case CommandFormat.RENEW_LEASES -> renewLeases();
             case CommandFormat.CHECKPOINT_LEASES -> checkpointLeases();
             case CommandFormat.CHANGE_AUTH -> new ChangeAuth(AuthChangeFormat.read(this));
-            case CommandFormat.SET_QUOTA -> new SetQuota(number());
-            case CommandFormat.REJECT_PUTS -> rejectPuts();
+            case CommandFormat.SET_QUOTA -> new SetQuota(new Quota(number(), number(), isSet()));
+            case CommandFormat.REJECT_PUTS -> new RejectPuts(isSet());
             case CommandFormat.RAISE_VERSION -> raiseVersion();
             default -> throw malformed();
         };
     }
 
-    private RejectPuts rejectPuts() throws MalformedCommandException {
+    private boolean isSet() throws MalformedCommandException {
         var number = number();
         require(number == 0 || number == 1);
-        return new RejectPuts(number == 1);
+        return number == 1;
     }
 
     private RaiseVersion raiseVersion() throws MalformedCommandException {

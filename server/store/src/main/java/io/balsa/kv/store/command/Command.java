@@ -3,6 +3,7 @@ package io.balsa.kv.store.command;
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.WorkLimits;
 
@@ -23,9 +24,7 @@ public sealed interface Command {
     record Compact(long revision) implements Command {}
 
     /// Sets the storage quota; see `KvStore.isFull`.
-    ///
-    /// @param bytes 0 for no quota
-    record SetQuota(long bytes) implements Command {}
+    record SetQuota(Quota quota) implements Command {}
 
     /// Raises or clears the manual `NOSPACE` alarm. While it is raised, the store rejects puts as
     /// if it were full.

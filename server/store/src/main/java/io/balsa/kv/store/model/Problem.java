@@ -17,8 +17,26 @@ public enum Problem {
     /// More than [SessionLimits#STORED_RESPONSE_BYTES_MAX], in an idempotent write.
     RESPONSE_TOO_LARGE(
             Category.INVALID, "response is too large for an idempotent write: use a smaller range"),
-    /// See `KvStore.isFull`.
-    STORE_FULL(Category.STORE_FULL, "mvcc: database space exceeded"),
+    /// [Quota#bytes] is reached.
+    STORE_FULL(
+            Category.STORE_FULL,
+            "mvcc: database space exceeded: data and history have reached limits.store_bytes_max."
+                    + " Compact the history, delete keys and then compact, or raise the limit"),
+    /// [Quota#indexBytes] is reached.
+    INDEX_FULL(
+            Category.STORE_FULL,
+            "mvcc: database space exceeded: the index has reached limits.index_bytes_max. Compact"
+                    + " the history, delete keys, or give all members a larger heap"),
+    /// See [Quota#isDiskFull].
+    DISK_FULL(
+            Category.STORE_FULL,
+            "mvcc: database space exceeded: the leader's disk is nearly full. Compact the history,"
+                    + " or free disk space"),
+    /// See `KvStore.rejectsPuts`.
+    ALARM_RAISED(
+            Category.STORE_FULL,
+            "mvcc: database space exceeded: the NOSPACE alarm was raised manually. Clear it with"
+                    + " 'etcdctl alarm disarm'"),
     DUPLICATE_KEY(Category.INVALID, "duplicate key given in txn request"),
     LEASE_NOT_FOUND(Category.NOT_FOUND, "requested lease not found"),
     LEASE_EXISTS(Category.CONFLICT, "lease already exists"),

@@ -2,6 +2,7 @@ package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.kv.store.session.Sessions;
@@ -16,7 +17,7 @@ public record StateHeader(
         List<HistorySize.Bucket> historySizes,
         int clusterVersion,
         boolean rejectsPuts,
-        long quota,
+        Quota quota,
         List<Sessions.Frozen> sessions,
         List<Lease> leases,
         AuthState auth) {}

@@ -16,6 +16,7 @@ import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.ValueSource;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.KeyVersion;
@@ -102,7 +103,7 @@ final class StateReader {
                 historySizes,
                 clusterVersion,
                 rejectsPuts,
-                in.readLong(),
+                new Quota(in.readLong(), in.readLong(), in.readBoolean()),
                 sessions(),
                 leases(),
                 AuthStateFormat.read(data));

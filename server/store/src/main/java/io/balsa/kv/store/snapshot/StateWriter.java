@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 ///
 ///     header = version u32, revision u64, compactedRevision u64, changesFrom u64
 ///              history sizes u32, each: lastEnd u64, bytes u64, indexBytes u64
-///              clusterVersion u32, rejectsPuts u8, quota u64
+///              clusterVersion u32, rejectsPuts u8, quota u64, indexQuota u64, isDiskFull u8
 ///              owners u32, each: name, evicted, tombstones u32, each: name
 ///                                sessions u32, each: session
 ///              leases u32, each: id u64, ttlMillis u64, remainingMillis u64, renewals u64
@@ -101,7 +101,9 @@ final class StateWriter {
         }
         data.writeInt(header.clusterVersion());
         data.writeBoolean(header.rejectsPuts());
-        data.writeLong(header.quota());
+        data.writeLong(header.quota().bytes());
+        data.writeLong(header.quota().indexBytes());
+        data.writeBoolean(header.quota().isDiskFull());
         data.writeInt(header.sessions().size());
         for (var owner : header.sessions()) {
             write(data, owner);

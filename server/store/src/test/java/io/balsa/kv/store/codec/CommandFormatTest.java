@@ -21,6 +21,7 @@ import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.RangeQuery.Order;
 import io.balsa.kv.store.model.RangeQuery.Projection;
@@ -68,16 +69,16 @@ class CommandFormatTest {
     }
 
     @Test
-    void aCompactionAndAQuotaAreTheirNumber() throws MalformedCommandException {
+    void aCompactionAndAQuotaAreTheirNumbers() throws MalformedCommandException {
         var compact = new Command.Compact(300);
-        var quota = new Command.SetQuota(300);
+        var quota = new Command.SetQuota(new Quota(300, 2, true));
 
         assertThat(HexFormat.of().formatHex(CommandFormat.encode(compact).array()))
                 .isEqualTo("0205d804");
         assertThat(read("0205d804")).isEqualTo(compact);
         assertThat(HexFormat.of().formatHex(CommandFormat.encode(quota).array()))
-                .isEqualTo("020cd804");
-        assertThat(read("020cd804")).isEqualTo(quota);
+                .isEqualTo("020cd8040402");
+        assertThat(read("020cd8040402")).isEqualTo(quota);
     }
 
     @Test

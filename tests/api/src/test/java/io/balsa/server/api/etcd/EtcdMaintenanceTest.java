@@ -176,7 +176,7 @@ class EtcdMaintenanceTest {
     }
 
     @Test
-    void aFullStoreRejectsPutsAndRaisesAnAlarmUntilKeysAreDeleted() {
+    void aFullStoreRejectsPutsAndRaisesAnAlarmUntilSpaceIsFreed() {
         var settings = VirtualMembers.settingsOfThree(Map.of());
         settings.forEach(each -> each.put("limits.store_bytes_max", "100000"));
         // A member reports its own quota until the leader's has been replicated.
@@ -205,7 +205,9 @@ class EtcdMaintenanceTest {
         assertThat(maintenance.alarm(disarm).getAlarmsList()).isEmpty();
         assertThat(alarms(maintenance)).hasSize(1);
 
-        var _ = kv.deleteRange(delete("key-0"));
+        var revision = kv.deleteRange(delete("key-0")).getHeader().getRevision();
+        assertThat(alarms(maintenance)).as("the history counts").hasSize(1);
+        var _ = kv.compact(CompactionRequest.newBuilder().setRevision(revision).build());
 
         assertThat(alarms(maintenance)).isEmpty();
         assertThat(http.json(server, "/health").get("health").textValue()).isEqualTo("true");

@@ -1,0 +1,24 @@
+package io.balsa.server.telemetry.metrics;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.KvStore.KeyStats;
+
+/// The figures of the store that only the apply thread can read.
+record StoreUsage(
+        KeyStats keys, long historyBytes, long indexBytes, long revision, long compactedRevision) {
+    static final StoreUsage EMPTY = new StoreUsage(new KeyStats(0, 0, 0), 0, 0, 0, 0);
+
+    static StoreUsage of(KvStore store) {
+        return new StoreUsage(
+                store.keyStats(),
+                store.historyBytes(),
+                store.indexBytes(),
+                store.revision(),
+                Math.max(0, store.compactedRevision()));
+    }
+
+    /// The size to which the quota applies.
+    long sizeBytes() {
+        return keys.sizeBytes() + historyBytes;
+    }
+}

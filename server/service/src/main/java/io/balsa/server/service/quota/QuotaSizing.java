@@ -1,0 +1,49 @@
+package io.balsa.server.service.quota;
+
+import io.balsa.kv.store.model.Quota;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Fits the quota to a member's disk, at startup.
+public final class QuotaSizing {
+    private static final Logger LOG = LoggerFactory.getLogger(QuotaSizing.class);
+
+    private static final long DEFAULT_BYTES_MAX = 16L << 30;
+
+    /// The default is a multiple of this, so that similar disks get the same quota.
+    private static final long STEP_BYTES = 256L << 20;
+
+    /// For the Raft log, the snapshots of the index, and the file that is being cleaned.
+    private static final long OTHER_FILES_BYTES = 1L << 30;
+
+    /// The revision files take up to this many times the logical size.
+    private static final int SPACE_AMPLIFICATION = 2;
+
+    private QuotaSizing() {}
+
+    /// The quota of this member. Logs it, and warns if the disk cannot hold it.
+    ///
+    /// @param configured its `bytes` are 0 for the default
+    /// @param capacityBytes the free space plus the size of the revision files
+    public static Quota fit(Quota configured, long capacityBytes) {
+        var fitting = Math.max(0, capacityBytes - OTHER_FILES_BYTES) / SPACE_AMPLIFICATION;
+        var bytes =
+                configured.bytes() > 0
+                        ? configured.bytes()
+                        : Math.clamp(fitting - fitting % STEP_BYTES, STEP_BYTES, DEFAULT_BYTES_MAX);
+        LOG.info(
+                "the quota is {} MiB of data and history, and {} MiB of heap for their index",
+                bytes >> 20,
+                configured.indexBytes() >> 20);
+        if (bytes > fitting) {
+            LOG.warn(
+                    "the quota may not be met: it needs up to {} MiB of disk space, but {} MiB are"
+                            + " available. Puts are rejected when the disk is nearly full. Use a"
+                            + " larger disk, or lower limits.store_bytes_max",
+                    (SPACE_AMPLIFICATION * bytes + OTHER_FILES_BYTES) >> 20,
+                    capacityBytes >> 20);
+        }
+        return new Quota(bytes, configured.indexBytes());
+    }
+}

@@ -1,0 +1,6 @@
+/// The space quota: [QuotaSizing] fits it to a member's disk, and [QuotaReplication] makes the
+/// leader's apply to the whole cluster. The store itself enforces it.
+@NullMarked
+package io.balsa.server.service.quota;
+
+import org.jspecify.annotations.NullMarked;
