@@ -64,8 +64,8 @@ public final class StartupWarnings {
         var heap = Runtime.getRuntime().maxMemory();
         if (indexBytes > heap / 3 * 2) {
             LOG.warn(
-                    "the quota cannot be met: limits.index_bytes_max is {} MiB, but the heap is only"
-                            + " {} MiB, so the member may run out of memory. Raise -Xmx, or lower"
+                    "the quota cannot be met: limits.index_bytes_max is {} MiB, but the heap is"
+                            + " only {} MiB, so the member may run out of memory. Raise -Xmx, or lower"
                             + " the limit",
                     indexBytes >> 20,
                     heap >> 20);
