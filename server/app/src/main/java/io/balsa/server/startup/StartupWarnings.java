@@ -65,8 +65,8 @@ public final class StartupWarnings {
         if (indexBytes > heap / 3 * 2) {
             LOG.warn(
                     "the quota cannot be met: limits.index_bytes_max is {} MiB, but the heap is"
-                            + " only {} MiB, so the member may run out of memory. Raise -Xmx, or lower"
-                            + " the limit",
+                            + " only {} MiB, so the member may run out of memory. Raise -Xmx, or"
+                            + " lower the limit",
                     indexBytes >> 20,
                     heap >> 20);
         }

@@ -67,7 +67,7 @@ class UpkeepTest {
 
         assertThat(upkeep(server).statistics().unsyncedBytes())
                 .isLessThanOrEqualTo(FILE_BYTES / 16);
-        assertThat(metric(server, "storage_snapshots_built_total")).isZero();
+        assertThat(metric(server, "storage_snapshots_created_total")).isZero();
     }
 
     @Test
@@ -76,12 +76,12 @@ class UpkeepTest {
         var client = fill(server);
         client.compact(client.put("key-0", "small"));
         members.advance(Duration.ofSeconds(10));
-        assertThat(metric(server, "storage_snapshots_built_total")).isZero();
+        assertThat(metric(server, "storage_snapshots_created_total")).isZero();
 
         client.compact(client.deleteAll());
         members.advance(Duration.ofSeconds(10));
 
-        assertThat(metric(server, "storage_snapshots_built_total")).isEqualTo(1);
+        assertThat(metric(server, "storage_snapshots_created_total")).isEqualTo(1);
         assertThat(metric(server, "storage_compactions_total")).isEqualTo(2);
         assertThat(metric(server, "storage_compacted_bytes_total")).isGreaterThan(KEYS * 2_000);
         assertThat(metric(server, "storage_files_bytes")).isLessThan(FILE_BYTES);
@@ -102,6 +102,29 @@ class UpkeepTest {
             assertThat(upkeep(server).statistics().bytes()).isLessThan(2 * (KEYS + 50) * 2_000);
         }
         assertHasAllValues(server);
+    }
+
+    @Test
+    void membersMayDifferInTheirFileAndCacheSizes() {
+        var servers = members.three();
+        fill(servers.getFirst());
+
+        for (var i = 0; i < servers.size(); i++) {
+            var server = servers.get(i);
+            var sizes =
+                    Map.of(
+                            "storage.file_bytes",
+                            "" + (4_000 << i),
+                            "storage.cache_bytes",
+                            "" + 9_000 * i);
+            server.configure(VirtualMembers.settings(i + 1, 3, sizes));
+            members.restart(server);
+            members.awaitLeader(server);
+            var client = fill(server);
+            client.compact(client.put("changed", "" + i) - KEYS / 2);
+            members.advance(Duration.ofSeconds(10));
+            servers.forEach(this::assertHasAllValues);
+        }
     }
 
     @Test
