@@ -14,10 +14,11 @@ import io.balsa.server.process.BackupFiles;
 import io.balsa.server.process.ProbeFile;
 import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.process.TokenFile;
-import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
+import io.balsa.server.service.member.Tuning;
 import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.server.service.store.WriteTracer;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
@@ -124,7 +125,8 @@ public final class StartupSequence {
                         BackupFiles::new,
                         StoreOpener.sortSpace(config)),
                 adminToken(),
-                Passwords.Cost.DEFAULT,
+                Tuning.DEFAULT,
+                AuditSink.logger(),
                 metrics.storeListener(),
                 tracing == null ? WriteTracer.NOTHING : tracing.writes());
     }

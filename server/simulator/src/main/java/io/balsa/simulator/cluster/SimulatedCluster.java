@@ -6,6 +6,9 @@ import io.balsa.raft.core.Role;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.SimulatedNetwork;
 import io.balsa.raft.testkit.world.Trace;
+import io.balsa.server.service.auth.Passwords;
+import io.balsa.server.service.member.Tuning;
+import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.simulator.network.ClientNetwork;
 import io.balsa.simulator.world.Host;
 import io.balsa.simulator.world.World;
@@ -19,11 +22,16 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /// The members of one cluster, their clients, and the networks between them.
 public final class SimulatedCluster {
+    /// Hashing is not what the simulation tests.
+    private static final Passwords.Cost PASSWORD_COST = new Passwords.Cost(8, 1);
+
     private final World world;
     private final SplittableRandom random;
     private final Hardware hardware;
@@ -39,6 +47,8 @@ public final class SimulatedCluster {
     private @Nullable String adminToken;
     private SessionLimits sessionLimits = SessionLimits.DEFAULT;
     private int revokeKeysMax = KvStore.REVOKE_KEYS_MAX;
+    private Tuning tuning = Tuning.DEFAULT.withPasswordCost(PASSWORD_COST);
+    private Function<SimulatedServer, AuditSink> auditSinks = _ -> AuditSink.logger();
     private int clientCount;
     private int versionOfNewMachines = KvStore.VERSION;
 
@@ -186,6 +196,24 @@ public final class SimulatedCluster {
     /// An empty store with the limits of this cluster.
     KvStore newStore(int version) {
         return KvStore.supporting(version, sessionLimits, revokeKeysMax);
+    }
+
+    /// Changes the built-in limits of the members that start from now on.
+    public void tune(UnaryOperator<Tuning> change) {
+        tuning = change.apply(tuning);
+    }
+
+    public Tuning tuning() {
+        return tuning;
+    }
+
+    /// Redirects the audit log of the members that start from now on.
+    public void auditTo(Function<SimulatedServer, AuditSink> sinks) {
+        auditSinks = sinks;
+    }
+
+    AuditSink auditSinkOf(SimulatedServer member) {
+        return auditSinks.apply(member);
     }
 
     /// Configures an admin token for the members that start from now on.

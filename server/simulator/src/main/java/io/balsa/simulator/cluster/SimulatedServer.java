@@ -21,7 +21,6 @@ import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.CallErrorInterceptor;
-import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.ShutdownSteps;
@@ -52,9 +51,6 @@ import java.util.function.Supplier;
 public final class SimulatedServer {
     /// The cluster version of a made-up next release.
     public static final int NEXT_VERSION = KvStore.VERSION + 1;
-
-    /// Hashing is not what the simulation tests.
-    private static final Passwords.Cost PASSWORD_COST = new Passwords.Cost(8, 1);
 
     /// How long a shutdown waits for the calls in flight.
     private static final long DRAIN_NANOS = MILLISECONDS.toNanos(100);
@@ -199,7 +195,8 @@ public final class SimulatedServer {
                 process,
                 new MemberEnvironment.Disks(this::probeDisk, _ -> backups, SortSpace.HEAP),
                 token == null ? null : token::equals,
-                PASSWORD_COST,
+                cluster.tuning(),
+                cluster.auditSinkOf(this),
                 listener,
                 tracing == null ? WriteTracer.NOTHING : tracing.writes());
     }

@@ -50,9 +50,6 @@ public final class Passwords {
     /// time.
     static final long SUSPICION_NANOS = SECONDS.toNanos(2);
 
-    /// The maximum number of queued logins per network.
-    private static final int WAITING_MAX = 1_000;
-
     /// Longer passwords are not digested on the caller's thread.
     private static final int FAST_PATH_CHARACTERS_MAX = 1_024;
 
@@ -100,8 +97,9 @@ public final class Passwords {
         public static final Cost DEFAULT = new Cost(19 << 10, 2);
     }
 
+    /// @param waitingMax how many passwords a network may have queued
     /// @param timeoutNanos how long a password may be queued
-    public Passwords(ServiceRuntime runtime, Cost cost, long timeoutNanos) {
+    public Passwords(ServiceRuntime runtime, Cost cost, int waitingMax, long timeoutNanos) {
         this.random = runtime.random();
         this.cost = cost;
         this.key = new SecretKeySpec(randomBytes(HASH_BYTES), DIGEST);
@@ -110,7 +108,7 @@ public final class Passwords {
                         new Argon2BytesGenerator.FixedBlockPool(cost.memoryKib + SPARE_BLOCKS));
         this.thread = runtime.pool("passwords-", 1);
         this.timer = runtime.scheduler();
-        var limits = new FairQueue.Limits(1, 1, WAITING_MAX, timeoutNanos);
+        var limits = new FairQueue.Limits(1, 1, waitingMax, timeoutNanos);
         this.queue = new FairQueue(limits, timer::nanoTime);
     }
 

@@ -2,7 +2,6 @@ package io.balsa.server.service.member;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RequestValidation;
@@ -61,9 +60,6 @@ import java.util.concurrent.CompletableFuture;
 public final class Member implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
 
-    /// The request timeout is this plus two election timeouts, as in etcd.
-    private static final long BASE_TIMEOUT_NANOS = SECONDS.toNanos(5);
-
     private final MemberSettings settings;
     private final MemberEnvironment environment;
     private final Scheduler scheduler;
@@ -102,20 +98,21 @@ public final class Member implements AutoCloseable {
         var replica = core.replica;
         var runtime = environment.runtime();
         var electionNanos = raft.timing().electionMinNanos();
+        var tuning = environment.tuning();
         this.settings = settings;
         this.environment = environment;
         this.scheduler = runtime.scheduler();
         this.node = core.node;
-        this.deadlines = new RequestDeadlines(scheduler, BASE_TIMEOUT_NANOS + 2 * electionNanos);
+        this.deadlines =
+                new RequestDeadlines(scheduler, tuning.baseTimeoutNanos() + 2 * electionNanos);
         this.store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, replica));
         var validation = new RequestValidation(settings.requests());
         this.requests = new StoreRequests(store, validation, environment.listener());
         this.admission = new AdmissionController(runtime, deadlines.timeoutNanos());
         var tokens = new UserTokens(runtime.wallClock(), runtime.random());
-        var passwords =
-                new Passwords(runtime, environment.passwordCost(), deadlines.timeoutNanos());
-        this.login = new Login(store, passwords, tokens);
-        this.pipeline = new Pipeline(accessControl(tokens), admission, runtime);
+        this.login = new Login(store, passwords(tuning), tokens);
+        this.pipeline =
+                new Pipeline(accessControl(tokens), admission, environment.audit(), runtime);
         this.membership = membership(electionNanos);
         this.watches = WatchHub.start(replica.changes(), events, settings.watches(), runtime);
         this.removal = node.watchGroup(this::closeWatchesIfRemoved);
@@ -174,6 +171,14 @@ public final class Member implements AutoCloseable {
         var authenticator =
                 new Authenticator(tokens, adminToken, settings.access().commonNameIsUser());
         return new AccessControl(store, authenticator, adminPolicy());
+    }
+
+    private Passwords passwords(Tuning tuning) {
+        return new Passwords(
+                environment.runtime(),
+                tuning.passwordCost(),
+                tuning.queuedLoginsMax(),
+                deadlines.timeoutNanos());
     }
 
     private AdminPolicy adminPolicy() {

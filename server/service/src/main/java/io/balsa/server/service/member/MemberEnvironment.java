@@ -1,9 +1,9 @@
 package io.balsa.server.service.member;
 
-import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.backup.BackupStorage;
 import io.balsa.server.service.backup.snapshot.SortSpace;
 import io.balsa.server.service.health.DiskProbe;
+import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.WriteTracer;
@@ -23,7 +23,8 @@ public record MemberEnvironment(
         ServiceRuntime runtime,
         Disks disks,
         @Nullable Predicate<String> adminToken,
-        Passwords.Cost passwordCost,
+        Tuning tuning,
+        AuditSink audit,
         RequestListener listener,
         WriteTracer tracer) {
     /// The files of a member, other than its log and its snapshots.

@@ -11,8 +11,6 @@ import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 import java.util.List;
@@ -20,12 +18,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Logs who requested what, from where, and with what outcome. Thread-safe.
 ///
-/// Writes to the `audit` logger: changes and rejections at `INFO`, reads at `DEBUG`. A rejection
-/// costs the client nothing, so rejections are rate-limited per owner. Otherwise a flood of them
-/// could crowd out the records of changes.
+/// A rejection costs the client nothing, so rejections are rate-limited per owner. Otherwise a
+/// flood of them could crowd out the records of changes.
 final class AuditLog {
-    private static final Logger LOG = LoggerFactory.getLogger("audit");
-
     /// Each owner may log a burst of 1,000 rejections, and 50 per second after that.
     private static final long REJECTION_NANOS = MILLISECONDS.toNanos(20);
 
@@ -43,15 +38,17 @@ final class AuditLog {
     private final Pacer volume = new Pacer(SECONDS.toNanos(1));
     private final AtomicLong omitted = new AtomicLong();
     private final Scheduler clock;
+    private final AuditSink sink;
 
-    AuditLog(Scheduler clock) {
+    AuditLog(AuditSink sink, Scheduler clock) {
+        this.sink = sink;
         this.clock = clock;
     }
 
     /// @param event null for the name of the call's endpoint
     /// @param failure null if the request succeeded
     void record(Call call, @Nullable AuditEvent event, @Nullable Throwable failure) {
-        if (!LOG.isInfoEnabled()) {
+        if (!sink.isEnabled(Level.INFO)) {
             return;
         }
         var audit = call.endpoint().audit();
@@ -60,7 +57,7 @@ final class AuditLog {
             recordFailure(call, event, FailureCauses.of(failure));
         } else if (isChange) {
             log(Level.INFO, call, describe(call, event), "allowed");
-        } else if (audit != Endpoint.Audit.NONE && LOG.isDebugEnabled()) {
+        } else if (audit != Endpoint.Audit.NONE && sink.isEnabled(Level.DEBUG)) {
             log(Level.DEBUG, call, describe(call, event), "allowed");
         }
     }
@@ -68,9 +65,13 @@ final class AuditLog {
     /// For how many nanoseconds a finished request keeps its share of the caller's budget. This
     /// throttles a client with long descriptions before the log has to drop lines.
     long pauseNanos(Call call, @Nullable AuditEvent event) {
-        return event != null && LOG.isEnabledForLevel(event.isChange() ? Level.INFO : Level.DEBUG)
+        return event != null && isRecorded(event)
                 ? volume.charge(call.owner(), 0, clock.nanoTime())
                 : 0;
+    }
+
+    private boolean isRecorded(AuditEvent event) {
+        return sink.isEnabled(event.isChange() ? Level.INFO : Level.DEBUG);
     }
 
     private void recordFailure(Call call, @Nullable AuditEvent event, Throwable failure) {
@@ -83,10 +84,11 @@ final class AuditLog {
         } else if (rejections.tryCharge(payer(call, failure), REJECTION_NANOS, clock.nanoTime())) {
             var count = omitted.getAndSet(0);
             if (count > 0) {
-                LOG.info(
-                        "{} rejected requests were not logged because their clients"
-                                + " exceeded the rate limit",
-                        count);
+                sink.write(
+                        Level.INFO,
+                        count
+                                + " rejected requests were not logged because their clients"
+                                + " exceeded the rate limit");
             }
             log(Level.INFO, call, AuditEvent.text(describe(call, event)), outcome(failure));
         } else {
@@ -104,9 +106,9 @@ final class AuditLog {
     }
 
     /// Formats the description now, so that the apply thread need not when the request completes.
-    static <T> Request<T> describeAhead(Request<T> request) {
+    <T> Request<T> describeAhead(Request<T> request) {
         var event = request.event();
-        if (event == null || !LOG.isEnabledForLevel(event.isChange() ? Level.INFO : Level.DEBUG)) {
+        if (event == null || !isRecorded(event)) {
             return request;
         }
         var description = event.description().get();
@@ -145,7 +147,7 @@ final class AuditLog {
                     (start > 0 ? "… " : "")
                             + what.substring(start, end)
                             + (end < what.length() ? " …" : "");
-            LOG.atLevel(level).log("{} at {}: {}: {}", user, from, part, outcome);
+            sink.write(level, user + " at " + from + ": " + part + ": " + outcome);
         }
     }
 }

@@ -61,9 +61,13 @@ public final class Pipeline {
 
     private final AuditLog audit;
 
-    public Pipeline(AccessControl access, AdmissionController admission, ServiceRuntime runtime) {
+    public Pipeline(
+            AccessControl access,
+            AdmissionController admission,
+            AuditSink sink,
+            ServiceRuntime runtime) {
         this.runtime = runtime;
-        this.audit = new AuditLog(runtime.scheduler());
+        this.audit = new AuditLog(sink, runtime.scheduler());
         this.access = access;
         this.store = access.store();
         this.admission = admission;
@@ -114,7 +118,7 @@ public final class Pipeline {
             Call call, boolean isCheap, Decoder<T> decoder) {
         return isCheap
                 ? completedFuture(decode(decoder))
-                : call.compute(() -> AuditLog.describeAhead(decode(decoder)))
+                : call.compute(() -> audit.describeAhead(decode(decoder)))
                         .handleAsync(
                                 (request, dropped) ->
                                         dropped == null ? request : Request.<T>invalid(dropped),

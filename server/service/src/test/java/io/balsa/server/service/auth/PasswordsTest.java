@@ -18,7 +18,7 @@ class PasswordsTest {
     private final AtomicLong now = new AtomicLong();
     private final TestRuntime runtime = new TestRuntime(now::get);
     private final Passwords passwords =
-            new Passwords(runtime, Passwords.Cost.DEFAULT, Long.MAX_VALUE);
+            new Passwords(runtime, Passwords.Cost.DEFAULT, 1_000, Long.MAX_VALUE);
     private final Requester here = new Requester("here", 1, new Cancellation());
 
     @AfterEach

@@ -1,0 +1,27 @@
+package io.balsa.server.service.member;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+/// Limits that are not configurable. The simulator lowers them, so that a short run reaches them.
+///
+/// @param queuedLoginsMax how many passwords a client network may have waiting to be hashed
+/// @param baseTimeoutNanos the request timeout is this plus two election timeouts, as in etcd
+
+import io.balsa.server.service.auth.Passwords;
+
+public record Tuning(Passwords.Cost passwordCost, int queuedLoginsMax, long baseTimeoutNanos) {
+    /// The values of a real member.
+    public static final Tuning DEFAULT =
+            new Tuning(Passwords.Cost.DEFAULT, 1_000, SECONDS.toNanos(5));
+
+    public Tuning withPasswordCost(Passwords.Cost cost) {
+        return new Tuning(cost, queuedLoginsMax, baseTimeoutNanos);
+    }
+
+    public Tuning withQueuedLoginsMax(int max) {
+        return new Tuning(passwordCost, max, baseTimeoutNanos);
+    }
+
+    public Tuning withBaseTimeoutNanos(long nanos) {
+        return new Tuning(passwordCost, queuedLoginsMax, nanos);
+    }
+}
