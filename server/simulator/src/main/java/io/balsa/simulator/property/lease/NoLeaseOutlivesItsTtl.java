@@ -2,7 +2,6 @@ package io.balsa.simulator.property.lease;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.GrantLease;
@@ -24,14 +23,14 @@ import java.util.Map;
 /// A leader expires a lease one TTL after it applied the last grant or renewal, whether or not it
 /// was the leader then. So elections do not renew leases. A restart does, on that member.
 ///
-/// Two delays are allowed. A new leader grants a grace period of half the TTL. And if the lease may
-/// have been due while the leader could not propose, the leader retries within two seconds.
+/// Two delays are allowed. A leader that is new, or could not propose for a while, has a grace
+/// period of half the TTL. And a leadership transfer holds up its proposals for an election
+/// timeout.
 ///
 /// Lateness counts only while the leader is running and has applied its whole log, because it then
 /// cannot have proposed the expiry. A leader whose clock has been skewed is not judged.
 public final class NoLeaseOutlivesItsTtl implements Property {
     private static final long SAMPLE_NANOS = MILLISECONDS.toNanos(50);
-    private static final long RETRY_NANOS = SECONDS.toNanos(2);
 
     /// Covers the leader's polling interval and the drift of its clock.
     private static final int LATE_SAMPLES_MAX = 4;
@@ -135,11 +134,8 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         // As a double, because a TTL may be centuries.
         var ttl = (double) MILLISECONDS.toNanos(renewal.lease.ttlMillis());
         var deadline = Math.max(appliedAt + ttl, stableSince + ttl / 2);
-        if (renewal.committedAt + ttl < stableSince + 2 * SAMPLE_NANOS) {
-            deadline = Math.max(deadline, (double) (stableSince + RETRY_NANOS));
-        }
         if (isTransferRequested || faults.hasDeposedALeader()) {
-            deadline += RETRY_NANOS + MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MAX);
+            deadline += MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MAX);
         }
         renewal.lateSamples = world.now() > deadline ? renewal.lateSamples + 1 : 0;
         if (renewal.lateSamples == 1 && renewal.committedAt < leaderSince) {
