@@ -15,6 +15,7 @@ import io.balsa.simulator.property.BudgetsReturnToZero;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.property.NoInternalErrors;
 import io.balsa.simulator.property.Property;
+import io.balsa.simulator.property.access.ChangesAreAudited;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.simulator.world.World;
@@ -125,6 +126,7 @@ public final class ServerSimulation {
 
     private void runAllPhases() {
         properties.add(NoInternalErrors.of(cluster));
+        properties.add(new ChangesAreAudited(cluster));
         plan.workloads().forEach(this::addWorkload);
         properties.add(new BudgetsReturnToZero(cluster));
         for (var id = 1; id <= plan.members(); id++) {

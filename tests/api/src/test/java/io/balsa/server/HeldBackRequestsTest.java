@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Login;
+import io.balsa.simulator.cluster.FaultyProxy;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.KVGrpc;

@@ -48,8 +48,7 @@ public final class ClusterFaults {
                             var repair = hasEnded ? null : inject(incident);
                             if (repair != null) {
                                 world.count("fault " + incident.kind());
-                                repairs.add(repair);
-                                world.time().after(incident.nanos(), () -> end(repair));
+                                repairAfter(incident.nanos(), repair);
                             }
                         });
     }
@@ -72,14 +71,13 @@ public final class ClusterFaults {
                         .sorted()
                         .limit(voters.size() / 2 + 1)
                         .toList();
-        var repair =
+        repairAfter(
+                nanos,
                 partitions.deafen(
                         cluster.members().stream()
                                 .map(SimulatedServer::id)
                                 .filter(id -> !majority.contains(id))
-                                .toList());
-        repairs.add(repair);
-        world.time().after(nanos, () -> end(repair));
+                                .toList()));
         hasDeposedALeader = true;
         world.count("fault UNNOTICED_DEPOSAL");
         leader.narrate("is deposed without noticing it");
@@ -97,6 +95,29 @@ public final class ClusterFaults {
     /// Whether [#deposeLeaderUnnoticed] has struck.
     public boolean hasDeposedALeader() {
         return hasDeposedALeader;
+    }
+
+    /// Cuts a member off from the others, unless the faults have ended.
+    public void isolate(SimulatedServer member, long nanos) {
+        if (!hasEnded) {
+            repairAfter(nanos, partitions.isolate(member));
+        }
+    }
+
+    /// Pauses a member, unless it is down or the faults have ended.
+    public void pause(SimulatedServer member, long nanos) {
+        if (!hasEnded && member.isUp()) {
+            repairAfter(nanos, pause(member.toString(), member.running().process()));
+        }
+    }
+
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
+    private void repairAfter(long nanos, Runnable repair) {
+        repairs.add(repair);
+        world.time().after(nanos, () -> end(repair));
     }
 
     private void end(Runnable repair) {

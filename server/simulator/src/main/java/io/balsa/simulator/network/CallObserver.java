@@ -5,6 +5,8 @@ import io.grpc.Status;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetAddress;
+
 /// Sees one gRPC call from outside. Messages are the protobuf objects of the client.
 public interface CallObserver {
     /// The client has sent a request.
@@ -22,9 +24,10 @@ public interface CallObserver {
     /// A call that a client starts.
     ///
     /// @param client the client's name
+    /// @param ip the client's IP address
     /// @param address the client address of the member
     /// @param method the full name of the gRPC method
-    record Start(String client, String address, String method, Metadata headers) {}
+    record Start(String client, InetAddress ip, String address, String method, Metadata headers) {}
 
     /// Chooses the calls to observe.
     @FunctionalInterface

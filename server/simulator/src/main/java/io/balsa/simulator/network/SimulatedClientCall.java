@@ -66,7 +66,11 @@ final class SimulatedClientCall<Q, A> extends ClientCall<Q, A> {
         observers =
                 network.observersOf(
                         new CallObserver.Start(
-                                channel.caller().name(), channel.authority(), name, headers));
+                                channel.caller().name(),
+                                channel.caller().ip(),
+                                channel.authority(),
+                                name,
+                                headers));
         var deadline = options.getDeadline();
         if (deadline != null) {
             process.schedule(

@@ -9,12 +9,15 @@ import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.fault.ClusterFaults;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.Choice;
 import io.balsa.simulator.world.World;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.List;
@@ -73,6 +76,21 @@ public record WorkloadContext(
     /// The client address of any member, which may be down, joining or removed.
     public String anyAddress() {
         return any(cluster.members()).address();
+    }
+
+    /// A running follower that the cluster can do without; null if there is none, or if the cluster
+    /// is not healthy.
+    public @Nullable SimulatedServer anyFollower() {
+        var leader = cluster.leader();
+        if (leader == null || !cluster.isHealthy()) {
+            return null;
+        }
+        var voters = leader.state().membership().voters();
+        var followers =
+                cluster.members().stream()
+                        .filter(member -> voters.contains(member.id()) && !member.equals(leader))
+                        .toList();
+        return followers.size() < 2 ? null : any(followers);
     }
 
     /// Headers that give a call all permissions.

@@ -1,6 +1,10 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.property.NoInternalErrors;
+import io.balsa.simulator.property.access.AdminTokenIsAccepted;
+import io.balsa.simulator.property.access.ChangesAreAudited;
+import io.balsa.simulator.property.access.GuessingIsThrottled;
 import io.balsa.simulator.property.access.NoChangeWithoutPermission;
 import io.balsa.simulator.property.access.NoLoginWithoutPassword;
 import io.balsa.simulator.property.access.NoResponseBeforeCatchUp;
@@ -14,6 +18,8 @@ import org.junit.jupiter.api.Test;
 @Tag("nightly")
 class AccessBugsTest {
     private static final String STORE = "server/store/src/main/java/io/balsa/kv/store/";
+    private static final String LOGIN =
+            "client/src/main/java/io/balsa/client/call/LoginInterceptor.java";
 
     @Test
     void authorizationDuringReplay() throws Exception {
@@ -122,5 +128,60 @@ class AccessBugsTest {
                                 "var problem = authorization().check(principal, wanted);",
                                 "Problem problem = null;")),
                 NoChangeWithoutPermission.class);
+    }
+
+    @Test
+    void unthrottledGuessing() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a cached password is accepted at once, even while it is being guessed",
+                        "auth/Passwords",
+                        new Change(
+                                "if (missedAt != null && now - missedAt < SUSPICION_NANOS)",
+                                "if (missedAt != null && now - missedAt < SUSPICION_NANOS"
+                                        + " && !MessageDigest.isEqual("
+                                        + "digest, verified.get(hash)))")),
+                GuessingIsThrottled.class);
+    }
+
+    @Test
+    void unauditedBackup() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "the audit log treats a backup as an ordinary read",
+                        "backup/BackupRequests",
+                        new Change("AuditEvent.change(", "AuditEvent.read(")),
+                ChangesAreAudited.class);
+    }
+
+    @Test
+    void unauditedWrites() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "the audit log names only the first writes of a transaction",
+                        "pipeline/AuditEvent",
+                        new Change(
+                                "Stream.concat(writes,", "Stream.concat(writes.limit(READS_MAX),")),
+                ChangesAreAudited.class);
+    }
+
+    @Test
+    void hiddenAdminToken() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inFile(
+                        "a login hides the admin token once authentication is disabled",
+                        LOGIN,
+                        new Change("isEnabled || wasDisabledSince(status)", "isEnabled")),
+                AdminTokenIsAccepted.class);
+    }
+
+    @Test
+    void lostLogin() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inFile(
+                        "all calls to a member wait for a login that has no deadline",
+                        LOGIN,
+                        new Change(".withDeadline(runtime.deadlineAfter(TIMEOUT_NANOS))", "")),
+                EveryoneIsServed.class);
     }
 }

@@ -64,4 +64,24 @@ class BackupBugsTest {
                                 "Bytes.owning(users.toString().getBytes()), usersByName")),
                 RestoresServeTheBackup.class);
     }
+
+    @Test
+    void aRemovedMemberSendsItsObsoleteState() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a removed member sends a backup of its own state",
+                        "backup/BackupRequests",
+                        new Change("!NotAMember.isRemoved(source.store().state())", "true")),
+                BackupsEqualTheStore.class);
+    }
+
+    @Test
+    void aRevokedLeaseIsSavedAsAlive() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a backup has a revoked lease as alive while its keys are being deleted",
+                        "backup/snapshot/SnapshotWriter",
+                        new Change("lease.isRevoked() ? 0 : ", "")),
+                BackupsEqualTheStore.class);
+    }
 }

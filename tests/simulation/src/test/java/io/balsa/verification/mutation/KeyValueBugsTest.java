@@ -3,6 +3,7 @@ package io.balsa.verification.mutation;
 import io.balsa.simulator.property.keys.ExactlyOnce;
 import io.balsa.simulator.property.keys.HistoryLastsUntilCompacted;
 import io.balsa.simulator.property.keys.Linearizability;
+import io.balsa.simulator.property.keys.NoNeedlessDoubt;
 import io.balsa.simulator.property.keys.NoObsoleteReads;
 import io.balsa.simulator.property.keys.NoSpaceIsEnforced;
 import io.balsa.verification.mutation.PlantedBug.Change;
@@ -132,5 +133,15 @@ class KeyValueBugsTest {
                                 "store.execute(call, command)",
                                 "store.executeInTerm(command, store.state().term())")),
                 NoSpaceIsEnforced.class);
+    }
+
+    @Test
+    void needlessDoubt() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a timeout does not wait for the rejection of a retry",
+                        "request/RetryingRequest",
+                        new Change("deadlines.now() + LAST_RETRY_NANOS", "deadlines.now()")),
+                NoNeedlessDoubt.class);
     }
 }

@@ -3,6 +3,7 @@ package io.balsa.verification.mutation;
 import io.balsa.simulator.property.lease.KeysVanishWithTheirLease;
 import io.balsa.simulator.property.lease.NoLeaseExpiresEarly;
 import io.balsa.simulator.property.lease.NoLeaseOutlivesItsTtl;
+import io.balsa.simulator.property.lease.RemainingTtlCountsDown;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
 import org.junit.jupiter.api.Tag;
@@ -50,6 +51,16 @@ class LeaseBugsTest {
                         "LeaseCommands",
                         new Change("leases.nextKey(lease.id(), Bytes.EMPTY) == null", "true")),
                 KeysVanishWithTheirLease.class);
+    }
+
+    @Test
+    void findsASnapshotThatRenewsLeases() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "installing a snapshot gives all leases their full TTL",
+                        "LeaseClock",
+                        new Change("deadline = Math.min(deadline, known.deadline);", "")),
+                RemainingTtlCountsDown.class);
     }
 
     private static PlantedBug inStore(String name, String type, Change change) {

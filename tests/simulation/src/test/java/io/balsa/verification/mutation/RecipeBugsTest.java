@@ -8,6 +8,7 @@ import io.balsa.simulator.property.recipe.CachesMoveOn;
 import io.balsa.simulator.property.recipe.HoldersAreAlone;
 import io.balsa.simulator.property.recipe.HoldersCanWrite;
 import io.balsa.simulator.property.recipe.HoldersKnow;
+import io.balsa.simulator.property.recipe.InstancesKeepTheirLease;
 import io.balsa.simulator.property.recipe.OneHolderWrites;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
@@ -127,5 +128,15 @@ class RecipeBugsTest {
                         new Change(
                                 "error != null && error.endsWith(EtcdFailure.NO_TOKEN)", "false")),
                 EveryoneIsServed.class);
+    }
+
+    @Test
+    void lateRegistration() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "an instance registers again while a failed put may still arrive",
+                        "recipes/Registration",
+                        new Change("abandonedLease = fresh.id();", "")),
+                InstancesKeepTheirLease.class);
     }
 }

@@ -16,6 +16,7 @@ final class RequiredSituations {
             leases: a renewal overtakes an expiry
             leases: due under a new leader
             leases: a key vanishes
+            leases: the remaining TTL is read again
             leases: a key is left for the next step
             locks: granted after waiting
             locks: a waiter gives up
@@ -44,10 +45,12 @@ final class RequiredSituations {
             backups: a truncated one was rejected
             backups: of a compacted store
             backups: restored with users
+            backups: requested from a removed member
             backups: a download ended with CANCELLED
             keys: a write is acknowledged
             keys: a write is reported as not applied
             keys: a serializable read is stale
+            keys: a request fails at a paused member without a leader
             keys: a range is streamed in several chunks
             keys: a read at a member without data
             keys: reads while two members lead
@@ -82,17 +85,22 @@ final class RequiredSituations {
             recipes: a compaction
             recipes: a configuration
             recipes: a registration
+            recipes: a late registration is applied
             recipes: a discovery
             recipes: an application is killed
             recipes: an application is suspended
             recipes: an application sees its clock jump
             users: a login
+            users: the login queue is full
+            users: logins are lost
+            users: the admin token is accepted again
             users: a permission is denied
             users: a permission is revoked
             users: a command is denied when it is applied
             users: an open watch loses its permission
             users: a response under rules that were since replaced
             users: a call to a member that has not caught up
+            audit: an entry is required
             """;
 
     private RequiredSituations() {}

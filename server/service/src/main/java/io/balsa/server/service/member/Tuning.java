@@ -1,13 +1,13 @@
 package io.balsa.server.service.member;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.server.service.auth.Passwords;
+
 /// Limits that are not configurable. The simulator lowers them, so that a short run reaches them.
 ///
 /// @param queuedLoginsMax how many passwords a client network may have waiting to be hashed
 /// @param baseTimeoutNanos the request timeout is this plus two election timeouts, as in etcd
-
-import io.balsa.server.service.auth.Passwords;
-
 public record Tuning(Passwords.Cost passwordCost, int queuedLoginsMax, long baseTimeoutNanos) {
     /// The values of a real member.
     public static final Tuning DEFAULT =

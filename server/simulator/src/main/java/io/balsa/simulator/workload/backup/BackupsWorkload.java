@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.simulator.cluster.ClusterSettings;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -27,9 +28,8 @@ import java.util.List;
 /// An operator who downloads backups, members that save them on a schedule, and writes for them to
 /// contain. Some runs end with a restore.
 public final class BackupsWorkload implements Workload {
-    /// A member without a quorum sends its local state, but only after its request timeout. That
-    /// takes longer than this even on the fastest clock.
-    private static final long FALLBACK_NANOS = MILLISECONDS.toNanos(900);
+    /// More than the rate of the fastest clock.
+    private static final int CLOCK_RATE_MAX = 6;
 
     private static final long LEASE = 0xBAC;
 
@@ -39,6 +39,7 @@ public final class BackupsWorkload implements Workload {
     private final NoPartialBackups files;
     private final RestoresServeTheBackup restores;
     private final SimulatedApiClient operator;
+    private final UntimelyDownloads untimelyDownloads;
     private final boolean isScheduled;
     private final boolean isRestoring;
     private boolean isFinishing;
@@ -58,6 +59,7 @@ public final class BackupsWorkload implements Workload {
         this.operator = cluster.newClient("backup operator");
         this.isScheduled = context.oneIn(2);
         this.isRestoring = context.oneIn(2);
+        this.untimelyDownloads = new UntimelyDownloads(context, contents);
         if (isScheduled) {
             var overrides = context.settings().overrides();
             overrides.put("backup.dir", "backups");
@@ -70,6 +72,7 @@ public final class BackupsWorkload implements Workload {
     public void start() {
         write(cluster.newClient("backup writer"));
         operator.startAfter(context.drawNanos(1_000), this::downloadUnlessFinishing);
+        untimelyDownloads.start();
         if (isScheduled && context.oneIn(2)) {
             // Too small for a backup.
             context.any(cluster.members())
@@ -142,7 +145,7 @@ public final class BackupsWorkload implements Workload {
                                 var hadQuorum =
                                         wasMember
                                                 && isMember(member)
-                                                && context.world().now() - since < FALLBACK_NANOS;
+                                                && context.world().now() - since < fallbackNanos();
                                 onDownloaded(member, backup, hadQuorum ? commands : 0);
                                 isDone |= isLast;
                             }
@@ -155,6 +158,13 @@ public final class BackupsWorkload implements Workload {
                             }
                         })
                 .start();
+    }
+
+    /// A member without a quorum sends its local state, but only after its request timeout. That
+    /// takes longer than this even on the fastest clock.
+    private long fallbackNanos() {
+        var electionNanos = MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MIN);
+        return (cluster.tuning().baseTimeoutNanos() + 2 * electionNanos) / CLOCK_RATE_MAX;
     }
 
     private void downloadUnlessFinishing() {

@@ -7,10 +7,13 @@ import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.keys.Linearizability;
+import io.balsa.simulator.property.keys.NoNeedlessDoubt;
 import io.balsa.simulator.property.keys.NoObsoleteReads;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.RequestOp;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +36,8 @@ public final class KeyValueWorkload implements Workload {
     private final SimulatedCluster cluster;
     private final RandomKvRequests requests;
     private final Linearizability linearizability;
+    private final NoNeedlessDoubt noNeedlessDoubt;
+    private final @Nullable StrandedWrites strandedWrites;
     private final List<KvClient> clients = new ArrayList<>();
     private final List<KvClient> unserved = new ArrayList<>();
 
@@ -50,7 +55,12 @@ public final class KeyValueWorkload implements Workload {
                 context.checking(
                         new Linearizability(
                                 context.world(), context.ledger(), RandomKvRequests.PREFIX));
+        this.noNeedlessDoubt = context.checking(new NoNeedlessDoubt(cluster));
         context.checking(new NoObsoleteReads(cluster));
+        this.strandedWrites =
+                context.oneIn(4)
+                        ? new StrandedWrites(context, address -> sendNow(address, requests.put()))
+                        : null;
     }
 
     @Override
@@ -62,6 +72,9 @@ public final class KeyValueWorkload implements Workload {
         context.ledger().listen(this::onCommit);
         cluster.onStart(this::onMemberStart);
         probeDeposedLeaders();
+        if (strandedWrites != null) {
+            strandedWrites.start();
+        }
     }
 
     private void scheduleRound(KvClient client) {
@@ -153,6 +166,7 @@ public final class KeyValueWorkload implements Workload {
             return;
         }
         var call = linearizability.begin(client.process() + " at " + address, request);
+        var leaderless = noNeedlessDoubt.begin(address);
         client.send(
                 address,
                 request,
@@ -163,6 +177,10 @@ public final class KeyValueWorkload implements Workload {
                             && detail != null
                             && !detail.getMayHaveHappened()) {
                         call.onNotApplied();
+                    }
+                    if (leaderless != null) {
+                        leaderless.onEnd(
+                                outcome instanceof KvClient.Failure(var detail) ? detail : null);
                     }
                     then.accept(outcome);
                 });

@@ -8,12 +8,15 @@ import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.lease.KeysVanishWithTheirLease;
 import io.balsa.simulator.property.lease.NoLeaseExpiresEarly;
 import io.balsa.simulator.property.lease.NoLeaseOutlivesItsTtl;
+import io.balsa.simulator.property.lease.RemainingTtlCountsDown;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseTimeToLiveRequest;
 import io.balsa.wire.etcd.PutRequest;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +28,7 @@ public final class LeasesWorkload implements Workload {
 
     private final WorkloadContext context;
     private final List<Long> granted = new ArrayList<>();
+    private final @Nullable IdleLease idleLease;
     private boolean isFinishing;
     private int running;
 
@@ -33,15 +37,20 @@ public final class LeasesWorkload implements Workload {
         context.checking(new NoLeaseExpiresEarly(context.cluster()));
         context.checking(new NoLeaseOutlivesItsTtl(context.cluster(), context.faults()));
         context.checking(new KeysVanishWithTheirLease(context.cluster()));
+        context.checking(new RemainingTtlCountsDown(context.cluster()));
         if (context.oneIn(3)) {
             context.cluster().limitRevocations(1); // So leases end in several steps.
         }
+        this.idleLease = context.oneIn(4) ? new IdleLease(context) : null;
     }
 
     @Override
     public void start() {
         for (running = 0; running < context.clients(); running++) {
             grant(context.cluster().newClient("lease holder " + (running + 1)));
+        }
+        if (idleLease != null) {
+            idleLease.start();
         }
     }
 

@@ -54,6 +54,16 @@ public final class UpgradeWorkload implements Workload {
     @Override
     public void start() {
         operator.startAfter(context.drawNanos(200), this::next);
+        cluster.onStart(this::onMemberStart);
+    }
+
+    /// A member that has yet to join knows none of the old ones.
+    private void onMemberStart(SimulatedServer member) {
+        if (member.version() == NEW
+                && member.state().lastEntry().index() == 0
+                && !mayOldOneJoin()) {
+            useNewFeatureAt(member, _ -> {});
+        }
     }
 
     /// Followers go first, and the leader last.
@@ -131,20 +141,26 @@ public final class UpgradeWorkload implements Workload {
         }
     }
 
-    /// Only an upgraded member has the feature. An old machine outside of the membership might join
-    /// while the version rises, and would then exit as documented, so the operator rules that out.
+    /// Only an upgraded member has the feature.
     private void useNewFeature(Consumer<Boolean> onEnd) {
-        var members = cluster.members();
         var upgraded =
-                members.stream().filter(each -> each.isUp() && each.version() == NEW).toList();
-        var mayOldOneJoin =
-                members.stream()
-                        .anyMatch(each ->
-                                each.version() < NEW && !history.latest().isMember(each.id()));
-        if (upgraded.isEmpty() || mayOldOneJoin) {
-            return;
+                cluster.members().stream()
+                        .filter(each -> each.isUp() && each.version() == NEW)
+                        .toList();
+        if (!upgraded.isEmpty() && !mayOldOneJoin()) {
+            useNewFeatureAt(context.any(upgraded), onEnd);
         }
-        var running = context.any(upgraded).running();
+    }
+
+    /// An old machine outside of the membership might join while the version rises, and would then
+    /// exit as documented, so the operator rules that out.
+    private boolean mayOldOneJoin() {
+        return cluster.members().stream()
+                .anyMatch(each -> each.version() < NEW && !history.latest().isMember(each.id()));
+    }
+
+    private void useNewFeatureAt(SimulatedServer member, Consumer<Boolean> onEnd) {
+        var running = member.running();
         var version = ClusterVersion.of(running.member().store(), this::announcedVersion);
         running.process()
                 .execute(() ->

@@ -6,6 +6,7 @@ import io.balsa.simulator.property.recipe.AddsCountOnce;
 import io.balsa.simulator.property.recipe.BarriersHold;
 import io.balsa.simulator.property.recipe.CachesAreExact;
 import io.balsa.simulator.property.recipe.CachesMoveOn;
+import io.balsa.simulator.property.recipe.InstancesKeepTheirLease;
 import io.balsa.simulator.workload.WorkloadContext;
 
 /// The counter, the barrier, the settings and the services that applications share, and the
@@ -30,6 +31,7 @@ final class SharedKeys {
         this.barriersHold = context.checking(new BarriersHold(world));
         this.cachesAreExact = context.checking(new CachesAreExact(world, context.ledger()));
         this.cachesMoveOn = context.checking(new CachesMoveOn(world));
+        context.checking(new InstancesKeepTheirLease(world, context.ledger(), SERVICES));
         context.ledger().listen(commit -> commit.changes().forEach(this::onCommitted));
     }
 

@@ -3,6 +3,7 @@ package io.balsa.simulator.workload.users;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.property.access.AccessHistory;
 import io.balsa.simulator.property.access.CatchUpTargets;
+import io.balsa.simulator.property.access.GuessingIsThrottled;
 import io.balsa.simulator.property.access.NoChangeWithoutPermission;
 import io.balsa.simulator.property.access.NoLoginWithoutPassword;
 import io.balsa.simulator.property.access.NoResponseBeforeCatchUp;
@@ -10,15 +11,20 @@ import io.balsa.simulator.property.access.NoResponseWithoutPermission;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
-/// An [Administrator] who changes users and roles, a [TenantClient] for each of two users, and an
-/// [Intruder]. In runs with this workload, the clients of all others act as `root`.
+/// An [Administrator] who changes users and roles, a [JavaAdministrator], a [TenantClient] for each
+/// of two users, an [Intruder], and sometimes a [PasswordGuesser]. In runs with this workload, the
+/// clients of all others act as `root`.
 public final class UsersWorkload implements Workload {
     private final AccessHistory history;
     private final Administrator administrator;
     private final List<TenantClient> tenants;
     private final Intruder intruder;
+    private final JavaAdministrator javaAdministrator;
+    private final @Nullable PasswordGuesser guesser;
 
     public UsersWorkload(WorkloadContext context) {
         var cluster = context.cluster();
@@ -30,6 +36,7 @@ public final class UsersWorkload implements Workload {
         context.checking(new NoResponseBeforeCatchUp(cluster, targets));
         context.checking(new NoLoginWithoutPassword(cluster, history));
 
+        context.checking(new GuessingIsThrottled(cluster));
         var attempts = new Attempts(context.ledger());
         administrator = new Administrator(context, history, attempts);
         tenants =
@@ -37,6 +44,8 @@ public final class UsersWorkload implements Workload {
                         .map(tenant -> new TenantClient(context, history, attempts, tenant))
                         .toList();
         intruder = new Intruder(context, history, attempts, tenants);
+        javaAdministrator = new JavaAdministrator(context, history);
+        guesser = context.oneIn(4) ? new PasswordGuesser(context) : null;
         context.ledger().listen(this::onCommit);
     }
 
@@ -51,6 +60,12 @@ public final class UsersWorkload implements Workload {
     private void onCommit(Ledger.Commit commit) {
         var before = history.at(commit.authBefore().revision());
         var after = history.latest();
+        if (after.isEnabled() != before.isEnabled()) {
+            javaAdministrator.listUsers();
+            if (guesser != null) {
+                guesser.attack();
+            }
+        }
         if (after.revision() > before.revision() && after.isEnabled()) {
             intruder.attackAfterChange(before, after);
             administrator.writeSecrets();
@@ -61,6 +76,7 @@ public final class UsersWorkload implements Workload {
     @Override
     public void finish() {
         administrator.finish();
+        javaAdministrator.finish();
         tenants.forEach(TenantClient::finish);
         intruder.finish();
     }
@@ -69,6 +85,9 @@ public final class UsersWorkload implements Workload {
     public List<String> pending() {
         if (!administrator.isDone()) {
             return List.of("a change of users or roles");
+        }
+        if (!javaAdministrator.isDone()) {
+            return List.of("a call of the Java client");
         }
         return tenants.stream()
                 .filter(tenant -> !tenant.isDone())

@@ -1,8 +1,7 @@
-package io.balsa.server;
+package io.balsa.simulator.cluster;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
-import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -17,38 +16,38 @@ import java.util.Set;
 
 /// A proxy between a Java client and the members. Unlike a TCP connection, it can hold back single
 /// requests while later ones pass.
-final class FaultyProxy implements ClientInterceptor {
+public final class FaultyProxy implements ClientInterceptor {
     private final SimulatedApiClient process;
     private final Set<MethodDescriptor<?, ?>> heldMethods = new HashSet<>();
     private final Set<MethodDescriptor<?, ?>> unknownMethods = new HashSet<>();
     private final List<Object> held = new ArrayList<>();
 
-    FaultyProxy(SimulatedApiClient process) {
+    public FaultyProxy(SimulatedApiClient process) {
         this.process = process;
     }
 
     /// A Java client whose calls pass this proxy.
-    BalsaClient client(ClientOptions options) {
+    public BalsaClient client(ClientOptions options) {
         return process.javaClient(options, List.of(this));
     }
 
     /// Keeps the requests of a method from the members, until [#pass].
-    void hold(MethodDescriptor<?, ?> method) {
+    public void hold(MethodDescriptor<?, ?> method) {
         heldMethods.add(method);
     }
 
     /// Forwards future requests of a method again.
-    void pass(MethodDescriptor<?, ?> method) {
+    public void pass(MethodDescriptor<?, ?> method) {
         heldMethods.remove(method);
     }
 
     /// Lets calls of a method fail with `UNIMPLEMENTED`.
-    void hide(MethodDescriptor<?, ?> method) {
+    public void hide(MethodDescriptor<?, ?> method) {
         unknownMethods.add(method);
     }
 
     /// The requests of a type that were held back, oldest first.
-    <Q> List<Q> held(Class<Q> type) {
+    public <Q> List<Q> held(Class<Q> type) {
         return held.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
