@@ -15,6 +15,7 @@ import io.balsa.simulator.property.BudgetsReturnToZero;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.property.NoInternalErrors;
 import io.balsa.simulator.property.Property;
+import io.balsa.simulator.property.access.ChangesAreAudited;
 import io.balsa.simulator.property.storage.DamageIsRepaired;
 import io.balsa.simulator.property.storage.FilesSurviveCrashes;
 import io.balsa.simulator.property.storage.NoDamageIsServed;
@@ -138,6 +139,7 @@ public final class ServerSimulation {
     private void runAllPhases() {
         properties.add(NoInternalErrors.of(cluster));
         properties.add(NoDamageIsServed.of(cluster));
+        properties.add(new ChangesAreAudited(cluster));
         plan.workloads().forEach(this::addWorkload);
         properties.add(new BudgetsReturnToZero(cluster));
         addStorage();

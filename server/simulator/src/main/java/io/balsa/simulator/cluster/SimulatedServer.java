@@ -24,7 +24,6 @@ import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.CallErrorInterceptor;
-import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.ShutdownSteps;
 import io.balsa.server.service.store.RequestListener;
@@ -57,9 +56,6 @@ public final class SimulatedServer {
 
     /// The directory of the revision files on its [#disk].
     public static final String STORE_DIRECTORY = "revisions";
-
-    /// Hashing is not what the simulation tests.
-    private static final Passwords.Cost PASSWORD_COST = new Passwords.Cost(8, 1);
 
     /// How long a shutdown waits for the calls in flight.
     private static final long DRAIN_NANOS = MILLISECONDS.toNanos(100);
@@ -215,7 +211,8 @@ public final class SimulatedServer {
                 process,
                 new MemberEnvironment.Disks(this::probeDisk, _ -> backups),
                 token == null ? null : token::equals,
-                PASSWORD_COST,
+                cluster.tuning(),
+                cluster.auditSinkOf(this),
                 listener,
                 tracing == null ? WriteTracer.NOTHING : tracing.writes());
     }
