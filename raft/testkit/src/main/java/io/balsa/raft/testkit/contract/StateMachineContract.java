@@ -11,6 +11,7 @@ import io.balsa.raft.node.CheckedStateMachine;
 import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.StateView;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayInputStream;
@@ -31,7 +32,7 @@ import java.util.random.RandomGenerator;
 /// Tests of snapshots are skipped if your state machine takes none. If they refer to files, those
 /// are copied before each restore; [StateFilesContract] tests them further.
 ///
-/// @param <R> the result of a command; compared with `equals`
+/// @param <R> the result of a command; see [#outcome]
 /// @param <M> the state machine
 public abstract class StateMachineContract<R, M extends StateMachine<R>> {
     private static final int COMMANDS = 500;
@@ -45,6 +46,11 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
 
     /// The visible state, as an object that can be compared with `equals`.
     protected abstract Object state(M machine);
+
+    /// A result as an object that can be compared with `equals`. Override this if results cannot.
+    protected @Nullable Object outcome(R result) {
+        return result;
+    }
 
     private record Machine<R, M extends StateMachine<R>>(M bare, CheckedStateMachine<R> checked) {
         static <R, M extends StateMachine<R>> Machine<R, M> of(M bare) {
@@ -63,8 +69,8 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         var commands = commands(1, COMMANDS);
         for (var index = 1; index <= COMMANDS; index++) {
             var id = new EntryId(1 + index / 100, index);
-            var result = one.checked.apply(id, commands.get(index - 1).duplicate());
-            assertThat(other.checked.apply(id, commands.get(index - 1).duplicate()))
+            var result = outcome(one.checked.apply(id, commands.get(index - 1).duplicate()));
+            assertThat(outcome(other.checked.apply(id, commands.get(index - 1).duplicate())))
                     .isEqualTo(result);
         }
         assertThat(state(one.bare)).isEqualTo(state(other.bare));
@@ -79,8 +85,9 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         for (var index = 1; index <= COMMANDS; index++) {
             var id = new EntryId(1, index);
             var command = commands.get(index - 1);
-            var result = one.checked.apply(id, command.duplicate());
-            assertThat(other.checked.apply(id, otherKind(command, index))).isEqualTo(result);
+            var result = outcome(one.checked.apply(id, command.duplicate()));
+            assertThat(outcome(other.checked.apply(id, otherKind(command, index))))
+                    .isEqualTo(result);
         }
         assertThat(state(one.bare)).isEqualTo(state(other.bare));
     }
@@ -282,11 +289,12 @@ public abstract class StateMachineContract<R, M extends StateMachine<R>> {
         return commands;
     }
 
-    private List<R> apply(Machine<R, M> machine, int firstIndex, List<ByteBuffer> commands) {
-        var results = new ArrayList<R>();
+    private List<@Nullable Object> apply(
+            Machine<R, M> machine, int firstIndex, List<ByteBuffer> commands) {
+        var results = new ArrayList<@Nullable Object>();
         for (var command : commands) {
             var id = new EntryId(1, firstIndex + results.size());
-            results.add(machine.checked.apply(id, command.duplicate()));
+            results.add(outcome(machine.checked.apply(id, command.duplicate())));
         }
         return results;
     }

@@ -71,6 +71,11 @@ class KvStoreTest extends StateMachineContract<LazyResult, KvStore> {
     }
 
     @Override
+    protected Object outcome(LazyResult result) {
+        return result.result();
+    }
+
+    @Override
     protected Object state(KvStore machine) {
         return machine.digest();
     }
