@@ -40,10 +40,12 @@ class CorruptDataIT {
     @RegisterExtension final TestMembers members = new TestMembers();
 
     /// @param kind the directory of the file
-    /// @param suffix the suffix of its name
+    /// @param suffix the suffix of its name, or `missing` to delete the directory
     @ParameterizedTest
     @CsvSource({
         "segmented, log, .log",
+        "segmented, revisions, .tail",
+        "rocksdb, revisions, missing",
         "rocksdb, snapshots, .delta",
         "rocksdb, log-rocksdb/database, .log"
     })
@@ -63,7 +65,11 @@ class CorruptDataIT {
         if (suffix.equals(".delta")) {
             addDelta(data.resolve(kind));
         }
-        flipAByte(data.resolve(kind), suffix, 300_000);
+        if (suffix.equals("missing")) {
+            FileDisk.deleteDirectory(data.resolve(kind));
+        } else {
+            flipAByte(data.resolve(kind), suffix, 300_000);
+        }
         put(leader, "after");
 
         var repaired = members.start(settings.get(corrupt));
@@ -94,7 +100,6 @@ class CorruptDataIT {
                 .setKey(zero())
                 .setRangeEnd(zero())
                 .setSerializable(true)
-                .setKeysOnly(true)
                 .build();
     }
 
@@ -152,5 +157,25 @@ class CorruptDataIT {
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("offset")
                 .hasMessageContaining("Nothing was changed");
+    }
+
+    @Test
+    void aMemberWithoutOthersKeepsItsDamagedRevisionFiles() throws Exception {
+        var settings = TestMembers.settings(members.directory());
+        takeSnapshotsOften(settings);
+        var server = members.start(settings);
+        TestMembers.awaitLeader(server);
+        put(server, "a");
+        TestMembers.await(() -> hasSnapshot(List.of(settings), 0));
+        server.close();
+        var revisions = Path.of(settings.get("node.data_dir"), "revisions");
+        flipAByte(revisions, ".tail", 300_000);
+        var files = revisions.toFile().list();
+
+        assertThatThrownBy(() -> members.start(settings))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("is in no intact file")
+                .hasMessageContaining("restore a backup");
+        assertThat(revisions.toFile().list()).containsExactlyInAnyOrder(files);
     }
 }

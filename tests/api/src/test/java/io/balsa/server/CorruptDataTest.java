@@ -30,27 +30,85 @@ class CorruptDataTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
     @ParameterizedTest
-    @ValueSource(strings = {".log", ".snapshot"})
+    @ValueSource(strings = {".log", ".snapshot", ".tail"})
     void peersRepairCorruptData(String suffix) throws IOException {
-        var servers =
-                members.three(
-                        Map.of("snapshot.entries_max", "50", "raft.log_retention_entries", "0"));
-        var leader = members.leader(servers);
-        var corrupt = members.followers(servers).getFirst();
-        put(leader, "before");
-        members.await(() ->
-                corrupt.state().appliedIndex() > KEYS
-                        && corrupt.state().log().snapshot().index() > 0);
-        members.stop(corrupt);
+        var corrupt = stoppedFollowerWithASnapshot();
         flipABit(corrupt, suffix, 0);
-        put(leader, "after");
 
         corrupt.start();
 
         assertThat(corrupt.disk().list()).anyMatch(name -> name.endsWith(".damaged"));
-        members.await(() -> corrupt.state().logTrust() == LogTrust.PROVEN);
-        members.await(() -> corrupt.state().appliedIndex() >= leader.state().commitIndex());
-        assertThat(keysAt(corrupt)).hasSize(2 * KEYS).isEqualTo(keysAt(leader));
+        assertRecovers(corrupt);
+    }
+
+    @Test
+    void aRepairOfRevisionFilesSurvivesACrashAtEveryStep() throws IOException {
+        var corrupt = stoppedFollowerWithASnapshot();
+        flipABit(corrupt, ".tail", 0);
+        var disk = corrupt.disk();
+
+        var crashes = 0;
+        for (var isRepaired = false; !isRepaired; ) {
+            disk.powerOn();
+            disk.losePowerAfter(crashes / 2);
+            try (var _ = corrupt.openStores()) {
+                disk.cancelPowerFailure();
+                isRepaired = true;
+            } catch (IOException crash) {
+                assertThat(disk.hasPower()).as("%s", crash).isFalse();
+                crashes++;
+            }
+        }
+
+        assertThat(crashes).isGreaterThan(2);
+        assertThat(disk.list()).noneMatch(name -> name.endsWith(".tail"));
+        corrupt.start();
+        assertRecovers(corrupt);
+    }
+
+    @Test
+    void failingReadsDestroyNothing() throws IOException {
+        var stopped = stoppedFollowerWithASnapshot();
+        var disk = stopped.disk();
+        disk.powerOn();
+        stopped.openStores().close();
+        var files = disk.list();
+
+        stopped.failReads(0.05);
+        var failures = 0;
+        for (var attempt = 0; attempt < 200; attempt++) {
+            try (var stores = stopped.openStores()) {
+                assertThat(stores.repairs()).isEmpty();
+            } catch (IOException _) {
+                failures++;
+            }
+        }
+
+        assertThat(failures).isPositive();
+        assertThat(disk.list()).isEqualTo(files);
+    }
+
+    /// The others have written more since it stopped.
+    private SimulatedServer stoppedFollowerWithASnapshot() {
+        var servers =
+                members.three(
+                        Map.of("snapshot.entries_max", "50", "raft.log_retention_entries", "0"));
+        var leader = members.leader(servers);
+        var follower = members.followers(servers).getFirst();
+        put(leader, "before");
+        members.await(() ->
+                follower.state().appliedIndex() > KEYS
+                        && follower.state().log().snapshot().index() > 0);
+        members.stop(follower);
+        put(leader, "after");
+        return follower;
+    }
+
+    private void assertRecovers(SimulatedServer repaired) {
+        var leader = members.leader(members.cluster().members());
+        members.await(() -> repaired.state().logTrust() == LogTrust.PROVEN);
+        members.await(() -> repaired.state().appliedIndex() >= leader.state().commitIndex());
+        assertThat(keysAt(repaired)).hasSize(2 * KEYS).isEqualTo(keysAt(leader));
     }
 
     /// Two of three members are corrupt in different ways. The third is intact and has all data.
@@ -87,7 +145,6 @@ class CorruptDataTest {
                 .setKey(zero())
                 .setRangeEnd(zero())
                 .setSerializable(true)
-                .setKeysOnly(true)
                 .build();
     }
 
@@ -103,7 +160,7 @@ class CorruptDataTest {
         return ByteString.copyFrom(new byte[1]);
     }
 
-    /// Within the first value of a file.
+    /// Within the first value of a file, or the index in a snapshot.
     ///
     /// @param skipped how many older files with this suffix to skip
     private static void flipABit(SimulatedServer server, String suffix, int skipped)
@@ -116,6 +173,7 @@ class CorruptDataTest {
                         .skip(skipped)
                         .findFirst()
                         .orElseThrow();
-        disk.flipBit(file, Byte.SIZE * VALUE.size() / 2);
+        var position = suffix.equals(".snapshot") ? 4_200 : VALUE.size() / 2;
+        disk.flipBit(file, Byte.SIZE * position);
     }
 }

@@ -50,10 +50,6 @@ class DataCommandIT {
     }
 
     private Server start(String log) throws Exception {
-        return start(log, "memory");
-    }
-
-    private Server start(String log, String engine) throws Exception {
         var settings =
                 Map.of(
                         "node.data_dir",
@@ -64,8 +60,6 @@ class DataCommandIT {
                         "127.0.0.1:0",
                         "cluster.bootstrap",
                         "true",
-                        "storage.engine",
-                        engine,
                         "storage.log",
                         log);
         return cluster.keep(Server.start(ConfigReader.withoutFile(settings)));
@@ -196,15 +190,80 @@ class DataCommandIT {
         assertThat(Files.getPosixFilePermissions(file)).hasToString("[OWNER_READ, OWNER_WRITE]");
     }
 
+    /// The member's last revision file must be cut back to its snapshot, and its log replayed.
     @Test
-    void savesAMemberWithTheRocksDbEngineAndLeavesNoOtherFiles() throws Exception {
-        start("segmented", "rocksdb").close();
+    void savesAMemberWithoutChangingItsRevisionFiles() throws Exception {
+        var server = start("segmented");
+        var address = TestCluster.endpoint(server);
+        TestCluster.await(() -> TestCluster.leads(server));
+        assertThat(CliRunner.run("cluster", "snapshot", "-e", address).exitCode()).isZero();
+        var large = "x".repeat(100_000);
+        assertThat(CliRunner.run("put", "size", large, "-e", address).exitCode()).isZero();
+        server.close();
+        var before = revisionFiles();
+        var file = directory.resolve("saved.db");
 
-        var saved =
-                CliRunner.run("data", "snapshot", data, directory.resolve("saved.db").toString());
+        var saved = CliRunner.run("data", "snapshot", data, file.toString());
 
-        assertThat(saved.out()).as(saved.err()).contains("1 key");
+        assertThat(saved.out()).as(saved.err()).contains("2 keys");
+        assertThat(Files.readString(file, ISO_8859_1)).contains("blue", large);
+        assertThat(revisionFiles()).isNotEmpty().isEqualTo(before);
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("data", "saved.db");
+    }
+
+    private Map<Path, String> revisionFiles() throws IOException {
+        var contents = new TreeMap<Path, String>();
+        try (var files = Files.list(Path.of(data, "revisions"))) {
+            for (var file : files.toList()) {
+                contents.put(file, Files.readString(file, ISO_8859_1));
+            }
+        }
+        return contents;
+    }
+
+    /// Replaces the data with a restored copy, which has one finished revision file.
+    private Path restore() throws IOException {
+        var file = directory.resolve("saved.db").toString();
+        assertThat(CliRunner.run("data", "snapshot", data, file).exitCode()).isZero();
+        data = directory.resolve("restored").toString();
+        var restored =
+                CliRunner.run(
+                        "snapshot",
+                        "restore",
+                        file,
+                        "--data-dir=" + data,
+                        "--set=cluster.name=new");
+        assertThat(restored.exitCode()).as(restored.err()).isZero();
+        assertThat(CliRunner.run("data", "verify", data).out())
+                .contains("intact: 1 of 1 finished revision files")
+                .endsWith("The data is intact.\n");
+        return revisionFiles().keySet().iterator().next();
+    }
+
+    @Test
+    void locatesADamagedBlockAndKeepsItsFile() throws IOException {
+        var file = restore();
+        flipABit(file, 10);
+
+        var verified = CliRunner.run("data", "verify", data);
+
+        assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(verified.out()).contains("corrupt: " + file.getFileName(), "(offset 0)");
+        var saved = CliRunner.run("data", "snapshot", data, directory.resolve("b.db").toString());
+        assertThat(saved.err()).contains("is damaged");
+        assertThat(directory.resolve("b.db")).doesNotExist();
+        assertThat(CliRunner.run("data", "repair", data).out()).contains("Quarantined");
+        assertThat(file).exists();
+    }
+
+    @Test
+    void noticesThatARevisionFileIsGone() throws IOException {
+        Files.delete(restore());
+
+        var verified = CliRunner.run("data", "verify", data);
+
+        assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(verified.err()).contains("revision 2 is in no intact file");
     }
 
     @Test

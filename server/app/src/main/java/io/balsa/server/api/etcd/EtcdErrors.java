@@ -1,6 +1,7 @@
 package io.balsa.server.api.etcd;
 
 import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.server.net.UnexpectedErrorLog;
 import io.balsa.server.service.lock.LockFailure;
 import io.balsa.server.service.request.FailureCauses;
@@ -40,6 +41,7 @@ final class EtcdErrors {
     static StatusException exception(Throwable failure) {
         return switch (FailureCauses.of(failure)) {
             case RequestFailure known -> of(known).withCause(known).asException();
+            case ValueUnavailableException damage -> exception(RequestFailure.of(damage));
             case StatusException known -> known;
             // In etcd, all errors of these services have this code.
             case LockFailure known ->

@@ -79,8 +79,8 @@ class SnapshotFileTest {
 
         assertThatTheSame(restored);
         for (var key = 0; key < KEYS; key++) {
-            assertThat(restored.history(key(key), KvStore.HISTORY_MAX))
-                    .isEqualTo(store.history(key(key), KvStore.HISTORY_MAX));
+            assertThat(restored.history(key(key), KvStore.HISTORY_MAX).result())
+                    .isEqualTo(store.history(key(key), KvStore.HISTORY_MAX).result());
         }
     }
 

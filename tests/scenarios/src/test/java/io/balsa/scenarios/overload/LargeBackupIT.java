@@ -1,0 +1,88 @@
+package io.balsa.scenarios.overload;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.scenarios.Cluster;
+import io.balsa.scenarios.MemberCommand;
+import io.balsa.scenarios.ShellCommand;
+import io.balsa.wire.etcd.CompactionRequest;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.KVGrpc.KVBlockingStub;
+import io.balsa.wire.etcd.MaintenanceGrpc;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.SnapshotRequest;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// With a heap of 256 MB, a store of 400 MB is backed up and restored.
+@Tag("nightly")
+@Isolated
+class LargeBackupIT {
+    private static final int KEYS = 4_000;
+    private static final int VALUE_BYTES = 100_000;
+
+    @RegisterExtension private final Cluster cluster = new Cluster();
+
+    @Test
+    void aBackupIsReadSlowlyWhileAllKeysAreOverwritten() throws Exception {
+        var launcher = MemberCommand.installLauncher(cluster.directory(), "-Xmx256m");
+        cluster.start(1, it -> it.useCommand(launcher).set("raft.check_contracts", false));
+        var member = cluster.awaitLeader();
+        var kv = KVGrpc.newBlockingStub(cluster.connect(member));
+        var revision = fillAndCompact(kv, "a");
+        var file = cluster.directory().resolve("saved.db");
+
+        var parts =
+                MaintenanceGrpc.newBlockingStub(cluster.connect(member))
+                        .snapshot(SnapshotRequest.getDefaultInstance());
+        try (var out = Files.newOutputStream(file)) {
+            parts.next().getBlob().writeTo(out);
+            fillAndCompact(kv, "b");
+            while (parts.hasNext()) {
+                parts.next().getBlob().writeTo(out);
+            }
+        }
+
+        assertThat(member.terminate()).isZero();
+        assertThat(run(launcher, "snapshot", "status", "" + file))
+                .contains("revision %d, %,d keys".formatted(revision, KEYS));
+        var restored = cluster.directory().resolve("restored");
+        run(
+                launcher,
+                "snapshot",
+                "restore",
+                "" + file,
+                "--data-dir=" + restored,
+                "--set=cluster.name=new");
+        assertThat(run(launcher, "data", "verify", "" + restored)).contains("The data is intact.");
+        var again = cluster.directory().resolve("again.db");
+        assertThat(run(launcher, "data", "snapshot", "" + restored, "" + again))
+                .contains("%,d keys".formatted(KEYS));
+    }
+
+    private static String run(List<String> launcher, String... arguments) throws IOException {
+        return ShellCommand.run(Stream.concat(launcher.stream(), Stream.of(arguments)).toList());
+    }
+
+    /// Returns the last revision.
+    private static long fillAndCompact(KVBlockingStub kv, String letter) {
+        var value = copyFromUtf8(letter.repeat(VALUE_BYTES));
+        var revision = 0L;
+        for (var i = 0; i < KEYS; i++) {
+            var put = PutRequest.newBuilder().setKey(copyFromUtf8("k" + i)).setValue(value);
+            revision = kv.put(put.build()).getHeader().getRevision();
+        }
+        kv.compact(CompactionRequest.newBuilder().setRevision(revision).build());
+        return revision;
+    }
+}
