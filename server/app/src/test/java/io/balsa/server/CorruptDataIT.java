@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -68,7 +69,7 @@ class CorruptDataIT {
         if (suffix.equals("missing")) {
             FileDisk.deleteDirectory(data.resolve(kind));
         } else {
-            flipAByte(data.resolve(kind), suffix, 300_000);
+            flipAByte(data.resolve(kind), suffix, suffix.equals(".delta") ? 10_000 : 300_000);
         }
         put(leader, "after");
 
@@ -161,7 +162,7 @@ class CorruptDataIT {
 
     @Test
     void aMemberWithoutOthersKeepsItsDamagedRevisionFiles() throws Exception {
-        var settings = TestMembers.settings(members.directory());
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
         takeSnapshotsOften(settings);
         var server = members.start(settings);
         TestMembers.awaitLeader(server);

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Flips a bit of a stopped member's files, and starts it again.
 class CorruptDataTest {
@@ -61,7 +62,7 @@ class CorruptDataTest {
         }
 
         assertThat(crashes).isGreaterThan(2);
-        assertThat(disk.list()).noneMatch(name -> name.endsWith(".tail"));
+        assertThat(corrupt.storeDisk().list()).isEmpty();
         corrupt.start();
         assertRecovers(corrupt);
     }
@@ -72,7 +73,7 @@ class CorruptDataTest {
         var disk = stopped.disk();
         disk.powerOn();
         stopped.openStores().close();
-        var files = disk.list();
+        var files = List.of(disk.list(), stopped.storeDisk().list());
 
         stopped.failReads(0.05);
         var failures = 0;
@@ -85,7 +86,7 @@ class CorruptDataTest {
         }
 
         assertThat(failures).isPositive();
-        assertThat(disk.list()).isEqualTo(files);
+        assertThat(List.of(disk.list(), stopped.storeDisk().list())).isEqualTo(files);
     }
 
     /// The others have written more since it stopped.
@@ -167,8 +168,11 @@ class CorruptDataTest {
             throws IOException {
         var disk = server.disk();
         disk.powerOn();
+        var revisions =
+                server.storeDisk().list().stream()
+                        .map(name -> SimulatedServer.STORE_DIRECTORY + "/" + name);
         var file =
-                disk.list().stream()
+                Stream.concat(disk.list().stream(), revisions)
                         .filter(name -> name.endsWith(suffix))
                         .skip(skipped)
                         .findFirst()

@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 class DataCommandIT {
+    private static final int SNAPSHOT_ENTRIES = 20;
+
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
     @TempDir private Path directory;
@@ -60,6 +62,8 @@ class DataCommandIT {
                         "127.0.0.1:0",
                         "cluster.bootstrap",
                         "true",
+                        "snapshot.entries_max",
+                        "" + SNAPSHOT_ENTRIES,
                         "storage.log",
                         log);
         return cluster.keep(Server.start(ConfigReader.withoutFile(settings)));
@@ -196,7 +200,10 @@ class DataCommandIT {
         var server = start("segmented");
         var address = TestCluster.endpoint(server);
         TestCluster.await(() -> TestCluster.leads(server));
-        assertThat(CliRunner.run("cluster", "snapshot", "-e", address).exitCode()).isZero();
+        for (var i = 0; i < SNAPSHOT_ENTRIES; i++) {
+            assertThat(CliRunner.run("put", "shape", "" + i, "-e", address).exitCode()).isZero();
+        }
+        TestCluster.await(() -> server.state().log().snapshot().index() > 0);
         var large = "x".repeat(100_000);
         assertThat(CliRunner.run("put", "size", large, "-e", address).exitCode()).isZero();
         server.close();
@@ -205,7 +212,7 @@ class DataCommandIT {
 
         var saved = CliRunner.run("data", "snapshot", data, file.toString());
 
-        assertThat(saved.out()).as(saved.err()).contains("2 keys");
+        assertThat(saved.out()).as(saved.err()).contains("3 keys");
         assertThat(Files.readString(file, ISO_8859_1)).contains("blue", large);
         assertThat(revisionFiles()).isNotEmpty().isEqualTo(before);
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("data", "saved.db");

@@ -74,7 +74,6 @@ class SnapshotCommandIT {
             settings.put("node.data_dir", directory.resolve("" + id).toString());
             settings.put("http.listen_addr", "127.0.0.1:0");
             settings.put("cluster.name", "restored");
-            settings.put("storage.engine", id == 1 ? "rocksdb" : "memory");
             settings.put("cluster.peers", String.join(",", peers));
             all.add(settings);
         }

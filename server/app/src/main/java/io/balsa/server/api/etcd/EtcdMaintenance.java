@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
@@ -265,7 +264,7 @@ public final class EtcdMaintenance {
 
     private static StatusException exception(Throwable failure) {
         var cause = FailureCauses.of(failure);
-        return cause instanceof DiskFullException || cause instanceof BackupRequests.BusyException
+        return cause instanceof BackupRequests.BusyException
                 ? Status.RESOURCE_EXHAUSTED
                         .withDescription("balsa: " + cause.getMessage())
                         .asException()

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 
-/// Paces a background thread that reads the whole store, and logs its progress. The thread pauses
-/// for as long as it has worked, so it takes at most half of a CPU, and of the disk's time.
+/// Paces a background thread that reads the whole store, and logs its progress. The thread works
+/// and pauses in equal slices, so it takes about half of a CPU, and of the disk's time.
 final class PacedScan implements Progress {
     private static final Logger LOG = LoggerFactory.getLogger(PacedScan.class);
     private static final long SLICE_NANOS = MILLISECONDS.toNanos(10);
@@ -36,7 +36,7 @@ final class PacedScan implements Progress {
         this.loggedNanos = sliceStartNanos;
     }
 
-    /// @throws CompletionException if nobody waits for the result any more
+    /// @throws CompletionException if the request was cancelled
     @Override
     public void report(String step, double part) {
         var scheduler = runtime.scheduler();

@@ -125,11 +125,8 @@ class BackupDownloadTest {
     @Test
     void aDamagedBlockFailsTheBackupAndTheHash() throws IOException {
         fillWith("a");
-        var name =
-                server.disk().list().stream()
-                        .filter(it -> it.matches("0+2\\b.*(rev|tail)"))
-                        .findFirst();
-        server.disk().flipBit(name.orElseThrow(), Byte.SIZE * VALUE_BYTES / 2);
+        var oldest = SimulatedServer.STORE_DIRECTORY + "/" + server.storeDisk().list().getFirst();
+        server.disk().flipBit(oldest, Byte.SIZE * VALUE_BYTES / 2);
 
         var end = download().skipToEnd();
 
