@@ -37,6 +37,26 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Member {{ $labels.node_id }} cannot merge its snapshots: {{ $labels.error_code }}."
+      - alert: BalsaQuotaNearlyReached
+        expr: >-
+          storage_quota_used_bytes / storage_quota_bytes > 0.85
+          or storage_index_bytes / storage_index_quota_bytes > 0.85
+        for: 20m
+        labels: {severity: warning}
+        annotations:
+          summary: The store of member {{ $labels.node_id }} has used more than 85% of its quota.
+      - alert: BalsaNoSpace
+        expr: storage_nospace > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Member {{ $labels.node_id }} rejects puts for lack of space.
+      - alert: BalsaDamagedFiles
+        expr: storage_damaged_files > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: Member {{ $labels.node_id }} cannot repair its damaged revision files.
       - alert: BalsaRequestsFail
         expr: >-
           sum by (node_id) (rate(http_requests_total{status=~"5.."}[5m]))

@@ -182,8 +182,8 @@ grep -q 'database space exceeded' "$work_dir/full" && ok 'puts are rejected' || 
 works 'there is an alarm' 'alarm:NOSPACE' alarm list
 works 'the status shows the alarm' 'alarm:NOSPACE' endpoint status -w json
 ctl alarm disarm >/dev/null && ok 'the alarm can be disarmed' || fail 'it cannot be disarmed'
-ctl del --prefix fill/ >/dev/null
-[ -z "$(ctl alarm list)" ] && ok 'deleting keys clears the alarm' || fail 'the alarm stays'
+ctl compaction --physical "$(ctl del --prefix fill/ -w json | sed -E 's/.*"revision":([0-9]+).*/\1/')" >/dev/null
+[ -z "$(ctl alarm list)" ] && ok 'deleting and compacting keys clears the alarm' || fail 'the alarm stays'
 works 'puts are accepted again' OK put a b
 
 step 'Long-running checks'

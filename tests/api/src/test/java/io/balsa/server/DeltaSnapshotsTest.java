@@ -42,13 +42,14 @@ class DeltaSnapshotsTest {
         });
 
         assertThat(metric(server, "raft_snapshot_checkpoint_size_bytes.*"))
-                .isGreaterThan(KEYS * 20_000 * 0.9);
+                .as("the index, without the values")
+                .isBetween(KEYS * 10.0, KEYS * 100.0);
         var before = keyValues(server);
         members.await(() -> {
             putSome(server);
             return metric(server, "raft_snapshot_delta_chain_length.*") > 0;
         });
-        assertThat(metric(server, "raft_snapshot_delta_cumulative_mb.*")).isBetween(0.0, 1.0);
+        assertThat(metric(server, "raft_snapshot_delta_cumulative_mb.*")).isLessThan(0.01);
         assertThat(files(server, ".delta")).isPositive();
 
         members.restart(server);

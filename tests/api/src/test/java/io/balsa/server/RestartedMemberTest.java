@@ -79,6 +79,7 @@ class RestartedMemberTest {
         var leader = members.leader(servers);
         var removed = members.followers(servers).getFirst();
         put(leader, "k1");
+        members.await(() -> removed.state().appliedIndex() >= leader.state().commitIndex());
         var seen = watch(removed);
         assertThat(seen.next().getCreated()).isTrue();
 

@@ -60,7 +60,7 @@ export default {
     'Delete': '删除',
     'Delete all': '全部删除',
     'Delete all keys with this prefix': '删除此前缀下的所有键',
-    'Delete keys, or raise limits.store_bytes_max on all members.': '请删除一些键，或在所有成员上提高 limits.store_bytes_max。',
+    'Delete keys and compact the history, or raise the quota on all members.': '请删除一些键并压缩历史，或在所有成员上提高配额。',
     'Delete prefix': '删除前缀',
     'Delete the key again?': '再次删除这个键？',
     'Delete the role {0}?': '删除角色 {0}？',

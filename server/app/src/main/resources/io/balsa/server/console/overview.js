@@ -107,7 +107,7 @@ export function health(members) {
         return {
             level: 'bad',
             state: t('The storage quota is exhausted, and puts are rejected.'),
-            advice: t('Delete keys, or raise limits.store_bytes_max on all members.'),
+            advice: t('Delete keys and compact the history, or raise the quota on all members.'),
         };
     }
     if (members.some(member => member.health?.disk)) {

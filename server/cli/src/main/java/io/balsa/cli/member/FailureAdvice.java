@@ -124,7 +124,7 @@ public final class FailureAdvice {
             case OVERLOADED, STOPPED -> "Retry shortly.";
             case TIMED_OUT -> CHECK_STATUS + " Raise --timeout to wait longer.";
             case DISK_FULL -> "Free disk space on that member.";
-            case STORE_FULL -> "Delete keys, or raise limits.store_bytes_max on all members.";
+            case STORE_FULL -> "Delete keys and compact the history, or raise the quota.";
             case UNAUTHENTICATED -> "Authenticate with --user, --admin-token-file or --cert.";
             case LOGIN_EXPIRED -> "Retry.";
             case PERMISSION_DENIED -> "'balsa role' shows and changes the permissions of a role.";

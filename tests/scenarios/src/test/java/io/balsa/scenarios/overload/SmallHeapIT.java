@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("nightly")
 @Isolated
 class SmallHeapIT {
-    private static final int TXN_KEYS = 128;
+    private static final int TXN_KEYS = 5_000;
     private static final ByteString FROM = copyFromUtf8("k");
     private static final ByteString END = copyFromUtf8("l");
 
@@ -48,6 +48,7 @@ class SmallHeapIT {
                 it ->
                         it.useCommand(launcher)
                                 .set("raft.check_contracts", false)
+                                .set("limits.txn_operations_max", TXN_KEYS)
                                 .set("limits.store_bytes_max", 4L << 30));
         member = cluster.awaitLeader();
         kv = KVGrpc.newBlockingStub(cluster.connect(member));

@@ -188,8 +188,12 @@ class UpkeepTest {
     /// Flips a bit of a value in the oldest file.
     private void damage(SimulatedServer server) throws IOException {
         members.advance(Duration.ofSeconds(2));
-        var file = server.disk().list().stream().filter(name -> name.endsWith(".rev")).findFirst();
-        server.disk().flipBit(file.orElseThrow(), 8 * 1_000);
+        var file =
+                server.storeDisk().list().stream()
+                        .filter(name -> name.endsWith(".rev"))
+                        .findFirst();
+        server.disk()
+                .flipBit(SimulatedServer.STORE_DIRECTORY + "/" + file.orElseThrow(), 8 * 1_000);
     }
 
     private void awaitRepair(SimulatedServer server) {
