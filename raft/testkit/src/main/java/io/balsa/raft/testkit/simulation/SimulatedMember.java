@@ -424,7 +424,7 @@ final class SimulatedMember<R> {
 
     /// Unlike the log, a state machine cannot wait for a faulty disk.
     private boolean isDiskFaultOfStateMachine(@Nullable Throwable reason) {
-        if (!running().keepsFiles() || !(reason instanceof IllegalStateException)) {
+        if (!running().keepsFiles() || !(reason instanceof RuntimeException)) {
             return false;
         }
         for (var cause = reason.getCause(); cause != null; cause = cause.getCause()) {
