@@ -55,7 +55,7 @@ public final class SimulatedServer {
     public static final int NEXT_VERSION = KvStore.VERSION + 1;
 
     /// The directory of the revision files on its [#disk].
-    public static final String STORE_DIRECTORY = "revisions";
+    private static final String STORE_DIRECTORY = "revisions";
 
     /// How long a shutdown waits for the calls in flight.
     private static final long DRAIN_NANOS = MILLISECONDS.toNanos(100);
@@ -341,6 +341,14 @@ public final class SimulatedServer {
         hasBadReads = share > 0;
         hadBadReads |= hasBadReads;
         disk().setReadFaults(new ReadFaults(share, 0));
+    }
+
+    /// Flips a bit of a revision file.
+    ///
+    /// @param bit its number, counted from the beginning of the file
+    public void flipBit(String file, long bit) throws IOException {
+        disk().flipBit(STORE_DIRECTORY + "/" + file, bit);
+        onCorrupted();
     }
 
     /// A fault has changed durable data on its disk.

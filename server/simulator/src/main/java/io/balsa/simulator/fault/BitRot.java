@@ -26,7 +26,7 @@ record BitRot(SimulatedServer member, Ledger ledger, SplittableRandom random) {
                 var content = content(name);
                 if (!content.isEmpty()) {
                     var bit = (long) Byte.SIZE * position(content) + random.nextInt(Byte.SIZE);
-                    member.disk().flipBit(SimulatedServer.STORE_DIRECTORY + "/" + name, bit);
+                    member.flipBit(name, bit);
                     return name;
                 }
             }

@@ -316,7 +316,6 @@ public final class ClusterFaults {
             return null;
         }
         world.narrate(() -> "a bit flips in %s of %s".formatted(file, member));
-        member.onCorrupted();
         if (random.nextInt(4) == 0) {
             member.crash();
             return member::start;

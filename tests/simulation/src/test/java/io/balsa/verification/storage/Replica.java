@@ -140,10 +140,15 @@ final class Replica {
     void install(Replica leader) throws IOException {
         if (applied < leader.snapshotIndex) {
             receiveFiles(leader);
-            snapshot = leader.snapshot;
-            snapshotIndex = leader.snapshotIndex;
-            restore();
+            restoreSnapshotOf(leader);
         }
+    }
+
+    /// The second half of [#install].
+    void restoreSnapshotOf(Replica leader) throws IOException {
+        snapshot = leader.snapshot;
+        snapshotIndex = leader.snapshotIndex;
+        restore();
     }
 
     /// Starts again after a power failure.

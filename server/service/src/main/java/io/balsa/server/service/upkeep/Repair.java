@@ -59,7 +59,7 @@ final class Repair {
                 end(attempt, now);
             }
         } else if (!statistics.damaged().isEmpty() && now - attemptAt >= 0) {
-            begin(statistics.damaged(), now);
+            begin(files.recheck(), now);
         } else if (!statistics.checkpoint().equals(lastCheckpoint)) {
             lastCheckpoint = statistics.checkpoint();
             swap(); // Also deletes received files that are no longer needed.
@@ -68,6 +68,11 @@ final class Repair {
     }
 
     private void begin(List<String> damaged, long now) {
+        if (damaged.isEmpty()) {
+            LOG.info("the revision files that could not be read are intact");
+            attemptAt = now + BACKOFF_MIN_NANOS;
+            return;
+        }
         if (store.state().membership().members().size() <= 1) {
             LOG.error(
                     "the revision files {} are damaged, and there is no other member to fetch them"

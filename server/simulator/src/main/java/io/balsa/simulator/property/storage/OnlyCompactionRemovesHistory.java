@@ -45,7 +45,7 @@ public final class OnlyCompactionRemovesHistory implements Property {
                 cluster.world()
                         .fail(
                                 getClass(),
-                                "no client has requested the compaction at %d, which keeps only %d revisions"
+                                "an unrequested compaction at %d keeps only %d revisions"
                                         .formatted(revision, kept));
             }
         }

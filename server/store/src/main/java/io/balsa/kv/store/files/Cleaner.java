@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Frees the disk space of compacted values. It copies the surviving records of adjacent files into
 /// a new one, and deletes them. Most values die in the order in which they were written, so most
@@ -200,7 +201,7 @@ final class Cleaner {
         }
         var isOver = true;
         try {
-            isOver = !files.list().containsAll(merge.inputFiles()) || merge.advance(bytesMax);
+            isOver = !merge.isValid() || merge.advance(bytesMax);
         } finally {
             if (isOver) {
                 merges.remove().discardOutput();
@@ -252,6 +253,21 @@ final class Cleaner {
 
         List<RevisionFile> inputFiles() {
             return inputs.stream().map(input -> input.file).toList();
+        }
+
+        /// Whether its inputs are still in use, and other files have the revisions that it leaves
+        /// out. A restore or a repair may have changed the files since it was planned.
+        boolean isValid() {
+            var inputFiles = inputFiles();
+            if (!files.list().containsAll(inputFiles)) {
+                return false;
+            }
+            var others = files.list().stream().filter(file -> !inputFiles.contains(file));
+            var remaining =
+                    Stream.concat(Stream.of(name), others.map(RevisionFile::name))
+                            .sorted(FileName.ORDER)
+                            .toList();
+            return inputFiles.stream().allMatch(file -> file.name().isCoveredBy(remaining));
         }
 
         /// Returns true once the output has replaced the inputs.

@@ -106,7 +106,8 @@ record FileName(long first, long last, long cleanedAt) {
     long firstGap(List<FileName> others) {
         var next = first;
         for (var other : others) {
-            next = other.first <= next ? Math.max(next, other.last + 1) : next;
+            var end = other.isTail() ? Long.MAX_VALUE : other.last + 1;
+            next = other.first <= next ? Math.max(next, end) : next;
         }
         return next;
     }

@@ -16,6 +16,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ final class FileTransfer implements StateFiles {
     private final RevisionFiles files;
     private final Disk disk;
 
-    /// Whether the directory may have received files. Guarded by the directory lock.
+    /// Whether the directory may have files of a transfer. Guarded by the directory lock.
     private boolean hasReceived = true;
 
     FileTransfer(RevisionFiles files) {
@@ -139,7 +140,10 @@ final class FileTransfer implements StateFiles {
         private GrowingFile open(FileName name) throws IOException {
             if (current == null || !current.name().equals(name.with(RECEIVING))) {
                 close();
-                current = disk.grow(name.with(RECEIVING));
+                synchronized (files.directoryLock) {
+                    current = disk.grow(name.with(RECEIVING));
+                    hasReceived = true;
+                }
             }
             return current;
         }
@@ -218,7 +222,9 @@ final class FileTransfer implements StateFiles {
         }
         var checkpoint = files.checkpoint();
         var received = FileName.list(disk, RECEIVED);
-        hasReceived = !received.isEmpty();
+        hasReceived =
+                !received.isEmpty()
+                        || disk.list().stream().anyMatch(name -> name.endsWith(RECEIVING));
         var usable =
                 received.stream()
                         .filter(name ->
@@ -234,14 +240,41 @@ final class FileTransfer implements StateFiles {
                             .filter(name ->
                                     replaced.stream().anyMatch(file -> file.name().overlaps(name)))
                             .toList());
+            deleteNested();
         }
+        deleteUnnecessary(RECEIVED, checkpoint);
+        deleteUnnecessary(RECEIVING, checkpoint);
+        return replaced.size();
+    }
+
+    private void deleteUnnecessary(String suffix, Checkpoint checkpoint) throws IOException {
         var waiting = damaged().stream().map(RevisionFile::name).toList();
-        for (var name : usable) {
-            if (waiting.stream().noneMatch(name::overlaps)) {
-                disk.delete(name.with(RECEIVED));
+        for (var name : FileName.list(disk, suffix)) {
+            if (checkpoint.canUse(name)
+                    && name.last() <= checkpoint.revision()
+                    && waiting.stream().noneMatch(name::overlaps)) {
+                disk.delete(name.with(suffix));
             }
         }
-        return replaced.size();
+    }
+
+    /// Deletes the files that lie within an intact one. The [Cleaner] could not clean that, since
+    /// it expects the next file to continue where a file's own revisions end.
+    private void deleteNested() throws IOException {
+        var finished =
+                files.list().stream()
+                        .filter(RevisionFile::isFinished)
+                        .sorted(Comparator.comparing(RevisionFile::name, FileName.ORDER))
+                        .toList();
+        var covered = 0L;
+        for (var file : finished) {
+            if (file.name().last() <= covered) {
+                files.replace(List.of(file), List.of());
+                disk.delete(file.name().toString());
+            } else if (!file.isDamaged()) {
+                covered = file.name().last();
+            }
+        }
     }
 
     /// Uses received files instead of the files that they cover. As in [Recovery], those are

@@ -136,6 +136,16 @@ final class RevisionFile {
         }
     }
 
+    /// Clears the mark of a damaged file if all of it is intact now.
+    void recheck() {
+        try {
+            verify();
+            isDamaged = false;
+        } catch (IOException _) {
+            // It stays marked.
+        }
+    }
+
     /// Reads bytes without verifying them.
     void read(long position, ByteBuffer target) throws IOException {
         switch (state) {

@@ -6,6 +6,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueSource;
 import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.Disk;
 
 import org.jspecify.annotations.Nullable;
@@ -112,15 +113,23 @@ public final class RevisionFiles implements ValueSource, Closeable {
     public void restore(Checkpoint restored) throws IOException {
         synchronized (directoryLock) {
             endTail();
+            syncUnlessFull();
+            replace(files, new Recovery(disk, restored, !isRecovered).apply());
+            checkpoint = restored;
+            lastRevision = restored.revision();
+            isRecovered = true;
+        }
+    }
+
+    private void syncUnlessFull() throws IOException {
+        try {
             for (var file : files) {
                 if (!file.isFinished()) {
                     file.writer().sync();
                 }
             }
-            replace(files, new Recovery(disk, restored, !isRecovered).apply());
-            checkpoint = restored;
-            lastRevision = restored.revision();
-            isRecovered = true;
+        } catch (DiskFullException _) {
+            // The transfer has synced what it relies on, and has brought all later revisions.
         }
     }
 
@@ -217,7 +226,7 @@ public final class RevisionFiles implements ValueSource, Closeable {
             var file = covering(keyValue.modRevision());
             var value = file == null ? null : read(file, keyValue);
             if (value == null) {
-                value = readRetired(keyValue);
+                value = readFromAny(keyValue);
             }
             if (value == null) {
                 throw new IOException("it has been compacted");
@@ -228,14 +237,20 @@ public final class RevisionFiles implements ValueSource, Closeable {
         }
     }
 
-    private @Nullable Bytes readRetired(KeyValue wanted) throws IOException {
-        for (var file : pins.retired().reversed()) {
+    private @Nullable Bytes readFromAny(KeyValue wanted) throws IOException {
+        for (var file : openFiles()) {
             var value = covers(file, wanted.modRevision()) ? read(file, wanted) : null;
             if (value != null) {
                 return value;
             }
         }
         return null;
+    }
+
+    /// The files in use, and then the retired ones, newest first. What a cleaned file lacks may be
+    /// in either: in a file that it overlaps, or in one that it has replaced.
+    private List<RevisionFile> openFiles() {
+        return Stream.concat(files.stream(), pins.retired().reversed().stream()).toList();
     }
 
     private static @Nullable Bytes read(RevisionFile file, KeyValue wanted) throws IOException {
@@ -306,9 +321,9 @@ public final class RevisionFiles implements ValueSource, Closeable {
         if (file != null && file.name().cleanedAt() <= revision) {
             return file;
         }
-        for (var retired : pins.retired().reversed()) {
-            if (covers(retired, revision) && retired.name().cleanedAt() <= revision) {
-                return retired;
+        for (var other : openFiles()) {
+            if (covers(other, revision) && other.name().cleanedAt() <= revision) {
+                return other;
             }
         }
         throw new IOException("it has been compacted");
@@ -368,7 +383,7 @@ public final class RevisionFiles implements ValueSource, Closeable {
     @Override
     public void close() throws IOException {
         synchronized (directoryLock) {
-            for (var file : Stream.concat(files.stream(), pins.retired().stream()).toList()) {
+            for (var file : openFiles()) {
                 file.close();
             }
         }

@@ -146,6 +146,15 @@ public final class Upkeep implements Closeable {
         return scrubbed != null;
     }
 
+    /// Reads the damaged files again, because read errors may have passed. Returns the names of
+    /// those that are still damaged.
+    public List<String> recheck() {
+        try (var _ = files.pin()) {
+            transfer.damaged().forEach(RevisionFile::recheck);
+        }
+        return statistics().damaged();
+    }
+
     /// Replaces damaged files with files from other members. That needs a checkpoint that was taken
     /// after they were received. Returns the number of files replaced.
     public int repair() throws IOException {

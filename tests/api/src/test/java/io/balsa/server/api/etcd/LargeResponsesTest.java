@@ -17,10 +17,12 @@ import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
+import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.RequestOp;
+import io.balsa.wire.etcd.SnapshotRequest;
 import io.balsa.wire.etcd.TxnRequest;
 import io.balsa.wire.etcd.TxnResponse;
 import io.balsa.wire.etcd.WatchCreateRequest;
@@ -284,9 +286,8 @@ class LargeResponsesTest {
 
     @Test
     void aDamagedValueFailsWhatNeedsItAsUnavailable() throws IOException {
-        var disk = server.disk();
-        var file = disk.list().stream().filter(name -> name.matches(".*\\.(rev|tail)")).findAny();
-        disk.flipBit(file.orElseThrow(), 8L * (20 * VALUE_BYTES + VALUE_BYTES / 2));
+        server.flipBit(
+                server.storeDisk().list().getFirst(), 8L * (20 * VALUE_BYTES + VALUE_BYTES / 2));
         var watcher = watch(false);
 
         assertThatThrownBy(() -> kv.range(ALL))
@@ -294,6 +295,11 @@ class LargeResponsesTest {
         assertThatThrownBy(() -> kv.range(single(20)))
                 .hasMessageStartingWith("UNAVAILABLE: balsa: this member cannot read");
         assertThat(http.get(server, "/kv/k020")).startsWith("503 ");
+        assertThatThrownBy(() ->
+                        MaintenanceGrpc.newBlockingStub(members.channel(server))
+                                .snapshot(SnapshotRequest.getDefaultInstance())
+                                .forEachRemaining(_ -> {}))
+                .hasMessageStartingWith("UNAVAILABLE: balsa: this member cannot read");
         kv.deleteRange(DELETE_ALL);
         assertThat(watcher.end().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(server.isUp()).isTrue();

@@ -192,8 +192,7 @@ class UpkeepTest {
                 server.storeDisk().list().stream()
                         .filter(name -> name.endsWith(".rev"))
                         .findFirst();
-        server.disk()
-                .flipBit(SimulatedServer.STORE_DIRECTORY + "/" + file.orElseThrow(), 8 * 1_000);
+        server.flipBit(file.orElseThrow(), 8 * 1_000);
     }
 
     private void awaitRepair(SimulatedServer server) {

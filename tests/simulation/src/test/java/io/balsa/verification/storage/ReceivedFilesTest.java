@@ -1,0 +1,139 @@
+package io.balsa.verification.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.raft.testkit.world.ReadFaults;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Members end their files at different revisions, so received files overlap a member's own.
+class ReceivedFilesTest {
+    private static final int PUTS = 30;
+
+    /// Entry `n` creates revision `n + 1`. The first value is large, the next four are overwritten,
+    /// and the last entry compacts them.
+    private static final List<Command> LOG =
+            IntStream.rangeClosed(1, PUTS + 1).mapToObj(ReceivedFilesTest::entry).toList();
+
+    private static Command entry(int index) {
+        var key = Bytes.of("k" + (index == 1 ? 1 : Math.max(6, index)));
+        var put =
+                new Operation.Put(key, Bytes.of(index == 1 ? "v".repeat(500) : "v" + index), false);
+        return index > PUTS
+                ? new Command.Compact(index)
+                : new Command.Execute(put, null, WorkLimits.NONE);
+    }
+
+    /// A replica that has ended a file after each of these entries.
+    private static Replica withFilesEndingAt(int... indexes) throws IOException {
+        var replica = new Replica(LOG, 0);
+        for (var index : indexes) {
+            replica.applyThrough(index);
+            replica.store.files().open().close();
+        }
+        replica.checkpoint();
+        return replica;
+    }
+
+    /// Its files have the revisions 2 to 11, and 7 to 31.
+    private static Replica withOverlappingFiles() throws IOException {
+        var replica = withFilesEndingAt(10);
+        replica.install(withFilesEndingAt(5, PUTS));
+        return replica;
+    }
+
+    private static void repair(Replica replica, String file, Replica sender) throws IOException {
+        replica.disk.flipBit(file, 0);
+        assertThatIOException().isThrownBy(() -> replica.store.upkeep().scrub(1 << 20));
+        replica.receiveFiles(sender);
+        assertThat(replica.store.upkeep().repair()).isOne();
+    }
+
+    private static void compact(Replica replica) throws IOException {
+        replica.applyThrough(PUTS + 1);
+        replica.checkpoint();
+    }
+
+    @Test
+    void cleaningKeepsTheRevisionsBehindAFileThatARepairPutInsideAnother() throws Exception {
+        var replica = withOverlappingFiles();
+        repair(replica, replica.disk.list().getFirst(), withFilesEndingAt(7, 10, PUTS));
+
+        compact(replica);
+        replica.cleanAll();
+        replica.restart();
+
+        assertThat(replica.content()).isEqualTo(withFilesEndingAt(PUTS + 1).content());
+    }
+
+    @Test
+    void aPinKeepsAValueReadableThatARepairCoversWithACleanedFile() throws Exception {
+        var sender = withFilesEndingAt(3, 6, PUTS + 1);
+        sender.cleanAll();
+        var replica = withFilesEndingAt(4, PUTS);
+        assertThat(sender.disk.list()).hasSize(3);
+
+        try (var _ = replica.store.pin()) {
+            var overwritten = replica.store.changes().since(5, 1).getFirst().list().getFirst();
+            compact(replica);
+            repair(replica, replica.disk.list().getLast(), sender);
+
+            assertThat(overwritten.keyValue().value()).isEqualTo(Bytes.of("v4"));
+        }
+    }
+
+    @Test
+    void aSnapshotIsRestoredWhileTheDiskIsFull() throws Exception {
+        var leader = withFilesEndingAt(PUTS);
+        var replica = withFilesEndingAt(5);
+        replica.receiveFiles(leader);
+        replica.disk.limitCapacity(0);
+        replica.applyThrough(10);
+
+        replica.restoreSnapshotOf(leader);
+
+        assertThat(replica.content()).isEqualTo(leader.content());
+    }
+
+    @Test
+    void theRestOfAnAbandonedTransferIsDeletedOnceACheckpointCoversIt() throws IOException {
+        var replica = withFilesEndingAt(5);
+        try (var outgoing = withFilesEndingAt(PUTS).store.files().open();
+                var incoming = replica.store.files().receive(outgoing.files())) {
+            incoming.write(outgoing.files().getFirst(), ByteBuffer.allocate(10));
+        }
+        replica.store.upkeep().repair();
+        assertThat(replica.disk.list()).anyMatch(name -> name.endsWith(".receiving"));
+
+        compact(replica);
+        replica.store.upkeep().repair();
+
+        assertThat(replica.disk.list()).noneMatch(name -> name.endsWith(".receiving"));
+    }
+
+    @Test
+    void aFileThatWasOnlyUnreadableNeedsNoOtherMember() throws IOException {
+        var replica = withFilesEndingAt(10, PUTS);
+        var upkeep = replica.store.upkeep();
+        var rotten = replica.disk.list().getLast();
+        replica.disk.flipBit(rotten, 0);
+        replica.disk.setReadFaults(new ReadFaults(1, 0));
+        assertThatIOException().isThrownBy(() -> upkeep.scrub(1));
+        assertThatIOException().isThrownBy(() -> upkeep.scrub(1));
+        assertThat(upkeep.recheck()).hasSize(2);
+
+        replica.disk.setReadFaults(ReadFaults.NONE);
+
+        assertThat(upkeep.recheck()).containsExactly(rotten);
+    }
+}
