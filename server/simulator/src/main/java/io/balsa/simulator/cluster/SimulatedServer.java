@@ -55,7 +55,7 @@ public final class SimulatedServer {
     public static final int NEXT_VERSION = KvStore.VERSION + 1;
 
     /// The directory of the revision files on its [#disk].
-    private static final String STORE_DIRECTORY = "revisions";
+    public static final String STORE_DIRECTORY = "revisions";
 
     /// How long a shutdown waits for the calls in flight.
     private static final long DRAIN_NANOS = MILLISECONDS.toNanos(100);

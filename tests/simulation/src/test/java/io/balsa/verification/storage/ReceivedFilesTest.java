@@ -84,11 +84,11 @@ class ReceivedFilesTest {
         assertThat(sender.disk.list()).hasSize(3);
 
         try (var _ = replica.store.pin()) {
-            var overwritten = replica.store.changes().since(5, 1).getFirst().list().getFirst();
+            var overwrite = replica.store.changes().since(6, 1).getFirst().list().getFirst();
             compact(replica);
             repair(replica, replica.disk.list().getLast(), sender);
 
-            assertThat(overwritten.keyValue().value()).isEqualTo(Bytes.of("v4"));
+            assertThat(overwrite.previous().value()).isEqualTo(Bytes.of("v4"));
         }
     }
 

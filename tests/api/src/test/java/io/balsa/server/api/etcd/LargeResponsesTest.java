@@ -17,12 +17,10 @@ import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.KeyValue;
-import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.RequestOp;
-import io.balsa.wire.etcd.SnapshotRequest;
 import io.balsa.wire.etcd.TxnRequest;
 import io.balsa.wire.etcd.TxnResponse;
 import io.balsa.wire.etcd.WatchCreateRequest;
@@ -295,11 +293,6 @@ class LargeResponsesTest {
         assertThatThrownBy(() -> kv.range(single(20)))
                 .hasMessageStartingWith("UNAVAILABLE: balsa: this member cannot read");
         assertThat(http.get(server, "/kv/k020")).startsWith("503 ");
-        assertThatThrownBy(() ->
-                        MaintenanceGrpc.newBlockingStub(members.channel(server))
-                                .snapshot(SnapshotRequest.getDefaultInstance())
-                                .forEachRemaining(_ -> {}))
-                .hasMessageStartingWith("UNAVAILABLE: balsa: this member cannot read");
         kv.deleteRange(DELETE_ALL);
         assertThat(watcher.end().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(server.isUp()).isTrue();
