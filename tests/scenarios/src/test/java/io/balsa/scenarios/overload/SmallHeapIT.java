@@ -48,6 +48,9 @@ class SmallHeapIT {
                 it ->
                         it.useCommand(launcher)
                                 .set("raft.check_contracts", false)
+                                // Extends the request timeout, for deleting all keys at once.
+                                .set("raft.election_timeout_ms", 20_000)
+                                .set("raft.election_timeout_max_ms", 40_000)
                                 .set("limits.txn_operations_max", TXN_KEYS)
                                 .set("limits.store_bytes_max", 4L << 30));
         member = cluster.awaitLeader();
