@@ -24,14 +24,14 @@ public final class StorageOpener {
     /// The open stores of a member.
     ///
     /// @param cluster the cluster that they belong to
-    /// @param engineDirectory the directory of the on-disk engine
+    /// @param storeDirectory the directory of the revision files
     /// @param claim closed if the member fails to start, which releases a newly initialized data
     ///   directory
     public record Disks(
             long cluster,
             LogStore log,
             DiskSnapshots snapshots,
-            Path engineDirectory,
+            Path storeDirectory,
             Closeable claim) {}
 
     public static Disks open(ServerConfig config, OpenResources parts) throws StartException {
@@ -42,13 +42,9 @@ public final class StorageOpener {
             var log = parts.add(stores.log());
             var snapshots = parts.add(stores.snapshots());
             stores.repairs().forEach(repair -> LOG.warn("in {}: {}", dataPath, repair));
-            var engineDirectory = directory.subdirectory(StoreOpener.DIRECTORY);
+            var storeDirectory = directory.subdirectory(StoreOpener.DIRECTORY);
             return new Disks(
-                    ClusterId.effective(config),
-                    log,
-                    snapshots,
-                    engineDirectory,
-                    directory.claim());
+                    ClusterId.effective(config), log, snapshots, storeDirectory, directory.claim());
         } catch (IOException failure) {
             throw StartExceptions.data(dataPath, failure);
         }
