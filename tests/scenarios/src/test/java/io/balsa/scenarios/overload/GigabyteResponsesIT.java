@@ -21,6 +21,7 @@ import io.grpc.ManagedChannel;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -42,14 +43,15 @@ import java.util.concurrent.Future;
 @Tag("nightly")
 @Isolated
 class GigabyteResponsesIT {
-    private static final int KEYS = 10_000;
-    private static final int VALUE_BYTES = 100_000;
+    private static final int KEYS = 2_500;
+    private static final int VALUE_BYTES = 400_000;
     private static final ByteString FROM = copyFromUtf8("k");
     private static final ByteString END = copyFromUtf8("l");
 
     @RegisterExtension private final Cluster cluster = new Cluster();
 
     @Test
+    @Timeout(15 * 60)
     void aRangeAndADeletionUnderSixWatchers() throws Exception {
         var launcher = MemberCommand.installLauncher(cluster.directory(), "-Xmx256m");
         cluster.start(1, it -> it.useCommand(launcher).set("raft.check_contracts", false));
