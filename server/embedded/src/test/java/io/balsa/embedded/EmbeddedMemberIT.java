@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
+import io.balsa.client.KeyChanges;
+import io.balsa.client.KeyRange;
 import io.balsa.client.LeaseState;
+import io.balsa.client.WatchQuery;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 class EmbeddedMemberIT {
@@ -87,6 +91,28 @@ class EmbeddedMemberIT {
 
             Polling.until("the watch shows the change", () -> "1".equals(seen.get()));
             assertThat(lock.state()).isEqualTo(LeaseState.HELD);
+        }
+    }
+
+    @Test
+    void assemblesLargeResponsesForItsOwnClient() throws Exception {
+        var client = start(MemberOptions.standalone(directory)).client();
+        var keys = client.keys();
+        var all = KeyRange.startingWith("large/");
+        for (var i = 0; i < 5; i++) {
+            keys.put("large/" + i, "v".repeat(1_000_000));
+        }
+        var seen = new CompletableFuture<KeyChanges>();
+
+        var query = WatchQuery.of(all).from(keys.delete(all).origin().revision()).withPrevious();
+        try (var watch = client.asyncKeys().watch(query, seen::complete)) {
+            watch.end().whenComplete((_, failure) -> seen.completeExceptionally(failure));
+
+            assertThat(
+                            seen.get().changes().stream()
+                                    .map(change -> change.previous().orElseThrow().text().length()))
+                    .hasSize(5)
+                    .containsOnly(1_000_000);
         }
     }
 

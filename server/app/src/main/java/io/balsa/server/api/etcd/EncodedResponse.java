@@ -11,12 +11,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 
 /// A pre-encoded message, in parts that other messages can share. Concatenated protobuf messages
 /// merge into one.
 final class EncodedResponse extends InputStream implements Drainable, KnownLength {
-    /// Only for writing, because servers never receive this message.
+    /// It parses only for a client in this process, whose large responses are assembled.
     static final Marshaller<EncodedResponse> MARSHALLER =
             new Marshaller<>() {
                 @Override
@@ -26,7 +27,11 @@ final class EncodedResponse extends InputStream implements Drainable, KnownLengt
 
                 @Override
                 public EncodedResponse parse(InputStream stream) {
-                    throw new UnsupportedOperationException("responses cannot be parsed here");
+                    try {
+                        return new EncodedResponse(List.of(stream.readAllBytes()));
+                    } catch (IOException impossible) {
+                        throw new UncheckedIOException(impossible);
+                    }
                 }
             };
 

@@ -134,14 +134,21 @@ public final class ReplicatedStore {
             return submit(caller, command, kind, isRetry);
         }
         var pin = store.pin();
-        return completedFuture(command)
-                .thenCompose(_ -> submit(caller, command, kind, isRetry))
-                .whenComplete((_, failure) -> {
-                    if (failure != null) {
+        try {
+            return submit(caller, command, kind, isRetry)
+                    .handle((result, failure) -> {
+                        if (failure == null) {
+                            return result.keepingIfLarge(pin);
+                        }
                         pin.close();
-                    }
-                })
-                .thenApply(result -> result.keepingIfLarge(pin));
+                        throw failure instanceof CompletionException wrapped
+                                ? wrapped
+                                : new CompletionException(failure);
+                    });
+        } catch (RuntimeException | Error failure) {
+            pin.close();
+            throw failure;
+        }
     }
 
     private CompletableFuture<StoreResult> submit(

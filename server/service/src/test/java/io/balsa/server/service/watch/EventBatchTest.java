@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 class EventBatchTest {
     private int encodings;
@@ -46,6 +47,25 @@ class EventBatchTest {
     @Test
     void encodesTheEventsOneAfterTheOther() {
         assertThat(batch.encoded(false)).containsExactly("5,5,6,".getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void clientsThatRetainItAreChargedOnceUntilTheLastReleasesIt() {
+        var reserved = new AtomicLong();
+        EventBatch.Budget<RuntimeException> budget =
+                bytes -> {
+                    reserved.addAndGet(bytes);
+                    return () -> reserved.addAndGet(-bytes);
+                };
+
+        batch.retain(budget);
+        var once = reserved.get();
+        batch.retain(budget);
+        batch.release();
+
+        assertThat(reserved.get()).isPositive().isEqualTo(once);
+        batch.release();
+        assertThat(reserved.get()).isZero();
     }
 
     private WatchEvent event(long revision) {
