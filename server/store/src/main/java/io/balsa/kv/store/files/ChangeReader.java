@@ -1,8 +1,8 @@
 package io.balsa.kv.store.files;
 
 import static io.balsa.kv.store.files.ChangeFormat.HEADER_BYTES;
-import static io.balsa.kv.store.files.VersionFormat.getCount;
-import static io.balsa.kv.store.files.VersionFormat.getNumber;
+import static io.balsa.kv.store.files.VersionFormat.readCount;
+import static io.balsa.kv.store.files.VersionFormat.readNumber;
 
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
@@ -61,9 +61,9 @@ final class ChangeReader {
         }
         try {
             flags = bytes.position(end + HEADER_BYTES).get();
-            revision = getNumber(bytes);
-            subRevision = getCount(bytes);
-            valueSize = getCount(bytes);
+            revision = readNumber(bytes);
+            subRevision = readCount(bytes);
+            valueSize = readCount(bytes);
             valueChecksum = bytes.getInt();
             keyPosition = bytes.position();
         } catch (BufferUnderflowException | IllegalArgumentException malformed) {
@@ -128,7 +128,7 @@ final class ChangeReader {
 
     /// The change, with key-values that refer to `values`.
     KeyChange change(ValueSource values) {
-        var keyBytes = new byte[getCount(bytes.position(keyPosition))];
+        var keyBytes = new byte[readCount(bytes.position(keyPosition))];
         bytes.get(keyBytes);
         var key = Bytes.owning(keyBytes);
         var keyValue =

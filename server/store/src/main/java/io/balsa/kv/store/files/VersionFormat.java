@@ -36,24 +36,24 @@ public final class VersionFormat {
     /// @param checksum of the value; 0 if unknown
     public static KeyValue get(
             ByteBuffer source, Bytes key, long base, ValueSource values, int checksum) {
-        var modRevision = base - getNumber(source);
-        var subRevision = getCount(source);
-        var createRevision = modRevision - getNumber(source);
+        var modRevision = base - readNumber(source);
+        var subRevision = readCount(source);
+        var createRevision = modRevision - readNumber(source);
         return new KeyValue(
                         key,
                         Bytes.EMPTY,
                         createRevision,
                         modRevision,
-                        getNumber(source),
-                        getNumber(source),
+                        readNumber(source),
+                        readNumber(source),
                         subRevision)
-                .withValue(new StoredValue(values, getCount(source), checksum));
+                .withValue(new StoredValue(values, readCount(source), checksum));
     }
 
     /// Moves past an encoded key-value.
     public static void skip(ByteBuffer source) {
         for (var i = 0; i < NUMBERS; i++) {
-            getNumber(source);
+            readNumber(source);
         }
     }
 
@@ -65,7 +65,7 @@ public final class VersionFormat {
         target.put((byte) rest);
     }
 
-    public static long getNumber(ByteBuffer source) {
+    public static long readNumber(ByteBuffer source) {
         var number = 0L;
         for (var shift = 0; ; shift += 7) {
             var next = source.get();
@@ -79,8 +79,8 @@ public final class VersionFormat {
     /// Decodes a size or a position.
     ///
     /// @throws IllegalArgumentException if it is out of range
-    public static int getCount(ByteBuffer source) {
-        var number = getNumber(source);
+    public static int readCount(ByteBuffer source) {
+        var number = readNumber(source);
         if (number < 0 || number > Integer.MAX_VALUE) {
             throw new IllegalArgumentException("a size of " + Long.toUnsignedString(number));
         }

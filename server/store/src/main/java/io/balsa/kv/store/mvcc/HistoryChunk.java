@@ -87,12 +87,12 @@ final class HistoryChunk {
 
     /// The revision that overwrote or deleted a version.
     long end(int slot) {
-        return VersionFormat.getNumber(bytesAt(slot));
+        return VersionFormat.readNumber(bytesAt(slot));
     }
 
     KeyValue keyValue(int slot, ValueSource values) {
         var bytes = bytesAt(slot);
-        return VersionFormat.get(bytes, key(slot), VersionFormat.getNumber(bytes), values, 0);
+        return VersionFormat.get(bytes, key(slot), VersionFormat.readNumber(bytes), values, 0);
     }
 
     private ByteBuffer bytesAt(int slot) {
@@ -151,7 +151,7 @@ final class HistoryChunk {
         for (var slot = from; slot < to; slot++) {
             var source = other.bytesAt(slot);
             var start = source.position();
-            var end = VersionFormat.getNumber(source);
+            var end = VersionFormat.readNumber(source);
             if (end > revision) {
                 VersionFormat.skip(source);
                 var length = source.position() - start;

@@ -209,16 +209,16 @@ final class StateReader {
     }
 
     private KeyVersion version(ValueSource values) {
-        var keySize = VersionFormat.getCount(frame) - 1;
+        var keySize = VersionFormat.readCount(frame) - 1;
         if (keySize >= 0) {
             key = Bytes.copyOf(frame.slice(frame.position(), keySize));
             frame.position(frame.position() + keySize);
         }
-        var end = VersionFormat.getNumber(frame);
+        var end = VersionFormat.readNumber(frame);
         if (end != 0) {
             return new KeyVersion(VersionFormat.get(frame, key, end, values, 0), end);
         }
-        var modRevision = VersionFormat.getNumber(frame);
+        var modRevision = VersionFormat.readNumber(frame);
         return new KeyVersion(
                 VersionFormat.get(frame, key, modRevision, values, frame.getInt()),
                 KeyVersion.NO_END);

@@ -18,7 +18,7 @@ final class ValuePrefixes {
 
     private @Nullable Map<Bytes, Bytes> prefixes;
 
-    /// Whether comparing the value with `operand` may have to read all of it. The answer does not
+    /// Whether comparing the value with `operand` may have to read all of it. The result does not
     /// depend on the cache, so it is the same on all members.
     boolean mayRead(KeyValue keyValue, Bytes operand) {
         return operand.size() >= PREFIX_BYTES
