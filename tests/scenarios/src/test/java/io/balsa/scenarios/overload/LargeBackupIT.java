@@ -16,6 +16,7 @@ import io.balsa.wire.etcd.SnapshotRequest;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -28,12 +29,13 @@ import java.util.stream.Stream;
 @Tag("nightly")
 @Isolated
 class LargeBackupIT {
-    private static final int KEYS = 4_000;
-    private static final int VALUE_BYTES = 100_000;
+    private static final int KEYS = 400;
+    private static final int VALUE_BYTES = 1_000_000;
 
     @RegisterExtension private final Cluster cluster = new Cluster();
 
     @Test
+    @Timeout(15 * 60)
     void aBackupIsReadSlowlyWhileAllKeysAreOverwritten() throws Exception {
         var launcher = MemberCommand.installLauncher(cluster.directory(), "-Xmx256m");
         cluster.start(1, it -> it.useCommand(launcher).set("raft.check_contracts", false));
