@@ -8,6 +8,7 @@ import io.balsa.server.service.request.CallClassifier;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.BindableService;
 import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
@@ -137,16 +138,17 @@ public final class ClientPort implements AutoCloseable {
                         .intercept(new CallMemoryInterceptor());
         addresses.stream().skip(1).forEach(builder::addListenAddress);
         limit(builder, limits);
-        handlers.grpc().stream()
-                .map(CallErrorInterceptor::around)
-                .map(LargeUnaryMethods::redeclared)
-                .forEach(builder::addService);
+        handlers.grpc().forEach(service -> builder.addService(definition(service)));
         try {
             return new ClientPort(builder.build().start(), loops, limits, memory, calls);
         } catch (IOException failure) {
             loops.stop();
             throw cannotListen(address, failure);
         }
+    }
+
+    private static ServerServiceDefinition definition(BindableService service) {
+        return LargeUnaryMethods.redeclared(CallErrorInterceptor.around(service));
     }
 
     private static IOException cannotListen(InetSocketAddress address, IOException failure) {

@@ -120,9 +120,7 @@ public final class Member implements AutoCloseable {
         this.pipeline =
                 new Pipeline(accessControl(tokens), admission, environment.audit(), runtime);
         this.membership = membership(electionNanos);
-        this.watches =
-                WatchHub.start(
-                        replica.changes(), replica::pin, events, settings.watches(), runtime);
+        this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
         this.removal = node.watchGroup(this::closeWatchesIfRemoved);
         var leaseLimits = Leases.Limits.of(electionNanos, settings.leasesMax());
         this.leases = Leases.start(requests, core.leaseClock, leaseLimits, runtime);

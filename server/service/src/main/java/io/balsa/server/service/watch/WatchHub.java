@@ -1,6 +1,6 @@
 package io.balsa.server.service.watch;
 
-import io.balsa.kv.store.files.Pin;
+import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Problem;
@@ -26,7 +26,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Delivers the changes of this member's store to all watches.
@@ -148,13 +147,10 @@ public final class WatchHub implements AutoCloseable {
         this.lane = environment.lanes.apply(this::run);
     }
 
-    /// Starts a hub, which becomes the only listener of the log.
+    /// Starts a hub, which becomes the only listener of the store's changes.
     public static WatchHub start(
-            KeyChangeLog log,
-            Supplier<Pin> pins,
-            EventEncoder encoder,
-            WatchLimits limits,
-            ServiceRuntime runtime) {
+            KvStore store, EventEncoder encoder, WatchLimits limits, ServiceRuntime runtime) {
+        var log = store.changes();
         var isSmall = runtime.cpus().count() <= SMALL_MACHINE_CPUS;
         var price = isSmall ? SMALL_MACHINE_PRICE : 1;
         var environment =
@@ -162,7 +158,7 @@ public final class WatchHub implements AutoCloseable {
                         runtime.scheduler()::nanoTime,
                         new SplittableRandom(runtime.random().nextLong()),
                         task -> runtime.lane("watches", task),
-                        new DiskReads(pins, runtime.pool("watch-reader-", READER_THREADS)));
+                        new DiskReads(store::pin, runtime.pool("watch-reader-", READER_THREADS)));
         var hub = new WatchHub(log, encoder, limits, price, environment);
         log.listen(hub::onChanges);
 
