@@ -63,6 +63,12 @@ final class RequiredSituations {
             alarms: a put is rejected
             alarms: the store reaches its quota
             alarms: raised with authentication enabled
+            storage: a call fails for an unreadable value
+            storage: a damaged file is replaced
+            storage: a slow reader holds cleaned files
+            storage: a start finds a damaged file
+            storage: files are cleaned
+            storage: the retention compacts
             watches: compacted
             watches: periodic progress
             watches: requested progress

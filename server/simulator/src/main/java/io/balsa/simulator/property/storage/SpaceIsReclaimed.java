@@ -3,25 +3,14 @@ package io.balsa.simulator.property.storage;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.google.protobuf.ByteString;
-
-import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
-import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.property.Property;
-import io.balsa.simulator.workload.UnaryCall;
-import io.balsa.wire.etcd.CompactionRequest;
-import io.balsa.wire.etcd.KVGrpc;
-import io.balsa.wire.etcd.PutRequest;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -41,9 +30,9 @@ public record SpaceIsReclaimed(SimulatedCluster cluster) implements Property {
     @Override
     public void check() {
         var world = cluster.world();
-        var operator = cluster.newClient("last compactor");
+        var operator = new Compactor(cluster);
         for (var round = 0; round < ROUNDS_MAX; round++) {
-            compactAndSnapshot(operator);
+            operator.compactAndSnapshot();
             for (var end = world.now() + ROUND_NANOS; world.now() < end; ) {
                 world.runFor(STEP_NANOS);
                 if (cluster.isHealthy() && problems().isEmpty()) {
@@ -53,36 +42,6 @@ public record SpaceIsReclaimed(SimulatedCluster cluster) implements Property {
             }
         }
         world.fail(getClass(), String.join("; ", problems()));
-    }
-
-    /// The put gives the compaction a new revision, and so the members a reason for a snapshot.
-    private void compactAndSnapshot(SimulatedApiClient operator) {
-        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("storage/last"));
-        call(operator, KVGrpc.getPutMethod(), put.build());
-        var compaction = CompactionRequest.newBuilder().setRevision(cluster.ledger().revision());
-        call(operator, KVGrpc.getCompactMethod(), compaction.build());
-        var index = cluster.ledger().lastIndex();
-        for (var member : cluster.activeMembers()) {
-            var running = member.running();
-            var node = running.member().node();
-            var _ =
-                    cluster.world()
-                            .runUntil(() -> node.state().appliedIndex() >= index, ROUND_NANOS);
-            running.process()
-                    .execute(() -> {
-                        var _ = node.trigger().snapshot();
-                    });
-        }
-    }
-
-    private <Q, A> void call(SimulatedApiClient client, MethodDescriptor<Q, A> method, Q request) {
-        new EveryoneIsServed(cluster).await(List::of);
-        var address = cluster.activeMembers().getFirst().address();
-        var headers = SimulatedApiClient.headers(cluster.adminToken());
-        var ends = new ArrayList<Status>();
-        new UnaryCall(client, address, headers, UnaryCall.TIMEOUT_NANOS)
-                .send(method, request, (_, status) -> ends.add(status));
-        var _ = cluster.world().runUntil(() -> !ends.isEmpty(), ROUND_NANOS);
     }
 
     private List<String> problems() {

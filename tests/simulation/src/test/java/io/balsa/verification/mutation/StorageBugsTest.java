@@ -1,0 +1,121 @@
+package io.balsa.verification.mutation;
+
+import io.balsa.simulator.property.storage.DamageIsRepaired;
+import io.balsa.simulator.property.storage.FilesSurviveCrashes;
+import io.balsa.simulator.property.storage.NoDamageIsServed;
+import io.balsa.simulator.property.storage.OnlyCompactionRemovesHistory;
+import io.balsa.simulator.property.storage.SizesAgree;
+import io.balsa.simulator.property.storage.SlowReadersKeepTheirValues;
+import io.balsa.simulator.property.storage.SpaceIsReclaimed;
+import io.balsa.simulator.property.storage.ValuesStayReadable;
+import io.balsa.verification.mutation.PlantedBug.Change;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The simulation of the whole server finds bugs that are planted in the storage engine.
+@Tag("nightly")
+class StorageBugsTest {
+    @Test
+    void findsACheckpointWithoutAnFsync() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "a snapshot does not fsync the revision files",
+                        "snapshot/IndexView",
+                        new Change("upkeep.sync();", "")),
+                FilesSurviveCrashes.class);
+    }
+
+    @Test
+    void findsCleaningAheadOfTheCheckpoint() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "a compaction lets cleaning begin before a snapshot has it",
+                        "KvStore",
+                        new Change(
+                                "store.compact(revision);",
+                                "store.compact(revision); upkeep.onCheckpoint("
+                                        + "store.revisions().checkpoint(),"
+                                        + " store.freeze()::forEachAtCompaction);")),
+                FilesSurviveCrashes.class);
+    }
+
+    @Test
+    void findsAValueThatIsNotVerified() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "a value is returned unverified",
+                        "files/ChangeReader",
+                        new Change("verifyValue();\n        return Bytes", "return Bytes")),
+                NoDamageIsServed.class);
+    }
+
+    @Test
+    void findsAScrubThatSkipsValues() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "the scrub verifies only metadata",
+                        "files/RevisionFile",
+                        new Change("records.verifyValue();", "")),
+                DamageIsRepaired.class);
+    }
+
+    @Test
+    void findsARetentionThatKeepsTooLittle() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "the retention keeps half as many revisions",
+                        "compaction/CompactionPolicy",
+                        new Change(
+                                "? keyStats.revision() - retention.revisions()",
+                                "? keyStats.revision() - retention.revisions() / 2")),
+                OnlyCompactionRemovesHistory.class);
+    }
+
+    @Test
+    void findsARestoreThatForgetsTheSizeOfTheHistory() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "a restored history counts as empty",
+                        "mvcc/MvccStore",
+                        new Change("historySize.restore(sizes);", "")),
+                SizesAgree.class);
+    }
+
+    @Test
+    void findsCleanedFilesThatStay() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "cleaning does not delete its inputs",
+                        "files/Cleaner",
+                        new Change("files.disk.delete(input.name().toString());", "")),
+                SpaceIsReclaimed.class);
+    }
+
+    @Test
+    void findsCleaningThatDropsLiveValues() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "cleaning drops the values of the revision before a compaction",
+                        "files/Cleaner",
+                        new Change(
+                                "keyValue.modRevision() < compacted",
+                                "keyValue.modRevision() < compacted - 1")),
+                ValuesStayReadable.class);
+    }
+
+    @Test
+    void findsAPinThatHoldsNothing() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "files are closed although a reader has pinned them",
+                        "files/Pins",
+                        new Change(" && ended.getFirst().pins.get() == 0", "")),
+                SlowReadersKeepTheirValues.class);
+    }
+
+    private static PlantedBug inStore(String name, String type, Change change) {
+        var file = "server/store/src/main/java/io/balsa/kv/store/" + type + ".java";
+        return PlantedBug.inFile(name, file, change);
+    }
+}
