@@ -16,7 +16,7 @@ import java.util.List;
 /// Bit rot and lost and misdirected writes at random positions, in addition to all other faults.
 class CorruptionSimulationTest {
     private static final SystemUnderTest<?> BALSA =
-            SystemUnderTest.of(KvRegisters::new).withFileCorruption();
+            SystemUnderTest.onDisk(KvRegisters::new).withFileCorruption();
     private static final Path TRACES = Path.of("target", "corruption-simulation");
     private static final int SEEDS = 40;
 

@@ -7,6 +7,7 @@ import io.balsa.raft.node.StateDigest;
 import io.balsa.raft.node.StateView;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
+import io.balsa.raft.testkit.simulation.RegisterMap;
 import io.balsa.raft.testkit.simulation.RegisterStateMachine;
 import io.balsa.raft.testkit.simulation.Simulation;
 import io.balsa.raft.testkit.simulation.SystemUnderTest;
@@ -79,7 +80,7 @@ class DivergenceFoundTest {
                             seed,
                             SystemUnderTest.of(() ->
                                     new Diverging<>(
-                                            new KvRegisters(), corruption.incrementAndGet())));
+                                            new RegisterMap(), corruption.incrementAndGet())));
 
             if (report.coverage().of("digests of what was applied") > 0) {
                 groups++;

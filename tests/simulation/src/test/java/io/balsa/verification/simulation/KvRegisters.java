@@ -1,7 +1,9 @@
 package io.balsa.verification.simulation;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.KeyRange;
@@ -9,8 +11,10 @@ import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.StateDigest;
+import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.StateView;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.history.Register.Result;
@@ -18,35 +22,25 @@ import io.balsa.raft.testkit.simulation.RegisterStateMachine;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 
-/// The real key-value store, used as a set of registers. Its snapshots are the commands that led to
-/// the state: large ones, which need many chunks.
+/// The real key-value store, used as a set of registers. Its revision files are on the member's
+/// disk, and are compacted and cleaned every so often.
 final class KvRegisters implements RegisterStateMachine<KvResult> {
-    private final List<Applied> history = new ArrayList<>();
+    private static final int FILE_BYTES = 2_000;
+    private static final int ENTRIES_PER_COMPACTION = 100;
+
     private final KvStore store;
 
-    /// How many commands the latest snapshot has; 0 if there is none.
-    private int stored;
-
-    @SuppressWarnings("ArrayRecordComponent") // They are never compared.
-    private record Applied(EntryId id, byte[] command) {}
-
-    KvRegisters() {
-        this(new KvStore());
-    }
-
-    KvRegisters(KvStore store) {
-        this.store = store;
+    KvRegisters(Disk disk) {
+        store =
+                new KvStore(
+                        disk,
+                        StoreOptions.DEFAULT.withFileBytes(FILE_BYTES).withRecentChangesMax(1));
     }
 
     @Override
@@ -106,88 +100,56 @@ final class KvRegisters implements RegisterStateMachine<KvResult> {
 
     @Override
     public KvResult apply(EntryId id, ByteBuffer command) {
-        var bytes = new byte[command.remaining()];
-        command.duplicate().get(bytes);
-        history.add(new Applied(id, bytes));
+        if (id.index() % ENTRIES_PER_COMPACTION == 0) {
+            var _ = store.apply(id, CommandFormat.encode(new Command.Compact(store.revision())));
+        }
         return store.apply(id, command).result();
     }
 
     @Override
     public StateView view() {
-        return new Commands(0);
+        return thenClean(store.view());
     }
 
     @Override
     public @Nullable StateView delta() {
-        return stored == 0 ? null : new Commands(stored);
+        var delta = store.delta();
+        return delta == null ? null : thenClean(delta);
     }
 
-    /// Concatenates all lists of commands.
+    private StateView thenClean(StateView view) {
+        return new StateView() {
+            @Override
+            public void writeTo(OutputStream out) throws IOException {
+                view.writeTo(out);
+            }
+
+            @Override
+            public void onStored() {
+                view.onStored();
+                try {
+                    while (store.upkeep().clean(FILE_BYTES)) {
+                        // Each call is one step.
+                    }
+                } catch (IOException _) {
+                    // The next snapshot tries again.
+                }
+            }
+        };
+    }
+
     @Override
     public SnapshotMerger merger() {
-        return (snapshot, out) -> write(new DataOutputStream(out), read(snapshot.get()));
+        return store.merger();
     }
 
-    /// The current commands from a given position on.
-    private final class Commands implements StateView {
-        private final List<Applied> past;
-        private final int end = history.size();
-
-        Commands(int from) {
-            past = List.copyOf(history.subList(from, end));
-        }
-
-        @Override
-        public void writeTo(OutputStream out) throws IOException {
-            write(new DataOutputStream(out), past);
-        }
-
-        @Override
-        public void onStored() {
-            stored = end;
-        }
-    }
-
-    private static void write(DataOutputStream out, List<Applied> past) throws IOException {
-        for (var applied : past) {
-            out.writeByte(1);
-            out.writeLong(applied.id().term());
-            out.writeLong(applied.id().index());
-            out.writeInt(applied.command().length);
-            out.write(applied.command());
-        }
-        out.flush();
-    }
-
-    /// Reads all commands, each once: a delta may begin before the end of what it continues.
-    private static List<Applied> read(InputStream in) throws IOException {
-        var commands = new ArrayList<Applied>();
-        var data = new DataInputStream(in);
-        var last = 0L;
-        while (in.read() >= 0) {
-            var id = new EntryId(data.readLong(), data.readLong());
-            var command = data.readNBytes(data.readInt());
-            if (id.index() > last) {
-                last = id.index();
-                commands.add(new Applied(id, command));
-            }
-        }
-        return commands;
-    }
-
-    private static InputStream emptyState() throws IOException {
-        var empty = new ByteArrayOutputStream();
-        new KvStore().view().writeTo(empty);
-        return new ByteArrayInputStream(empty.toByteArray());
+    @Override
+    public StateFiles files() {
+        return store.files();
     }
 
     @Override
     public void restore(InputStream in) throws IOException {
-        history.clear();
-        store.restore(emptyState());
-        for (var applied : read(in)) {
-            apply(applied.id(), ByteBuffer.wrap(applied.command()));
-        }
-        stored = history.size();
+        store.restore(in);
     }
 }

@@ -27,7 +27,7 @@ import java.util.stream.LongStream;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SimulationTest {
-    private static final SystemUnderTest<?> BALSA = SystemUnderTest.of(KvRegisters::new);
+    private static final SystemUnderTest<?> BALSA = SystemUnderTest.onDisk(KvRegisters::new);
     private static final Path TRACES = Path.of("target", "simulation");
 
     /// The coverage of all successful runs.

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// seeds that covered this; `|` separates several.
 @Tag("soak")
 class SoakTest {
-    private static final SystemUnderTest<?> BALSA = SystemUnderTest.of(KvRegisters::new);
+    private static final SystemUnderTest<?> BALSA = SystemUnderTest.onDisk(KvRegisters::new);
     private static final long FIRST = Long.getLong("sim.first", 1);
     private static final long COUNT = Long.getLong("sim.seeds", 10_000);
     private static final List<String> WANTED =

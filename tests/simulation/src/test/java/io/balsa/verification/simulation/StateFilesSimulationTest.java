@@ -41,12 +41,6 @@ class StateFilesSimulationTest {
         coverage.add(Seeds.verify(seed, SystemUnderTest.registersInFiles(), TRACES));
     }
 
-    @ParameterizedTest(name = "-Dsim.seed={0}")
-    @MethodSource("seeds")
-    void staysSafeWithTheRevisionFilesOfTheStore(long seed) throws IOException {
-        Seeds.verify(seed, SystemUnderTest.onDisk(KvFileRegisters::new), TRACES.resolve("store"));
-    }
-
     @Test
     @Order(Integer.MAX_VALUE)
     void sendsFilesForSnapshotsAndForRepairs() {
