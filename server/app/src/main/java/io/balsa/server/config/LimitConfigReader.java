@@ -23,7 +23,7 @@ final class LimitConfigReader {
     private static final int LEASES_MAX = 500_000;
 
     /// The default limit of the index. A million keys and as many old versions fit in 512 MiB.
-    private static final int INDEX_HEAP_PERCENT = 45;
+    private static final int INDEX_HEAP_PERCENT = 50;
 
     private static final int HEAP_PERCENT_MAX = 50;
 
