@@ -37,7 +37,7 @@ measure() {
   local quota=$((4 * opt[mib] << 20))
   printf '\n== %s, %s keys; %s\n' "$1" "$keys" "$(machine)"
   case $1 in
-    balsa) start_balsa "$port" "-Xmx${opt[heap]}" "limits.store_bytes_max=$quota" history.retention_revisions=0 ;;
+    balsa) start_balsa "$port" "-Xmx${opt[heap]}" "limits.store_bytes_max=$quota" ;;
     etcd) start_etcd "$port" --quota-backend-bytes "$quota" --enable-pprof ;;
     *) usage_error "unknown system '$1'" ;;
   esac

@@ -18,7 +18,7 @@ main() {
   for system in $(items systems); do
     echo "== $system"
     case $system in
-      balsa) start_balsa "$port" -Xmx512m "limits.store_bytes_max=$quota" history.retention_revisions=0 ;;
+      balsa) start_balsa "$port" -Xmx512m "limits.store_bytes_max=$quota" ;;
       etcd) start_etcd "$port" --quota-backend-bytes "$quota" ;;
       *) usage_error "unknown system '$system'" ;;
     esac
