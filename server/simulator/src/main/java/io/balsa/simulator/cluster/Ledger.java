@@ -56,6 +56,8 @@ public final class Ledger {
     /// Sees each member apply each command.
     @FunctionalInterface
     public interface ReplicaListener {
+        /// Called after a member has applied a command.
+        ///
         /// @param replica the member's store, right after the command. Do not change it
         void onApplied(SimulatedServer member, KvStore replica, EntryId id);
     }

@@ -169,6 +169,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// Notified on the apply thread of each compaction.
     @FunctionalInterface
     public interface CompactionListener {
+        /// The history before `revision` has been removed.
+        ///
         /// @param bytes by how much [KvStore#sizeBytes] has shrunk
         void onCompacted(long revision, long bytes);
     }

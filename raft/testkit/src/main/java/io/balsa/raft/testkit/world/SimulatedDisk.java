@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -263,7 +264,10 @@ public final class SimulatedDisk implements Disk {
 
     /// The files in which a bit was flipped and has not been cut off, by their current names.
     public List<String> filesWithFlippedBits() {
-        return files.keySet().stream().filter(name -> files.get(name).hasFlippedBit()).toList();
+        return files.entrySet().stream()
+                .filter(file -> file.getValue().hasFlippedBit())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /// The number of writes so far.

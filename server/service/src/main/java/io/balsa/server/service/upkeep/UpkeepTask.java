@@ -75,6 +75,8 @@ public final class UpkeepTask implements AutoCloseable {
         this.lane = runtime.lane("upkeep", this::run);
     }
 
+    /// Starts the task, which runs until it is closed.
+    ///
     /// @param scrubIntervalNanos between the starts of two scrubs; `Long.MAX_VALUE` for none
     public static UpkeepTask start(Parts parts, long scrubIntervalNanos, ServiceRuntime runtime) {
         var task = new UpkeepTask(parts, scrubIntervalNanos, runtime);

@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -38,7 +39,7 @@ final class Cleaner {
     private final RevisionFiles files;
     private final Deque<Merge> merges = new ArrayDeque<>();
     private volatile long pendingBytes;
-    private volatile long writtenBytes;
+    private final AtomicLong writtenBytes = new AtomicLong();
 
     Cleaner(RevisionFiles files) {
         this.files = files;
@@ -226,7 +227,7 @@ final class Cleaner {
 
     /// The bytes of all files that it has written.
     long writtenBytes() {
-        return writtenBytes;
+        return writtenBytes.get();
     }
 
     void close() throws IOException {
@@ -293,7 +294,7 @@ final class Cleaner {
                 return false;
             }
             output.finish();
-            writtenBytes += output.bytes();
+            writtenBytes.addAndGet(output.bytes());
             files.replace(inputFiles(), List.of(output));
             output = null;
             for (var input : inputFiles()) {

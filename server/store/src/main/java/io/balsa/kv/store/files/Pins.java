@@ -20,6 +20,7 @@ final class Pins {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // The counter identifies its epoch.
     Pin pin() {
         while (true) {
             var pins = current.pins;

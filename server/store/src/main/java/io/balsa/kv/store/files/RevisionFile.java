@@ -26,7 +26,7 @@ final class RevisionFile {
 
     /// Processes the records of a block.
     @FunctionalInterface
-    interface BlockFunction<T> {
+    interface BlockFunction<T extends @Nullable Object> {
         T apply(ChangeReader records) throws IOException;
     }
 
@@ -107,7 +107,8 @@ final class RevisionFile {
     /// Reads a block, and passes it to `function`, which may be called twice.
     ///
     /// @throws IOException if the block is unreadable or corrupt. The file is then damaged
-    <T> T readBlock(BlockTable table, int block, BlockFunction<T> function) throws IOException {
+    <T extends @Nullable Object> T readBlock(BlockTable table, int block, BlockFunction<T> function)
+            throws IOException {
         return retrying(() -> {
             var bytes = table.newBuffer(block);
             read(table.position(block), bytes);
@@ -154,12 +155,12 @@ final class RevisionFile {
         }
     }
 
-    private interface Read<T> {
+    private interface Read<T extends @Nullable Object> {
         T run() throws IOException;
     }
 
     /// A fault may be transient, so only the second one marks the file as damaged.
-    private <T> T retrying(Read<T> read) throws IOException {
+    private <T extends @Nullable Object> T retrying(Read<T> read) throws IOException {
         try {
             return read.run();
         } catch (IOException first) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -25,7 +26,7 @@ public final class Upkeep implements Closeable {
     private @Nullable RevisionFile scrubbed;
     private @Nullable BlockTable scrubbedTable;
     private int scrubbedBlock;
-    private volatile long scrubbedBytes;
+    private final AtomicLong scrubbedBytes = new AtomicLong();
 
     /// A durable checkpoint that cleaning has not been planned for.
     private record Survey(Checkpoint checkpoint, Consumer<Consumer<KeyValue>> survivors) {}
@@ -116,7 +117,7 @@ public final class Upkeep implements Closeable {
     /// @throws IOException if it has found a damaged file. The next call continues after it
     public boolean scrub(long bytesMax) throws IOException {
         try (var _ = files.pin()) {
-            for (var end = scrubbedBytes + bytesMax; scrubbedBytes < end; ) {
+            for (var end = scrubbedBytes.get() + bytesMax; scrubbedBytes.get() < end; ) {
                 var file = scrubbed;
                 var table = scrubbedTable;
                 scrubbedTable = null;
@@ -124,7 +125,7 @@ public final class Upkeep implements Closeable {
                         && table != null
                         && scrubbedBlock < table.blocks()
                         && files.list().contains(file)) {
-                    scrubbedBytes += file.verifiedBlock(table, scrubbedBlock++).size();
+                    scrubbedBytes.addAndGet(file.verifiedBlock(table, scrubbedBlock++).size());
                     scrubbedTable = table;
                 } else if (!scrubNextFile()) {
                     return false;
@@ -173,7 +174,7 @@ public final class Upkeep implements Closeable {
                 files.pins.retired().stream().mapToLong(RevisionFile::bytes).sum(),
                 files.pins.count(),
                 cleaner.writtenBytes(),
-                scrubbedBytes,
+                scrubbedBytes.get(),
                 transfer.damaged().stream().map(file -> file.name().toString()).toList(),
                 files.checkpoint(),
                 cache.bytes(),

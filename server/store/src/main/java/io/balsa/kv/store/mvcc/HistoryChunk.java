@@ -101,7 +101,7 @@ final class HistoryChunk {
 
     /// Compares a version with the version of `key` that ended at `end`.
     int compare(int slot, Bytes key, long end) {
-        var order = keys[slot] == key.array() ? 0 : Arrays.compareUnsigned(keys[slot], key.array());
+        var order = Arrays.compareUnsigned(keys[slot], key.array());
         return order != 0 ? order : Long.compare(end(slot), end);
     }
 

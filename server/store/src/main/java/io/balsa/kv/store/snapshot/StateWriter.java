@@ -134,7 +134,7 @@ final class StateWriter {
         var keyValue = version.keyValue();
         var key = keyValue.key();
         reserve(VERSION_BYTES_MAX + key.size());
-        if (key.equals(previousKey)) {
+        if (previousKey != null && key.equals(previousKey)) {
             VersionFormat.putNumber(frame, 0);
         } else {
             VersionFormat.putNumber(frame, 1L + key.size());
