@@ -1,9 +1,9 @@
 package io.balsa.raft.log.disk;
 
 import java.io.EOFException;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
@@ -53,10 +53,10 @@ public final class MemoryDisk implements Disk {
         files.remove(name);
     }
 
-    private Content content(String name) throws NoSuchFileException {
+    private Content content(String name) throws FileNotFoundException {
         var content = files.get(name);
         if (content == null) {
-            throw new NoSuchFileException(name);
+            throw new FileNotFoundException(name);
         }
         return content;
     }
