@@ -5,7 +5,7 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class IdleOwners {
     private final KeyChangeLog log;
     private final Consumer<WatchOwner> onChange;
     private final RangeTree<Set<WatchOwner>> byKeys;
-    private final Map<WatchOwner, KeyRange> keysOf = new HashMap<>();
+    private final Map<WatchOwner, KeyRange> keysOf = new LinkedHashMap<>();
 
     /// No idle owner has a change to send before this revision.
     private long next;
