@@ -90,7 +90,7 @@ class ServeIT {
     void logsUnknownPeersAndIneffectiveKeys() throws Exception {
         var listen = "127.0.0.1:" + FreePorts.one();
         try (var first = serve("a", listen, "--set", "storage.flush_interval_ms=5")) {
-            first.await("have no effect with .*: storage.flush_interval_ms$");
+            first.await("have no effect: storage.flush_interval_ms$");
             first.await("became leader");
             first.terminate();
         }

@@ -31,7 +31,7 @@ record PinnedSeed(long seed, String covers) {
                     // Snapshot transfers fail repeatedly.
                     new PinnedSeed(306, "snapshot transfers abandoned"),
                     // Obsolete snapshots arrive.
-                    new PinnedSeed(309, "snapshots discarded"),
+                    new PinnedSeed(58, "snapshots discarded"),
                     // Requests exceed the in-flight limit.
                     new PinnedSeed(318, "requests: rejected: Overloaded"),
                     // A full disk keeps members from starting at all.
