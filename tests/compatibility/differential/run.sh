@@ -3,7 +3,8 @@
 #
 #   tests/compatibility/differential/run.sh [REQUESTS [SEED]]      default: 100,000 requests
 #
-# Starts one member of each. Needs etcd (Debian: apt install etcd-server), or its path in ETCD.
+# Starts one member of each. Needs etcd 3.4 (Debian: apt install etcd-server), or its path in ETCD. etcd 3.7 differs
+# from both: it omits the lease from a keys-only range, and reports the first error of a transaction, even of a read.
 #
 # These differences are intended, so no such requests are sent:
 # - A transaction that puts and deletes the same key: Balsa always rejects it. etcd misses the conflict if the delete
