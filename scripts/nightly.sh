@@ -20,7 +20,7 @@ simulation      |                  | tests tests/simulation SoakTest -Psoak -Dsi
 server-seeds    |                  | ./balsa simulate --seeds 20000
 exhaustive      |                  | tests tests/simulation ExhaustiveSoakTest -Psoak -Dcheck.bounds=3,3,1,1,0,false,false,PROPOSALS_ONLY
 mutants         |                  | tests tests/simulation MutantsTest -Pmutants -Dmutants.every=20
-fuzz            |                  | tests server/app Mutated*Test -Dmutations.seconds=30
+fuzz            |                  | tests server/app Mutated*Test,Malformed*Test -Dmutations.seconds=30
 vertx           |                  | tests integrations/vertx *OfVertxIT
 shedlock        |                  | tests integrations/shedlock ShedLockKitIT -Dshedlock.kit
 packages        | root dpkg        | deploy/packages/check.sh
