@@ -71,7 +71,7 @@ class BackupBugsTest {
                 PlantedBug.inService(
                         "a removed member sends a backup of its own state",
                         "backup/BackupRequests",
-                        new Change("!NotAMember.isRemoved(source.store().state())", "true")),
+                        new Change("!NotAMember.isRemoved(factory.store().state())", "true")),
                 BackupsEqualTheStore.class);
     }
 

@@ -119,7 +119,9 @@ class KeyValueBugsTest {
                 PlantedBug.inFile(
                         "the quota counts keys instead of bytes",
                         STORE + "KvStore.java",
-                        new Change("sizeBytes() >= quota", "store.latest().size() >= quota")),
+                        new Change(
+                                "quota.problem(sizeBytes(),",
+                                "quota.problem(store.latest().size(),")),
                 NoSpaceIsEnforced.class);
     }
 
