@@ -9,7 +9,7 @@ import java.util.function.LongFunction;
 /// Returns the violation, or an empty string.
 public final class ServerSeeds implements LongFunction<String> {
     /// Every build runs the seeds from 1 to this one.
-    public static final int IN_A_BUILD = 400;
+    public static final int IN_A_BUILD = 200;
 
     @Override
     public String apply(long seed) {

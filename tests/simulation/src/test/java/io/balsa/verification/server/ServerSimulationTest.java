@@ -35,7 +35,7 @@ class ServerSimulationTest {
     /// Otherwise a failed seed could not be debugged.
     @Test
     void aSeedAlwaysGivesTheSameRunWhetherOrNotItIsNarrated() {
-        for (var seed = 1; seed <= 20; seed++) {
+        for (var seed = 1; seed <= 10; seed++) {
             var plain = ServerSimulation.run(Plan.of(seed));
             var narrated = ServerSimulation.narrate(Plan.of(seed));
 

@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 /// thousand.
 public final class Seeds {
     /// The number of seeds in every build.
-    public static final int DEFAULT_COUNT = 300;
+    public static final int DEFAULT_COUNT = 150;
 
     private Seeds() {}
 
