@@ -110,9 +110,9 @@ public final class FileDisk implements Disk {
         return FileChannel.open(file, Set.of(CREATE_NEW, WRITE), forOwner(directory, "rw-------"));
     }
 
-    private static FileAttribute<?>[] forOwner(Path directory, String permissions)
-            throws IOException {
-        return Files.getFileStore(directory).supportsFileAttributeView("posix")
+    private static FileAttribute<?>[] forOwner(Path directory, String permissions) {
+        // Not the file store: in a chroot, the JVM cannot identify it.
+        return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString(permissions))
