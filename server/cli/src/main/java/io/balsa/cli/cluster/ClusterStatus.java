@@ -1,6 +1,7 @@
 package io.balsa.cli.cluster;
 
 import static java.util.Comparator.comparingLong;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.client.Endpoint;
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
 ///
 /// @param reports in the order of the endpoints
 record ClusterStatus(List<Report> reports) {
+    /// How long to wait for the other members once one has responded.
+    private static final int STRAGGLER_SECONDS = 2;
+
     /// The status of one member, or the reason why it is missing.
     sealed interface Report {
         Endpoint endpoint();
@@ -34,9 +38,30 @@ record ClusterStatus(List<Report> reports) {
                 client.endpoints().stream()
                         .map(endpoint -> report(endpoint, admin.status(endpoint)))
                         .toList();
+        for (var report : pending) {
+            var _ =
+                    report.thenAccept(first -> {
+                        if (first instanceof Report.Known) {
+                            limitWait(client.endpoints(), pending);
+                        }
+                    });
+        }
         return CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))
                 .thenApply(_ ->
                         new ClusterStatus(pending.stream().map(CompletableFuture::join).toList()));
+    }
+
+    /// A member that is down must not delay the status of the others by the whole timeout.
+    private static void limitWait(
+            List<Endpoint> endpoints, List<CompletableFuture<Report>> pending) {
+        for (var i = 0; i < pending.size(); i++) {
+            var late =
+                    new Report.Unreachable(
+                            endpoints.get(i),
+                            "no response within %d s of the first member's"
+                                    .formatted(STRAGGLER_SECONDS));
+            var _ = pending.get(i).completeOnTimeout(late, STRAGGLER_SECONDS, SECONDS);
+        }
     }
 
     private static CompletableFuture<Report> report(

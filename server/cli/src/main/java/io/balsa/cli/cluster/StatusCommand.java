@@ -20,7 +20,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /// `balsa status`, and the same under `balsa cluster`.
@@ -31,8 +30,6 @@ import java.util.concurrent.Callable;
             "Exits with 1 if a member is unreachable or there is no leader, with 3 if all are."
         })
 public final class StatusCommand implements Callable<Integer> {
-    /// The maximum timeout for a member that is down.
-    private static final Duration STATUS_TIMEOUT_MAX = Duration.ofSeconds(2);
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -42,15 +39,11 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
-            var time = options.timeout();
+
             var clusterStatus =
                     client.await(
                             () -> ProgressBar.Step.of("querying all members"),
-                            ClusterStatus.of(
-                                    client,
-                                    time.compareTo(STATUS_TIMEOUT_MAX) < 0
-                                            ? time
-                                            : STATUS_TIMEOUT_MAX));
+                            ClusterStatus.of(client, options.timeout()));
             command.getOut()
                     .print(
                             switch (options.output(OutputFormat.TABLE)) {

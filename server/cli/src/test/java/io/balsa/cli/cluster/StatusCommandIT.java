@@ -9,6 +9,9 @@ import io.balsa.testkit.TestCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
+
 class StatusCommandIT {
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
@@ -33,6 +36,19 @@ class StatusCommandIT {
                 .contains(down + "|-|connection refused|-|-|-|-|-|-")
                 .contains("Members as the leader sees them:")
                 .anyMatch(line -> line.matches("1\\|voter\\|127.0.0.1:\\d+\\|-\\|-\\|leader"));
+    }
+
+    @Test
+    void aSilentMemberDoesNotTakeTheWholeTimeout() throws Exception {
+        var up = TestCluster.endpoint(cluster.alone());
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var endpoints = up + ",127.0.0.1:" + silent.getLocalPort();
+
+            var outcome = CliRunner.run("status", "--timeout", "60s", "-e", endpoints);
+
+            assertThat(outcome.exitCode()).isOne();
+            assertThat(outcome.err()).contains("no response within 2 s of the first member's");
+        }
     }
 
     @Test
