@@ -2,6 +2,8 @@ package io.balsa.kv.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.KeyRange;
@@ -18,10 +20,13 @@ import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.WorkLimits;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 
 class TxnTest {
@@ -239,5 +244,48 @@ class TxnTest {
                 keyValue.version(),
                 keyValue.lease(),
                 subRevision);
+    }
+
+    @Test
+    void putsThatKeepTheirValuesDoNotHoldThem() {
+        var large = new LoggedStore(StoreOptions.DEFAULT);
+        var puts = new ArrayList<Operation>();
+        for (var i = 0; i < 10; i++) {
+            large.put("key-" + i, "value-" + i);
+            puts.add(new Operation.Put(Bytes.of("key-" + i), null, false));
+        }
+
+        large.apply(new Operation.Txn(List.of(), puts, List.of()));
+
+        var entries = new ArrayList<KeyValue>();
+        large.store.scan(KeyRange.ALL, entries::add);
+        assertThat(entries).hasSize(10).noneMatch(KeyValue::isLoaded);
+        assertThat(entries.getLast().value()).isEqualTo(Bytes.of("value-9"));
+        assertThat(entries.getLast().version()).isEqualTo(2);
+    }
+
+    @Test
+    void valuesThatAreCopiedOrSortedByEveryMemberCountAsWork() {
+        var large = new LoggedStore();
+        large.put("a", "v".repeat(200_000));
+        large.put("b", "v".repeat(200_000));
+        var keep = new Operation.Put(Bytes.of("a"), null, false);
+        var sort =
+                RangeQuery.of(KeyRange.ALL)
+                        .sorted(RangeQuery.SortBy.VALUE, RangeQuery.Order.NONE)
+                        .projected(RangeQuery.Projection.KEYS)
+                        .limited(2);
+        var serial = 0;
+
+        for (var operation : List.<Operation>of(keep, sort)) {
+            var txn = new Operation.Txn(List.of(), List.of(operation), List.of());
+            var session = new SessionSerial(Bytes.of("session"), serial++, true, 0);
+            var result =
+                    large.apply(
+                            CommandFormat.encode(
+                                    new Command.Execute(txn, session, new WorkLimits(100))));
+
+            assertThat(result).isEqualTo(new KvResult.Rejected(3, Problem.TOO_MANY_KEYS));
+        }
     }
 }

@@ -2,6 +2,8 @@ package io.balsa.kv.store.files;
 
 import static io.balsa.kv.store.files.VersionFormat.putNumber;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.model.KeyChange;
 
 import java.nio.ByteBuffer;
@@ -58,7 +60,8 @@ final class ChangeFormat {
         var length = target.position() - start - HEADER_BYTES;
         target.putInt(start, length)
                 .putInt(start + Integer.BYTES, checksum(target, start + HEADER_BYTES, length));
-        keyValue.value().writeTo(target);
+        var keepsValue = previous != null && !keyValue.isLoaded();
+        (keepsValue ? requireNonNull(previous) : keyValue).value().writeTo(target);
     }
 
     /// @param bytes a heap buffer

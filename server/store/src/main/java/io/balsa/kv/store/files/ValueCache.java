@@ -42,7 +42,7 @@ public final class ValueCache implements ValueSource {
     /// The values of these changes are in the files.
     public synchronized void onWritten(List<KeyChange> changes) {
         for (var change : changes) {
-            if (change.keyValue().valueSize() > 0) {
+            if (change.keyValue().valueSize() > 0 && change.keyValue().isLoaded()) {
                 add(change.keyValue());
             }
         }

@@ -104,6 +104,12 @@ public final class KeyValue {
         return new KeyValue(key, value, createRevision, revision, version + 1, lease, subRevision);
     }
 
+    /// A later put that keeps the value. It refers to the value without holding it.
+    public KeyValue overwritten(long revision, int subRevision, long lease) {
+        var next = overwritten(Bytes.EMPTY, revision, subRevision, lease);
+        return new KeyValue(next, valueSize, valueChecksum, source, source == null ? value : null);
+    }
+
     /// The tombstone of a key that `revision` deleted.
     public static KeyValue deleted(Bytes key, long revision) {
         return new KeyValue(key, Bytes.EMPTY, 0, revision, 0);

@@ -101,14 +101,19 @@ public final class MvccStore implements LeaseCommands.Keys {
     public @Nullable KeyValue put(Bytes key, @Nullable Bytes value, @Nullable Long lease) {
         var at = revision + 1;
         var old = latest.get(key);
-        var next = value != null ? value : requireNonNull(old).value();
+
         var owner = lease != null ? lease : requireNonNull(old).lease();
         var subRevision = changes.size();
-        put(
-                old == null
-                        ? KeyValue.created(key, next, at, subRevision, owner)
-                        : old.overwritten(next, at, subRevision, owner),
-                old);
+        if (value == null) {
+            // The commit copies the value from the old version, so only one is in memory at a time.
+            var entry = requireNonNull(old).overwritten(at, subRevision, owner);
+            latest.put(entry);
+            add(entry, old);
+        } else if (old == null) {
+            put(KeyValue.created(key, value, at, subRevision, owner), null);
+        } else {
+            put(old.overwritten(value, at, subRevision, owner), old);
+        }
         return old;
     }
 

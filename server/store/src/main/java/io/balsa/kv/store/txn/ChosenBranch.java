@@ -22,7 +22,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
     static final int KEY_BYTES = 256;
 
     /// Reading this many value bytes costs as much as visiting one key.
-    private static final int READ_BYTES = 1_024;
+    static final int READ_BYTES = 1_024;
 
     private static final KeyValue ABSENT = new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0);
 

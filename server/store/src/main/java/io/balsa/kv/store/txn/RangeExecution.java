@@ -81,6 +81,11 @@ final class RangeExecution {
                 || weight == 1) {
             return;
         }
+        if (query.sort().by() == SortBy.VALUE) {
+            // Every member sorts while it applies, and each comparison may read two values.
+            var reads = 2 * (Long.SIZE - Long.numberOfLeadingZeros(keys));
+            budget.chargeKeys(reads * (keyValues.bytes(query.keys()) / ChosenBranch.READ_BYTES));
+        }
         var most = query.limit() > 0 ? Math.min(keys, query.limit()) : keys;
         budget.chargeResponse(
                 most, endsAtLimit(query) ? bytes(keyValues, query) : keyValues.bytes(query.keys()));

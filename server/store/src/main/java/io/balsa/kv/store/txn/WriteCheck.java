@@ -146,6 +146,9 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
     /// that will not compute the response.
     private void reserve(Operation operation, WorkBudget budget) {
         var latest = view.latest();
+        if (operation instanceof Put put && put.value() == null) {
+            budget.chargeKeys(latest.bytes(KeyRange.of(put.key())) / ChosenBranch.READ_BYTES);
+        }
         switch (operation) {
             case RangeQuery query when query.revision() > 0 -> {
                 // Even for the current revision, because the transaction may write before it reads.
