@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.log.DiskFullException;
 
 import org.junit.jupiter.api.Test;
@@ -76,5 +79,33 @@ class CleaningTest {
         replica.checkpoint();
         replica.restart();
         assertThat(replica.content()).isEqualTo(expected.content());
+    }
+
+    @Test
+    void aDamagedFileWithoutSurvivorsIsDeleted() throws IOException {
+        var put = new Operation.Put(Bytes.of("key"), Bytes.of("v".repeat(2_000)), false);
+        var write = new Command.Execute(put, null, WorkLimits.NONE);
+        var single = new Replica(List.of(write, write, write, new Command.Compact(4)), 0);
+        single.applyThrough(3);
+        single.checkpoint();
+        single.disk.flipBit(single.disk.list().getFirst(), 800);
+        assertThatThrownBy(() -> single.store.upkeep().scrub(10_000))
+                .isInstanceOf(IOException.class);
+
+        single.applyThrough(4);
+        single.checkpoint();
+        single.cleanAll();
+
+        assertThat(single.store.upkeep().statistics().damaged()).isEmpty();
+    }
+
+    @Test
+    void offersToAFailingReceiverCauseFewFiles() throws IOException {
+        for (var index = 1; index <= 100; index++) {
+            replica.applyThrough(index);
+            replica.store.files().open().close();
+        }
+
+        assertThat(replica.disk.list()).hasSizeLessThan(30);
     }
 }

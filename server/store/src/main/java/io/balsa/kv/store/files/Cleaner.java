@@ -113,6 +113,8 @@ final class Cleaner {
             merges.removeIf(merge -> merge.output == null);
             var busy = merges.isEmpty() ? List.<RevisionFile>of() : merges.getFirst().inputFiles();
             inputs.values().removeIf(input -> busy.contains(input.file));
+            // A damaged file cannot be copied, but it can be deleted.
+            inputs.values().removeIf(input -> input.file.isDamaged() && input.liveBytes > 0);
             group(inputs.values(), compacted);
             countPending();
         }
@@ -136,7 +138,7 @@ final class Cleaner {
                             ? Math.min(name.last(), all.get(i + 1).name().first() - 1)
                             : name.last();
             if (all.get(i).isFinished()
-                    && !all.get(i).isDamaged()
+                    && (last < compacted || !all.get(i).isDamaged())
                     && name.first() < compacted
                     && name.first() <= last
                     && name.last() <= checkpoint.revision()

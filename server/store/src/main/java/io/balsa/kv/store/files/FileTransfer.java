@@ -32,6 +32,9 @@ import java.util.Set;
 final class FileTransfer implements StateFiles {
     private static final long UNSYNCED_BYTES_MAX = 4 << 20;
 
+    /// Files beyond the latest checkpoint, which only repairs need, that were ended early.
+    private static final int SHORT_FILES_MAX = 8;
+
     private final RevisionFiles files;
     private final Disk disk;
 
@@ -46,7 +49,16 @@ final class FileTransfer implements StateFiles {
     @Override
     public Outgoing open() throws IOException {
         synchronized (files.directoryLock) {
-            files.endTail();
+            // Each offer ends the tail, so a receiver that keeps failing would cause ever more
+            // files.
+            var stored = files.checkpoint().revision();
+            if (files.list().stream()
+                            .filter(file ->
+                                    file.name().first() > stored && file.bytes() < files.fileBytes)
+                            .count()
+                    <= SHORT_FILES_MAX) {
+                files.endTail();
+            }
             files.sync();
             return new Sender(files.list().stream().filter(RevisionFile::isFinished).toList());
         }

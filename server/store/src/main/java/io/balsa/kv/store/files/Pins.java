@@ -50,9 +50,17 @@ final class Pins {
         return current.pins.get() + ended.stream().mapToInt(epoch -> epoch.pins.get()).sum();
     }
 
+    /// The size of the retired files that are still open.
+    long retiredBytes() {
+        return retired().stream().mapToLong(RevisionFile::bytes).sum();
+    }
+
     /// Closes the retired files that no pin can reach, which frees their space.
-    synchronized void reclaim() throws IOException {
-        while (!ended.isEmpty() && ended.getFirst().pins.get() == 0) {
+    ///
+    /// @param bytesMax beyond this, the oldest files are closed even if pinned. Their readers fail
+    synchronized void reclaim(long bytesMax) throws IOException {
+        while (!ended.isEmpty()
+                && (ended.getFirst().pins.get() == 0 || retiredBytes() > bytesMax)) {
             for (var file : ended.removeFirst().retired) {
                 file.close();
             }

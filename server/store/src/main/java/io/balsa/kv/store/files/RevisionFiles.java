@@ -59,6 +59,10 @@ public final class RevisionFiles implements ValueSource, Closeable {
     /// Ordered by first revision. Replaced while holding this object's lock.
     private volatile List<RevisionFile> files = List.of();
 
+    /// After this, no checkpoint can succeed. So the next append stops the member, whose restart
+    /// writes the lost records again from the log.
+    private volatile @Nullable IOException syncFailure;
+
     private @Nullable RevisionFile tail;
     private volatile long lastRevision = Checkpoint.NONE.revision();
     private volatile Checkpoint checkpoint = Checkpoint.NONE;
@@ -155,6 +159,10 @@ public final class RevisionFiles implements ValueSource, Closeable {
             if (!isRecovered) {
                 restore(Checkpoint.NONE);
             }
+            if (syncFailure != null) {
+                throw new IOException(
+                        "an fsync has failed: " + syncFailure.getMessage(), syncFailure);
+            }
             synchronized (this) {
                 var file = tail != null ? tail : beginTail();
                 for (var i = 0; i < changes.size(); i++) {
@@ -211,12 +219,24 @@ public final class RevisionFiles implements ValueSource, Closeable {
     public void sync() throws IOException {
         synchronized (directoryLock) {
             for (var file : files) {
-                if (file.name().isTail()) {
-                    file.writer().sync();
-                } else if (!file.isFinished()) {
-                    file.finish();
+                if (!file.isFinished()) {
+                    sync(file);
                 }
             }
+        }
+    }
+
+    private void sync(RevisionFile file) throws IOException {
+        var writer = file.writer();
+        try {
+            if (file.name().isTail()) {
+                writer.sync();
+            } else {
+                file.finish();
+            }
+        } catch (IOException failure) {
+            syncFailure = writer.hasFailed() ? failure : syncFailure;
+            throw failure;
         }
     }
 

@@ -55,6 +55,11 @@ final class RevisionWriter {
         return table;
     }
 
+    /// Whether an fsync has failed, so that the file can never become durable.
+    boolean hasFailed() {
+        return failure != null;
+    }
+
     long unsyncedBytes() {
         return table.end() - Math.max(synced, 0);
     }

@@ -16,6 +16,9 @@ import java.util.function.Consumer;
 /// the disk, but none delays a command. Call the steps from one thread; [#statistics] is
 /// thread-safe and does not block.
 public final class Upkeep implements Closeable {
+    /// Slow readers may hold as much disk space as remains free, and at least this.
+    private static final long PINNED_BYTES_MIN = 256 << 20;
+
     private final RevisionFiles files;
     private final ValueCache cache;
     private final Cleaner cleaner;
@@ -99,7 +102,8 @@ public final class Upkeep implements Closeable {
     /// @throws IOException if a file is damaged or the disk is full. Nothing is lost, and the next
     ///   checkpoint tries again
     public boolean clean(long bytesMax) throws IOException {
-        files.pins.reclaim();
+        var isMuchPinned = files.pins.retiredBytes() > PINNED_BYTES_MIN;
+        files.pins.reclaim(isMuchPinned ? Math.max(PINNED_BYTES_MIN, freeBytes()) : Long.MAX_VALUE);
         var next = survey.getAndSet(null);
         if (next != null) {
             try (var _ = files.pin()) {
@@ -171,7 +175,7 @@ public final class Upkeep implements Closeable {
                 all.stream().mapToLong(RevisionFile::bytes).sum(),
                 all.stream().mapToLong(RevisionFile::unsyncedBytes).sum(),
                 cleaner.pendingBytes(),
-                files.pins.retired().stream().mapToLong(RevisionFile::bytes).sum(),
+                files.pins.retiredBytes(),
                 files.pins.count(),
                 cleaner.writtenBytes(),
                 scrubbedBytes.get(),
