@@ -63,6 +63,8 @@ public final class RevisionFiles implements ValueSource, Closeable {
     /// writes the lost records again from the log.
     private volatile @Nullable IOException syncFailure;
 
+    private final ChangeBatch.LargeRevisions largeRevisions = new ChangeBatch.LargeRevisions(this);
+
     private @Nullable RevisionFile tail;
     private volatile long lastRevision = Checkpoint.NONE.revision();
     private volatile Checkpoint checkpoint = Checkpoint.NONE;
@@ -320,7 +322,7 @@ public final class RevisionFiles implements ValueSource, Closeable {
     ///
     /// @throws ValueUnavailableException if they cannot be read
     public List<RevisionChanges> changes(long first, long last, int changesMax) {
-        var batch = new ChangeBatch(this, last, changesMax);
+        var batch = new ChangeBatch(this, largeRevisions, last, changesMax);
         try (var _ = pins.pin()) {
             for (var next = Math.max(first, Checkpoint.FIRST_CHANGE);
                     next <= last && batch.revisions().isEmpty(); ) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.LoggedStore;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.Put;
@@ -171,5 +173,20 @@ class KeyChangeLogTest {
         }
         store.apply(new Txn(List.of(), puts, List.of()));
         return new RevisionChanges(revision, changes);
+    }
+
+    @Test
+    void readersShareOneCopyOfALargeRevision() throws Exception {
+        var large = new LoggedStore(StoreOptions.DEFAULT.withRecentChangesMax(1));
+        for (var i = 0; i < 10_500; i++) {
+            large.put("key-" + i, "");
+        }
+        var deletion = large.delete(KeyRange.ALL).revision();
+        large.put("later", "");
+
+        var first = large.store.changes().since(deletion, 1).getFirst();
+
+        assertThat(first.list()).hasSize(10_500);
+        assertThat(large.store.changes().since(deletion - 1, 100).getLast()).isSameAs(first);
     }
 }
