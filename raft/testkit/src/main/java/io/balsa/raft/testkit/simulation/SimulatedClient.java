@@ -18,6 +18,7 @@ import io.balsa.raft.testkit.world.SimulatedTime;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -221,7 +222,10 @@ final class SimulatedClient<R> {
             return;
         }
         var reason = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (!(reason instanceof RaftException rejection)) {
+        if (reason instanceof UncheckedIOException) {
+            // A state machine with files could not read them; the client tries another member.
+            shared.time().after(travel(), () -> request.end("outcome unknown", false, () -> {}));
+        } else if (!(reason instanceof RaftException rejection)) {
             group.checker()
                     .fail(
                             new Violation(
