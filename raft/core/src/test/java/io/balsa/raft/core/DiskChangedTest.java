@@ -88,6 +88,32 @@ class DiskChangedTest {
                     .isInstanceOf(Rejection.Transferring.class);
         }
 
+        /// It could not write them anyway, so there is no reason to wait for the target.
+        @Test
+        void rejectsProposalsEvenIfTheTargetIsNotReplicatingYet() {
+            var leader = LoneMember.leading(2, 1);
+            respond(leader, TWO, 0);
+            respond(leader, THREE, 0);
+
+            leader.step(becomes(DiskState.STALLED));
+            leader.propose(1);
+
+            assertThat(leader.done(Effect.Reject.class).getFirst().reason())
+                    .isInstanceOf(Rejection.Transferring.class);
+        }
+
+        /// The votes of an unproven member do not count.
+        @Test
+        void keepsLeadingIfAQuorumWouldNeedAnUnprovenMember() {
+            var leader = leader();
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
+            leader.receive(THREE, new HeartbeatResponse(2, 2, leader.now(), 77));
+
+            leader.step(becomes(DiskState.FULL));
+
+            assertThat(isTold(leader, TWO)).isFalse();
+        }
+
         @Test
         void stepsDownWhenNoMemberTakesOverInAnElectionTimeout() {
             var leader = leader();

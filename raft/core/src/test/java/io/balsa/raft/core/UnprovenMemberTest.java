@@ -279,4 +279,13 @@ class UnprovenMemberTest {
 
         assertThat(leader.sentTo(ExampleGroups.FOUR)).isEmpty();
     }
+
+    @Test
+    void doesNotCampaignWhileItRepairsCorruptData() {
+        var member = new LoneMember(new Ballot(2, null).withCorruption(new EntryId(2, 5)), 1);
+
+        member.campaign();
+
+        assertThat(member.raft().role()).isInstanceOf(Role.Follower.class);
+    }
 }
