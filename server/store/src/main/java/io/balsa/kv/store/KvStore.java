@@ -104,8 +104,8 @@ import java.util.stream.Stream;
 /// Not thread-safe: commands and reads run one at a time on the node's apply thread. To keep that
 /// thread free, expensive work runs elsewhere on copy-on-write views, which are cheap to take and
 /// never change: a large read returns a [LazyResult.Deferred], and [#view], [#delta] and [#content]
-/// can be consumed on any thread. [#auth], [#isFull], [#changes], [#pin] and [#upkeep] are also
-/// safe to use concurrently.
+/// can be consumed on any thread. [#auth], [#changes], [#pin] and [#upkeep] are also safe to use
+/// concurrently.
 ///
 /// Values are on disk. A result is returned directly only if all its values are cached; otherwise
 /// it is deferred. The apply thread reads the disk only for a command whose outcome depends on a
@@ -148,22 +148,16 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// Increment whenever the digest of an unchanged state changes.
     private static final int DIGEST_FORMAT = 7;
 
-    /// The memory of a key in the index, beyond its bytes. Part of the format: must never differ
-    /// between members.
-    private static final long KEY_VALUE_BYTES = 150;
-
     private final RevisionFiles files;
     private final Upkeep upkeep;
     private final MvccStore store;
+    private final StoreSpace space;
     private final Sessions sessions;
     private final int supportedVersion;
     private final LeaseCommands leaseCommands;
     private volatile AuthState auth = AuthState.EMPTY;
     private long authDigest;
     private int version = FIRST_VERSION;
-    private volatile Quota quota = Quota.NONE;
-    private boolean rejectsPuts;
-    private volatile @Nullable Problem noSpace;
     private CompactionListener compactionListener = (_, _) -> {};
 
     /// Notified on the apply thread of each compaction.
@@ -171,7 +165,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     public interface CompactionListener {
         /// The history before `revision` has been removed.
         ///
-        /// @param bytes by how much [KvStore#sizeBytes] has shrunk
+        /// @param bytes by how much [StoreSpace#sizeBytes] has shrunk
         void onCompacted(long revision, long bytes);
     }
 
@@ -190,6 +184,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         var cache = new ValueCache(files, options.cacheBytes());
         this.upkeep = new Upkeep(files, cache);
         this.store = new MvccStore(files, cache, options.recentChangesMax());
+        this.space = new StoreSpace(store);
         this.sessions = new Sessions(options.limits().sessions());
         this.leaseCommands =
                 new LeaseCommands(store.leases(), store, options.limits().revokeKeysMax());
@@ -241,7 +236,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                             throw new IllegalStateException("nested OnBehalfOf passed validation");
                 };
 
-        compareWithQuota();
+        space.compareWithQuota();
         return outcome;
     }
 
@@ -250,11 +245,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     public @Nullable Problem problem(Principal principal, Command command) {
         return switch (command) {
             case Execute execute when !sessions.isNew(sessionOwner(principal), execute) -> null;
-            case Execute execute when !hasCapacityFor(execute) -> noSpace;
+            case Execute execute when !hasCapacityFor(execute) -> space.noSpace();
             case Execute execute -> execution(execute).problem(execute.operation());
             case Compact(var revision) when revision > revision() -> Problem.FUTURE_REVISION;
             case Compact(var revision) when revision <= compactedRevision() -> Problem.COMPACTED;
-            case GrantLease _ when isFull() -> noSpace;
+            case GrantLease _ when space.isFull() -> space.noSpace();
             case GrantLease(var id, _) when lease(id) != null -> Problem.LEASE_EXISTS;
             case RevokeLease(var id) when lease(id) == null -> Problem.LEASE_NOT_FOUND;
 
@@ -313,7 +308,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private LazyResult executeNew(Execute command) {
         var problem = CommandRules.problem(command.operation(), Integer.MAX_VALUE);
         if (problem == null && !hasCapacityFor(command)) {
-            problem = noSpace;
+            problem = space.noSpace();
         }
         if (problem != null) {
             return new Rejected(revision(), problem);
@@ -324,7 +319,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     private boolean hasCapacityFor(Execute command) {
-        return !isFull() || !command.operation().mayPut();
+        return !space.isFull() || !command.operation().mayPut();
     }
 
     private WriteExecution execution(Execute command) {
@@ -338,26 +333,19 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     private KvResult compact(long revision) {
-        var before = historyBytes();
+        var before = space.historyBytes();
         store.compact(revision);
-        compactionListener.onCompacted(revision, before - historyBytes());
+        compactionListener.onCompacted(revision, before - space.historyBytes());
         return new CompactResult(revision());
     }
 
-    private void compareWithQuota() {
-        var problem = rejectsPuts ? Problem.ALARM_RAISED : quota.problem(sizeBytes(), indexBytes());
-        if (problem != noSpace) {
-            noSpace = problem;
-        }
-    }
-
     private KvResult setQuota(Quota limits) {
-        quota = limits;
+        space.setQuota(limits);
         return new SettingResult(revision());
     }
 
     private KvResult rejectPuts(boolean isRejecting) {
-        rejectsPuts = isRejecting;
+        space.rejectPuts(isRejecting);
         return new SettingResult(revision());
     }
 
@@ -408,7 +396,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         var changed = revision() - stored.revision();
         // A compaction erases the deletions before it from the index.
         var isKnown = !stored.equals(Checkpoint.NONE) && compactedRevision() <= stored.revision();
-        var isSmall = changed * DELTA_REVISION_BYTES < indexBytes();
+        var isSmall = changed * DELTA_REVISION_BYTES < space.indexBytes();
         return isKnown && isSmall
                 ? new IndexView(header(), store.freeze(), stored.revision(), upkeep)
                 : null;
@@ -419,8 +407,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 store.revisions(),
                 store.historySizes(),
                 version,
-                rejectsPuts,
-                quota,
+                space.rejectsPuts(),
+                space.quota(),
                 sessions.freeze(),
                 store.leases().all(),
                 auth);
@@ -442,11 +430,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         var header =
                 StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));
         version = header.clusterVersion();
-        quota = header.quota();
-        rejectsPuts = header.rejectsPuts();
+        space.setQuota(header.quota());
+        space.rejectPuts(header.rejectsPuts());
         sessions.restore(header.sessions());
         upkeep.onCheckpoint(header.revisions().checkpoint(), store.freeze()::forEachAtCompaction);
-        compareWithQuota();
+        space.compareWithQuota();
     }
 
     /// A point-in-time view of everything except sessions. Cheap, and readable on any thread while
@@ -473,18 +461,19 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                     content.changes(consumer);
                 },
                 content.leases());
-        compareWithQuota();
+        space.compareWithQuota();
     }
 
     /// The digest of the latest key-values, revisions, leases, users and stored session responses.
     @Override
     public StateDigest stateDigest() {
+        var quota = space.quota();
         var written = StateHash.mix(store.latest().digest(), revision());
         written = StateHash.mix(written, store.compactedRevision());
         written = StateHash.mix(written, quota.bytes());
         written = StateHash.mix(written, 2 * quota.indexBytes() + (quota.isDiskFull() ? 1 : 0));
         written = StateHash.mix(written, store.leases().digest()) + authDigest;
-        written = StateHash.mix(written, 2L * version + (rejectsPuts ? 1 : 0));
+        written = StateHash.mix(written, 2L * version + (space.rejectsPuts() ? 1 : 0));
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
     }
 
@@ -588,11 +577,6 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return store.freeSome();
     }
 
-    /// The part of [#sizeBytes] that a compaction could free. Identical on all members.
-    public long historyBytes() {
-        return store.historyBytes();
-    }
-
     /// Keeps values readable, whatever is compacted. Take it before the read or command whose
     /// values are loaded later. Cheap and thread-safe.
     public Pin pin() {
@@ -617,20 +601,9 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return store.changes();
     }
 
-    /// The logical size of the latest key-values and the history, including their entries in the
-    /// index. Identical on all members.
-    public long sizeBytes() {
-        return store.latest().bytes() + store.latest().size() * KEY_VALUE_BYTES + historyBytes();
-    }
-
-    /// The approximate heap size of the index. Identical on all members.
-    public long indexBytes() {
-        return store.latest().size() * KEY_VALUE_BYTES + store.keyAndHistoryHeapBytes();
-    }
-
-    /// The limits on [#sizeBytes] and [#indexBytes]. Thread-safe.
-    public Quota quota() {
-        return quota;
+    /// The store's size and its quota.
+    public StoreSpace space() {
+        return space;
     }
 
     /// The cluster version: the commands and snapshot formats that all members support. It starts
@@ -638,43 +611,6 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     public int version() {
         return version;
     }
-
-    /// Whether an operator has raised the `NOSPACE` alarm ([Command.RejectPuts]).
-    public boolean rejectsPuts() {
-        return rejectsPuts;
-    }
-
-    /// Whether the store has reached its quota or [#rejectsPuts]. If so, it rejects lease grants,
-    /// puts and transactions containing a put with [#noSpace], until a compaction frees space or
-    /// the alarm is cleared. All members agree, because the quota is replicated. Thread-safe.
-    public boolean isFull() {
-        return noSpace != null;
-    }
-
-    /// Why the store [#isFull], or null. Thread-safe.
-    public @Nullable Problem noSpace() {
-        return noSpace;
-    }
-
-    /// The key count and size of the whole store.
-    public KeyStats keyStats() {
-        var latest = store.latest();
-        return new KeyStats(
-                latest.size(), latest.bytes(), latest.bytes() + latest.size() * KEY_VALUE_BYTES);
-    }
-
-    /// The key count and size of a range. Cheap regardless of its size.
-    public KeyStats keyStats(KeyRange keys) {
-        var count = store.latest().count(keys);
-        var bytes = store.latest().bytes(keys);
-        return new KeyStats(count, bytes, bytes + count * KEY_VALUE_BYTES);
-    }
-
-    /// The key count and size of a store or a range.
-    ///
-    /// @param bytes of all keys and values
-    /// @param sizeBytes their part of [KvStore#sizeBytes], without history
-    public record KeyStats(long keys, long bytes, long sizeBytes) {}
 
     /// A checksum of the whole state, including sessions. Identical on all members that have
     /// applied the same log. It scans everything, so use it only in tests and consistency checks.

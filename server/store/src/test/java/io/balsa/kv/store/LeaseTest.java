@@ -248,7 +248,7 @@ class LeaseTest {
         apply(new RevokeLease(7));
 
         assertThat(store.revision()).isEqualTo(before + 1);
-        assertThat(store.keyStats().keys()).isZero();
+        assertThat(store.space().keyStats().keys()).isZero();
         assertThat(store.lease(7)).isNull();
         assertThat(store.upkeep().statistics().cacheMisses()).isZero();
     }

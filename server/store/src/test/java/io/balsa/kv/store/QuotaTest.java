@@ -56,22 +56,22 @@ class QuotaTest {
 
     @Test
     void namesTheLimitThatIsReachedAlsoAfterASnapshot() throws Exception {
-        var quota = new Quota(0, store.store.indexBytes(), true);
+        var quota = new Quota(0, store.store.space().indexBytes(), true);
         store.apply(CommandFormat.encode(new SetQuota(quota)));
         assertThat(store.apply(put("a"))).isEqualTo(rejected(Problem.INDEX_FULL));
 
         store.delete("key-0");
 
         assertThat(store.apply(put("a"))).isEqualTo(rejected(Problem.DISK_FULL));
-        assertThat(Snapshots.install(store.store, new KvStore()).quota()).isEqualTo(quota);
+        assertThat(Snapshots.install(store.store, new KvStore()).space().quota()).isEqualTo(quota);
     }
 
     @Test
     void rejectsCommandsThatNeedSpace() {
         var ifPossible = new Txn(List.of(), List.of(), List.of(put("b")));
 
-        assertThat(store.store.isFull()).isTrue();
-        assertThat(store.store.sizeBytes()).isBetween(QUOTA, QUOTA + 1_200);
+        assertThat(store.store.space().isFull()).isTrue();
+        assertThat(store.store.space().sizeBytes()).isBetween(QUOTA, QUOTA + 1_200);
         assertThat(store.apply(put("a"))).isEqualTo(full());
         assertThat(store.apply(ifPossible)).isEqualTo(full());
         assertThat(store.apply(new Txn(List.of(), List.of(ifPossible), List.of())))
@@ -98,7 +98,7 @@ class QuotaTest {
 
         store.compact(store.store.revision());
 
-        assertThat(store.store.isFull()).isFalse();
+        assertThat(store.store.space().isFull()).isFalse();
         assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
     }
 
@@ -119,7 +119,7 @@ class QuotaTest {
         assertThat(store.apply(put("a"))).isEqualTo(rejected(Problem.ALARM_RAISED));
 
         var restored = Snapshots.install(store.store, new KvStore());
-        assertThat(restored.isFull()).isTrue();
+        assertThat(restored.space().isFull()).isTrue();
         assertThat(restored.stateDigest()).isEqualTo(store.store.stateDigest());
 
         store.apply(CommandFormat.encode(new Command.RejectPuts(false)));
@@ -130,8 +130,8 @@ class QuotaTest {
     void isStillFullAfterASnapshot() throws Exception {
         var restored = Snapshots.install(store.store, new KvStore());
 
-        assertThat(restored.isFull()).isTrue();
-        assertThat(restored.quota().bytes()).isEqualTo(QUOTA);
+        assertThat(restored.space().isFull()).isTrue();
+        assertThat(restored.space().quota().bytes()).isEqualTo(QUOTA);
         assertThat(restored.stateDigest()).isEqualTo(store.store.stateDigest());
     }
 
@@ -141,7 +141,7 @@ class QuotaTest {
         store.delete("key-0");
         var serial = new SessionSerial(Bytes.of("client"), 1, true, 0);
         var first = store.apply(put("key-0"), serial);
-        assertThat(store.store.isFull()).isTrue();
+        assertThat(store.store.space().isFull()).isTrue();
 
         assertThat(store.apply(put("key-0"), serial)).isEqualTo(first);
     }

@@ -118,7 +118,7 @@ class KeyValueBugsTest {
         ServerBugs.assertFound(
                 PlantedBug.inFile(
                         "the quota counts keys instead of bytes",
-                        STORE + "KvStore.java",
+                        STORE + "StoreSpace.java",
                         new Change(
                                 "quota.problem(sizeBytes(),",
                                 "quota.problem(store.latest().size(),")),

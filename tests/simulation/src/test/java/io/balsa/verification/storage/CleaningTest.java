@@ -30,7 +30,7 @@ class CleaningTest {
             replica.runThrough(index);
             replica.cleanAll();
 
-            assertThat(replica.disk.usedBytes()).isLessThan(2 * replica.store.sizeBytes());
+            assertThat(replica.disk.usedBytes()).isLessThan(2 * replica.store.space().sizeBytes());
             assertThat(replica.disk.list()).hasSizeLessThan(15);
         }
     }

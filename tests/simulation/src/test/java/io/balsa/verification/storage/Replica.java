@@ -175,7 +175,10 @@ final class Replica {
     List<Object> content() throws CompactedRevisionException {
         var content =
                 new ArrayList<Object>(
-                        List.of(store.stateDigest(), store.sizeBytes(), store.indexBytes()));
+                        List.of(
+                                store.stateDigest(),
+                                store.space().sizeBytes(),
+                                store.space().indexBytes()));
         for (var at = Math.max(2, store.compactedRevision()); at <= store.revision(); at++) {
             content.add(store.read(RangeQuery.of(KeyRange.ALL).at(at)));
             for (var change : store.changes().since(at, 1).getFirst().list()) {

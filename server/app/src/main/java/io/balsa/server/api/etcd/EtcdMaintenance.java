@@ -117,7 +117,7 @@ public final class EtcdMaintenance {
                     return store.query(
                                     call,
                                     PermissionCheck.ROOT,
-                                    KvStore::rejectsPuts,
+                                    replica -> replica.space().rejectsPuts(),
                                     Consistency.LINEARIZABLE)
                             .thenCompose(rejects ->
                                     rejects == isRaising || type == AlarmType.CORRUPT
@@ -161,7 +161,7 @@ public final class EtcdMaintenance {
     ///   is also the size in use, because there is nothing to defragment
     private record Size(long revision, long bytes) {
         static Size of(KvStore store) {
-            return new Size(store.revision(), store.sizeBytes());
+            return new Size(store.revision(), store.space().sizeBytes());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.balsa.server.telemetry.metrics;
 
-import io.balsa.kv.store.KvStore.KeyStats;
+import io.balsa.kv.store.StoreSpace.KeyStats;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.metrics.RaftCounter;

@@ -1,7 +1,7 @@
 package io.balsa.server.telemetry.metrics;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.KvStore.KeyStats;
+import io.balsa.kv.store.StoreSpace.KeyStats;
 
 /// The figures of the store that only the apply thread can read.
 record StoreUsage(
@@ -10,9 +10,9 @@ record StoreUsage(
 
     static StoreUsage of(KvStore store) {
         return new StoreUsage(
-                store.keyStats(),
-                store.historyBytes(),
-                store.indexBytes(),
+                store.space().keyStats(),
+                store.space().historyBytes(),
+                store.space().indexBytes(),
                 store.revision(),
                 Math.max(0, store.compactedRevision()));
     }

@@ -34,8 +34,8 @@ public final class CompactionPolicy {
     record KeyStats(long revision, long compacted, boolean isNearQuota) {
         static KeyStats of(KvStore store, Quota quota) {
             var isNearQuota =
-                    store.sizeBytes() > quota.bytes() / 4 * 3
-                            || store.indexBytes() > quota.indexBytes() / 4 * 3;
+                    store.space().sizeBytes() > quota.bytes() / 4 * 3
+                            || store.space().indexBytes() > quota.indexBytes() / 4 * 3;
             return new KeyStats(store.revision(), store.compactedRevision(), isNearQuota);
         }
 

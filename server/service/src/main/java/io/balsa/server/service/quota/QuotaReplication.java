@@ -79,7 +79,7 @@ public final class QuotaReplication {
     }
 
     private boolean isNear(KvStore replica) {
-        return store.ownQuota().isNear(replica.sizeBytes(), replica.indexBytes());
+        return store.ownQuota().isNear(replica.space().sizeBytes(), replica.space().indexBytes());
     }
 
     private CompletableFuture<Boolean> replace(Quota current, Quota wanted, long term) {

@@ -408,7 +408,7 @@ public final class ReplicatedStore {
 
     /// Whether the store has reached its quota, so that puts are rejected.
     public boolean isFull() {
-        return store.isFull();
+        return store.space().isFull();
     }
 
     /// The number of open pins.
@@ -418,12 +418,12 @@ public final class ReplicatedStore {
 
     /// Why the store [#isFull], or null.
     public @Nullable Problem noSpace() {
-        return store.noSpace();
+        return store.space().noSpace();
     }
 
     /// The replicated quota; [Quota#NONE] until the store has come near a leader's.
     public Quota quota() {
-        return store.quota();
+        return store.space().quota();
     }
 
     /// The quota that applies while this member is the leader.
@@ -433,7 +433,7 @@ public final class ReplicatedStore {
 
     /// The quota that applies to the next writes, as far as this member knows.
     public Quota effectiveQuota() {
-        var replicated = store.quota();
+        var replicated = store.space().quota();
         return replicated.equals(Quota.NONE) ? options.quota : replicated;
     }
 

@@ -94,7 +94,8 @@ public final class NoSpaceIsEnforced implements Property {
 
     private boolean isAtQuota() {
         return quota.isDiskFull()
-                || (quota.bytes() > 0 && ledger.store().sizeBytes() >= quota.bytes())
-                || (quota.indexBytes() > 0 && ledger.store().indexBytes() >= quota.indexBytes());
+                || (quota.bytes() > 0 && ledger.store().space().sizeBytes() >= quota.bytes())
+                || (quota.indexBytes() > 0
+                        && ledger.store().space().indexBytes() >= quota.indexBytes());
     }
 }

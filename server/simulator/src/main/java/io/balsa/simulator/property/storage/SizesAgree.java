@@ -18,7 +18,10 @@ public final class SizesAgree implements Property {
 
     private record Sizes(long sizeBytes, long indexBytes, long compactedRevision) {
         static Sizes of(KvStore store) {
-            return new Sizes(store.sizeBytes(), store.indexBytes(), store.compactedRevision());
+            return new Sizes(
+                    store.space().sizeBytes(),
+                    store.space().indexBytes(),
+                    store.compactedRevision());
         }
     }
 

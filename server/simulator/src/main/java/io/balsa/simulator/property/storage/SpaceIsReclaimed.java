@@ -54,13 +54,13 @@ public record SpaceIsReclaimed(SimulatedCluster cluster) implements Property {
     private static @Nullable String problem(SimulatedServer member) {
         var store = member.running().replica();
         var files = store.upkeep().statistics();
-        var bytesMax = 2 * store.sizeBytes() + SPARE_FILES * store.upkeep().fileBytes();
+        var bytesMax = 2 * store.space().sizeBytes() + SPARE_FILES * store.upkeep().fileBytes();
         if (files.pins() > 0 || files.pinnedBytes() > 0) {
             return "has %d pins, which hold %d bytes".formatted(files.pins(), files.pinnedBytes());
         }
         if (files.bytes() > bytesMax || files.deadBytes() > 0) {
             return "uses %d bytes for %d: %s"
-                    .formatted(files.bytes(), store.sizeBytes(), names(member));
+                    .formatted(files.bytes(), store.space().sizeBytes(), names(member));
         }
         // The tail may still be in its buffer.
         var names = names(member);

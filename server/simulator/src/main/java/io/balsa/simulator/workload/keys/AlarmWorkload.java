@@ -115,7 +115,7 @@ public final class AlarmWorkload implements Workload {
 
     /// A request that has timed out may fill the store or raise the alarm long after its round.
     private void recoverIfFull() {
-        if (!isBusy && isFinishing && context.ledger().store().isFull()) {
+        if (!isBusy && isFinishing && context.ledger().store().space().isFull()) {
             isBusy = true;
             operator.start(this::recover);
         }

@@ -23,7 +23,7 @@ public sealed interface Command {
     /// Discards the history before `revision`, which becomes the oldest readable revision.
     record Compact(long revision) implements Command {}
 
-    /// Sets the storage quota; see `KvStore.isFull`.
+    /// Sets the storage quota; see `StoreSpace.isFull`.
     record SetQuota(Quota quota) implements Command {}
 
     /// Raises or clears the manual `NOSPACE` alarm. While it is raised, the store rejects puts as

@@ -32,7 +32,7 @@ public enum Problem {
             Category.STORE_FULL,
             "mvcc: database space exceeded: the leader's disk is nearly full. Compact the history,"
                     + " or free disk space"),
-    /// See `KvStore.rejectsPuts`.
+    /// See `StoreSpace.rejectsPuts`.
     ALARM_RAISED(
             Category.STORE_FULL,
             "mvcc: database space exceeded: the NOSPACE alarm was raised manually. Clear it with"

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The limits beyond which a store rejects puts. They are replicated, so all members agree.
 ///
-/// @param bytes the limit on `KvStore.sizeBytes`; 0 for none
-/// @param indexBytes the limit on `KvStore.indexBytes`; 0 for none
+/// @param bytes the limit on `StoreSpace.sizeBytes`; 0 for none
+/// @param indexBytes the limit on `StoreSpace.indexBytes`; 0 for none
 /// @param isDiskFull whether the leader's disk is nearly full, whatever the store's size
 public record Quota(long bytes, long indexBytes, boolean isDiskFull) {
     /// The quota of a new store.

@@ -64,7 +64,7 @@ record FailoverState(ReplicatedStore store, LocalMember self) implements HttpApi
                     bytes[0] += keyValue.bytes();
                     return first.size() < keysMax && bytes[0] <= BYTES_MAX && first.add(keyValue);
                 });
-        var count = store.keyStats().keys();
+        var count = store.space().keyStats().keys();
         return new RangeResult(store.revision(), first, first.size() < count, count);
     }
 

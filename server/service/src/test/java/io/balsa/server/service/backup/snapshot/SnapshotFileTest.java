@@ -114,7 +114,7 @@ class SnapshotFileTest {
         var content = store.content();
         var restored = new KvStore();
         try (var snapshot = open(file)) {
-            assertThat(snapshot.keyCount()).isEqualTo(store.keyStats().keys());
+            assertThat(snapshot.keyCount()).isEqualTo(store.space().keyStats().keys());
             for (var at : List.of(store.compactedRevision(), store.revision())) {
                 assertThat(KvHash.of(snapshot, at, Progress.IGNORED))
                         .isEqualTo(KvHash.of(content, at, Progress.IGNORED));
@@ -133,7 +133,7 @@ class SnapshotFileTest {
         Progress progress =
                 (step, part) -> parts.computeIfAbsent(step, _ -> new ArrayList<>()).add(part);
         try (var snapshot = open(save(progress), progress)) {
-            assertThat(snapshot.keyCount()).isEqualTo(store.keyStats().keys());
+            assertThat(snapshot.keyCount()).isEqualTo(store.space().keyStats().keys());
         }
         assertThat(parts)
                 .containsKeys("checking", "reading", "measuring", "writing", "reading the keys of");

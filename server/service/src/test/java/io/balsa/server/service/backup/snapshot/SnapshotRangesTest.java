@@ -101,7 +101,7 @@ class SnapshotRangesTest {
             store.restore(snapshot);
         }
         assertThat(store.revision()).isEqualTo(bumped);
-        assertThat(store.keyStats().keys()).isEqualTo(1);
+        assertThat(store.space().keyStats().keys()).isEqualTo(1);
     }
 
     private void expect(String message, Row... rows) {
