@@ -163,7 +163,7 @@ public record ServerConfig(
             StoreLimits store,
             NodeLimits member) {}
 
-    /// The storage quotas. The leader's values apply.
+    /// The storage quotas. The smallest values of all members apply.
     ///
     /// @param quota its `bytes` are 0 for as many as fit the disk
     /// @param leasesMax the maximum number of leases

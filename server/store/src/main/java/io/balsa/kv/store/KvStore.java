@@ -61,6 +61,7 @@ import io.balsa.kv.store.txn.QueryExecution;
 import io.balsa.kv.store.txn.WriteCheck;
 import io.balsa.kv.store.txn.WriteExecution;
 import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.MemoryDisk;
 import io.balsa.raft.node.SnapshotMerger;
@@ -146,7 +147,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private static final long DELTA_REVISION_BYTES = 64;
 
     /// Increment whenever the digest of an unchanged state changes.
-    private static final int DIGEST_FORMAT = 7;
+    private static final int DIGEST_FORMAT = 8;
 
     private final RevisionFiles files;
     private final Upkeep upkeep;
@@ -223,7 +224,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 switch (wanted) {
                     case Execute execute -> execute(sessionOwner(principal), execute);
                     case Compact(var revision) -> compact(revision);
-                    case SetQuota(var limits) -> setQuota(limits);
+                    case SetQuota(var member, var quota) -> setQuota(member, quota);
                     case RejectPuts(var isRejecting) -> rejectPuts(isRejecting);
                     case RaiseVersion(var raised) -> raiseVersion(raised);
                     case GrantLease(var lease, var ttlMillis) ->
@@ -339,8 +340,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return new CompactResult(revision());
     }
 
-    private KvResult setQuota(Quota limits) {
-        space.setQuota(limits);
+    private KvResult setQuota(MemberId member, Quota quota) {
+        space.setQuota(member, quota);
         return new SettingResult(revision());
     }
 
@@ -408,7 +409,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 store.historySizes(),
                 version,
                 space.rejectsPuts(),
-                space.quota(),
+                space.quotas(),
                 sessions.freeze(),
                 store.leases().all(),
                 auth);
@@ -430,7 +431,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         var header =
                 StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));
         version = header.clusterVersion();
-        space.setQuota(header.quota());
+        space.setQuotas(header.quotas());
         space.rejectPuts(header.rejectsPuts());
         sessions.restore(header.sessions());
         upkeep.onCheckpoint(header.revisions().checkpoint(), store.freeze()::forEachAtCompaction);
@@ -467,13 +468,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// The digest of the latest key-values, revisions, leases, users and stored session responses.
     @Override
     public StateDigest stateDigest() {
-        var quota = space.quota();
         var written = StateHash.mix(store.latest().digest(), revision());
         written = StateHash.mix(written, store.compactedRevision());
-        written = StateHash.mix(written, quota.bytes());
-        written = StateHash.mix(written, 2 * quota.indexBytes() + (quota.isDiskFull() ? 1 : 0));
+        written = StateHash.mix(written, space.digest());
         written = StateHash.mix(written, store.leases().digest()) + authDigest;
-        written = StateHash.mix(written, 2L * version + (space.rejectsPuts() ? 1 : 0));
+        written = StateHash.mix(written, version);
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
     }
 

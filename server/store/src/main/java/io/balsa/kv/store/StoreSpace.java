@@ -2,22 +2,32 @@ package io.balsa.kv.store;
 
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
+import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.mvcc.MvccStore;
+import io.balsa.raft.core.MemberId;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 /// How much space a store takes, and whether it may take more. Sizes are logical and limits are
-/// replicated, so all members reject the same writes. Confined to the apply thread, except where
-/// noted.
+/// replicated, so all members reject the same writes. Each member has a quota of its own, and the
+/// smallest applies, because every member must hold the whole store. Confined to the apply thread,
+/// except where noted.
 public final class StoreSpace {
     /// The memory of a key in the index, beyond its bytes. Part of the format: must never differ
     /// between members.
     private static final long KEY_VALUE_BYTES = 150;
 
     private final MvccStore store;
-    private volatile Quota quota = Quota.NONE;
+    private volatile SortedMap<MemberId, Quota> quotas = Collections.emptySortedMap();
+    private volatile Quota smallest = Quota.NONE;
+    private long quotasDigest;
     private boolean rejectsPuts;
     private volatile @Nullable Problem noSpace;
+    private volatile @Nullable MemberId fullMember;
 
     /// The key count and size of the latest key-values.
     ///
@@ -51,9 +61,14 @@ public final class StoreSpace {
                 latest.size(), latest.bytes(), latest.bytes() + latest.size() * KEY_VALUE_BYTES);
     }
 
-    /// The limits on [#sizeBytes] and [#indexBytes]. Thread-safe.
+    /// The quotas that members have replicated. Immutable and thread-safe.
+    public SortedMap<MemberId, Quota> quotas() {
+        return quotas;
+    }
+
+    /// The limits on [#sizeBytes] and [#indexBytes]: the smallest of all [#quotas]. Thread-safe.
     public Quota quota() {
-        return quota;
+        return smallest;
     }
 
     /// Whether an operator has raised the `NOSPACE` alarm.
@@ -73,8 +88,32 @@ public final class StoreSpace {
         return noSpace;
     }
 
-    void setQuota(Quota limits) {
-        quota = limits;
+    /// A member whose quota is reached, or null. Thread-safe.
+    public @Nullable MemberId fullMember() {
+        return fullMember;
+    }
+
+    void setQuota(MemberId member, Quota quota) {
+        var changed = new TreeMap<>(quotas);
+        if (quota.equals(Quota.NONE)) {
+            changed.remove(member);
+        } else {
+            changed.put(member, quota);
+        }
+        setQuotas(changed);
+    }
+
+    void setQuotas(SortedMap<MemberId, Quota> all) {
+        smallest = all.values().stream().reduce(Quota.NONE, Quota::min);
+        quotas = Collections.unmodifiableSortedMap(all);
+        quotasDigest = 0;
+        all.forEach((member, quota) -> {
+            quotasDigest = StateHash.mix(quotasDigest, member.value());
+            quotasDigest = StateHash.mix(quotasDigest, quota.bytes());
+            quotasDigest =
+                    StateHash.mix(
+                            quotasDigest, 2 * quota.indexBytes() + (quota.isDiskFull() ? 1 : 0));
+        });
     }
 
     void rejectPuts(boolean isRejecting) {
@@ -83,9 +122,25 @@ public final class StoreSpace {
 
     /// Called after each change of the sizes or the limits.
     void compareWithQuota() {
-        var problem = rejectsPuts ? Problem.ALARM_RAISED : quota.problem(sizeBytes(), indexBytes());
-        if (problem != noSpace) {
+        var problem =
+                rejectsPuts ? Problem.ALARM_RAISED : smallest.problem(sizeBytes(), indexBytes());
+        if (problem != null || noSpace != null) {
+            fullMember = problem == null ? null : firstWith(problem);
             noSpace = problem;
         }
+    }
+
+    private @Nullable MemberId firstWith(Problem problem) {
+        for (var quota : quotas.entrySet()) {
+            if (quota.getValue().problem(sizeBytes(), indexBytes()) == problem) {
+                return quota.getKey();
+            }
+        }
+        return null;
+    }
+
+    /// The digest of the quotas and the alarm.
+    long digest() {
+        return 2 * quotasDigest + (rejectsPuts ? 1 : 0);
     }
 }

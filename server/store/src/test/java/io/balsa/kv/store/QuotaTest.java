@@ -20,6 +20,7 @@ import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.raft.core.MemberId;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,8 @@ import java.util.List;
 /// A store that has reached its quota rejects puts until keys are deleted.
 class QuotaTest {
     private static final long QUOTA = 10_000;
+    private static final MemberId FIRST = MemberId.of(1);
+    private static final MemberId SECOND = MemberId.of(2);
 
     private final LoggedStore store = new LoggedStore();
 
@@ -39,7 +42,7 @@ class QuotaTest {
     @BeforeEach
     void fill() {
         store.apply(CommandFormat.encode(new GrantLease(1, 1_000)));
-        store.apply(CommandFormat.encode(new SetQuota(new Quota(QUOTA, 0))));
+        store.apply(CommandFormat.encode(new SetQuota(FIRST, new Quota(QUOTA, 0))));
         var key = 0;
         while (store.apply(put("key-" + key)) instanceof PutResult) {
             key++;
@@ -57,13 +60,32 @@ class QuotaTest {
     @Test
     void namesTheLimitThatIsReachedAlsoAfterASnapshot() throws Exception {
         var quota = new Quota(0, store.store.space().indexBytes(), true);
-        store.apply(CommandFormat.encode(new SetQuota(quota)));
+        store.apply(CommandFormat.encode(new SetQuota(FIRST, quota)));
         assertThat(store.apply(put("a"))).isEqualTo(rejected(Problem.INDEX_FULL));
 
         store.delete("key-0");
 
         assertThat(store.apply(put("a"))).isEqualTo(rejected(Problem.DISK_FULL));
         assertThat(Snapshots.install(store.store, new KvStore()).space().quota()).isEqualTo(quota);
+    }
+
+    @Test
+    void theSmallestQuotaOfAllMembersAppliesAlsoAfterASnapshot() throws Exception {
+        store.apply(CommandFormat.encode(new SetQuota(SECOND, new Quota(0, 1))));
+        assertThat(store.apply(put("a"))).isEqualTo(full());
+        assertThat(store.store.space().fullMember()).isEqualTo(FIRST);
+
+        store.apply(CommandFormat.encode(new SetQuota(FIRST, new Quota(2 * QUOTA, QUOTA))));
+
+        assertThat(store.apply(put("a"))).isEqualTo(rejected(Problem.INDEX_FULL));
+        var restored = Snapshots.install(store.store, new KvStore()).space();
+        assertThat(restored.quota()).isEqualTo(new Quota(2 * QUOTA, 1));
+        assertThat(restored.fullMember()).isEqualTo(SECOND);
+
+        store.apply(CommandFormat.encode(new SetQuota(SECOND, Quota.NONE)));
+
+        assertThat(store.store.space().quotas()).containsOnlyKeys(FIRST);
+        assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
     }
 
     @Test
@@ -104,17 +126,17 @@ class QuotaTest {
 
     @Test
     void acceptsPutsOnceTheQuotaIsRaisedOrRemoved() {
-        store.apply(CommandFormat.encode(new SetQuota(new Quota(2 * QUOTA, 0))));
+        store.apply(CommandFormat.encode(new SetQuota(FIRST, new Quota(2 * QUOTA, 0))));
         assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
-        store.apply(CommandFormat.encode(new SetQuota(new Quota(1, 0))));
+        store.apply(CommandFormat.encode(new SetQuota(FIRST, new Quota(1, 0))));
         assertThat(store.apply(put("a"))).isEqualTo(full());
-        store.apply(CommandFormat.encode(new SetQuota(new Quota(0, 0))));
+        store.apply(CommandFormat.encode(new SetQuota(FIRST, new Quota(0, 0))));
         assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
     }
 
     @Test
     void rejectsPutsWhileTheAlarmIsRaised() throws Exception {
-        store.apply(CommandFormat.encode(new SetQuota(new Quota(0, 0))));
+        store.apply(CommandFormat.encode(new SetQuota(FIRST, new Quota(0, 0))));
         store.apply(CommandFormat.encode(new Command.RejectPuts(true)));
         assertThat(store.apply(put("a"))).isEqualTo(rejected(Problem.ALARM_RAISED));
 

@@ -120,8 +120,8 @@ class KeyValueBugsTest {
                         "the quota counts keys instead of bytes",
                         STORE + "StoreSpace.java",
                         new Change(
-                                "quota.problem(sizeBytes(),",
-                                "quota.problem(store.latest().size(),")),
+                                "smallest.problem(sizeBytes(),",
+                                "smallest.problem(store.latest().size(),")),
                 NoSpaceIsEnforced.class);
     }
 

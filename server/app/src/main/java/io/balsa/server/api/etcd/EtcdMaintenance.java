@@ -1,5 +1,6 @@
 package io.balsa.server.api.etcd;
 
+import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.KvStore;
@@ -134,14 +135,13 @@ public final class EtcdMaintenance {
                 .build();
     }
 
-    /// The leader's quota determines when the store is full, so the alarm is attributed to the
-    /// leader.
+    /// A manual `NOSPACE` alarm belongs to no member, and is attributed to the leader.
     private List<AlarmMember> alarms() {
         var alarms = new ArrayList<AlarmMember>();
         if (store.isFull()) {
             var state = store.state();
-            var leader = state.leader();
-            alarms.add(alarm(leader == null ? state.member() : leader, AlarmType.NOSPACE));
+            var leader = requireNonNullElse(state.leader(), state.member());
+            alarms.add(alarm(requireNonNullElse(store.fullMember(), leader), AlarmType.NOSPACE));
         }
         store.divergedFrom().forEach(member -> alarms.add(alarm(member, AlarmType.CORRUPT)));
         return alarms;

@@ -160,9 +160,7 @@ public final class Member implements AutoCloseable {
                             settings,
                             environment);
             AutomaticCompaction.start(member.store, settings.history(), clock);
-            new QuotaReplication(
-                            member.store, member.upkeep.space()::isFull, member::handOver, clock)
-                    .start();
+            new QuotaReplication(member.store, member.upkeep.space()::isFull, clock).start();
             return member;
         } catch (RuntimeException | Error failure) {
             node.close();
@@ -239,11 +237,6 @@ public final class Member implements AutoCloseable {
                 new UpkeepTask.Parts(replica.upkeep(), store, node.trigger(), compactions),
                 settings.scrubIntervalNanos(),
                 environment.runtime());
-    }
-
-    /// Lets another member lead, if there is one.
-    private void handOver() {
-        var _ = node.membership().transferLeadershipIfLeader();
     }
 
     // ---- Life cycle ----

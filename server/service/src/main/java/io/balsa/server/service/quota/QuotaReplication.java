@@ -7,7 +7,9 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.RaftState;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 
@@ -15,15 +17,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/// On the leader, replicates this member's quota if the store's differs. A store that never had a
-/// quota gets it only when its size approaches it. On every member, logs when `NOSPACE` begins and
-/// ends.
+/// Replicates this member's quota, including whether its disk is nearly full, so that the cluster
+/// rejects puts before any member runs out of heap or disk. A member that never had a quota in the
+/// store sets it only when the store's size approaches it. The leader also removes the quotas of
+/// removed members. Every member logs when `NOSPACE` begins and ends.
 ///
-/// A leader whose disk is nearly full stops all puts, and then hands over its leadership. If the
-/// next leader has space, its quota lets them resume; otherwise it keeps the leadership.
+/// It compares what is replicated with what should be, so a command that is lost, or applied late,
+/// is corrected by a later check.
 public final class QuotaReplication {
     private static final Logger LOG = LoggerFactory.getLogger(QuotaReplication.class);
 
@@ -31,7 +35,6 @@ public final class QuotaReplication {
 
     private final ReplicatedStore store;
     private final BooleanSupplier isDiskFull;
-    private final Runnable transferLeadership;
     private final Scheduler clock;
 
     // Confined to the scheduler thread.
@@ -39,14 +42,9 @@ public final class QuotaReplication {
     private long comparedAt = -1;
     private @Nullable Problem logged;
 
-    public QuotaReplication(
-            ReplicatedStore store,
-            BooleanSupplier isDiskFull,
-            Runnable transferLeadership,
-            Scheduler clock) {
+    public QuotaReplication(ReplicatedStore store, BooleanSupplier isDiskFull, Scheduler clock) {
         this.store = store;
         this.isDiskFull = isDiskFull;
-        this.transferLeadership = transferLeadership;
         this.clock = clock;
     }
 
@@ -57,48 +55,53 @@ public final class QuotaReplication {
 
     private void poll() {
         logChange();
+        var quotas = store.quotas();
         var state = store.state();
-        var current = store.quota();
+        if (isBusy || state.leader() == null || !state.membership().isMember(state.member())) {
+            return;
+        }
+        var current = quotas.get(state.member());
         var wanted = store.ownQuota().withDiskFull(isDiskFull.getAsBoolean());
-        if (isBusy || current.equals(wanted) || !state.member().equals(state.leader())) {
+        var removed = removedMember(quotas.keySet(), state);
+        if (removed != null) {
+            track(store.executeInTerm(new SetQuota(removed, Quota.NONE), state.term()));
+        } else if (current == null && !wanted.isDiskFull()) {
+            setIfNear(new SetQuota(state.member(), wanted), state.appliedIndex());
+        } else if (!wanted.equals(current)) {
+            track(store.executeAsCluster(new SetQuota(state.member(), wanted)));
+        }
+    }
+
+    /// On the leader, one of `members` whose removal is committed. Otherwise null.
+    private static @Nullable MemberId removedMember(Set<MemberId> members, RaftState state) {
+        if (!state.member().equals(state.leader())) {
+            return null;
+        }
+        return members.stream()
+                .filter(member -> !state.membership().isMember(member))
+                .filter(member -> !state.committed().membership().isMember(member))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void setIfNear(SetQuota command, long applied) {
+        if (applied == comparedAt) {
             return;
         }
-        var isUrgent = !current.equals(Quota.NONE) || wanted.isDiskFull();
-        var applied = state.appliedIndex();
-        if (!isUrgent && applied == comparedAt) {
-            return;
-        }
-        isBusy = true;
-        var _ =
-                store.queryAsCluster(replica -> isUrgent || isNear(replica), Consistency.LOCAL)
-                        .thenCompose(isDue ->
-                                isDue
-                                        ? replace(current, wanted, state.term())
-                                        : completedFuture(true))
-                        .whenCompleteAsync((_, failure) -> onEnd(applied, failure == null), clock);
+        track(
+                store.queryAsCluster(this::isNear, Consistency.LOCAL)
+                        .thenCompose(isNear ->
+                                isNear ? store.executeAsCluster(command) : completedFuture(null))
+                        .thenRunAsync(() -> comparedAt = applied, clock));
     }
 
     private boolean isNear(KvStore replica) {
         return store.ownQuota().isNear(replica.space().sizeBytes(), replica.space().indexBytes());
     }
 
-    private CompletableFuture<Boolean> replace(Quota current, Quota wanted, long term) {
-        return store.executeInTerm(new SetQuota(wanted), term)
-                .thenApplyAsync(
-                        _ -> {
-                            if (wanted.isDiskFull() && !current.isDiskFull()) {
-                                transferLeadership.run();
-                            }
-                            return true;
-                        },
-                        clock);
-    }
-
-    private void onEnd(long applied, boolean isDone) {
-        isBusy = false;
-        if (isDone) {
-            comparedAt = applied;
-        }
+    private void track(CompletableFuture<?> request) {
+        isBusy = true;
+        var _ = request.whenCompleteAsync((_, _) -> isBusy = false, clock);
     }
 
     private void logChange() {
@@ -110,7 +113,11 @@ public final class QuotaReplication {
         if (problem == null) {
             LOG.info("NOSPACE has ended: puts are accepted again");
         } else {
-            LOG.warn("NOSPACE: puts and lease grants are rejected: {}", problem.message());
+            var member = store.fullMember();
+            LOG.warn(
+                    "NOSPACE{}: puts and lease grants are rejected: {}",
+                    member == null ? "" : " on member " + member,
+                    problem.message());
         }
     }
 }

@@ -7,7 +7,6 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
-import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.request.CallerContext;
@@ -45,17 +44,16 @@ record PreProposalCheck(
     /// Completes if the command may enter the log, and fails with a [RequestFailure] otherwise.
     CompletableFuture<?> check() {
         if (needsFirstQuota()) {
-            return store.executeAsCluster(new Command.SetQuota(store.ownQuota()))
-                    .thenCompose(_ -> check(Consistency.LOCAL));
+            var first = new Command.SetQuota(store.state().member(), store.ownQuota());
+            return store.executeAsCluster(first).thenCompose(_ -> check(Consistency.LOCAL));
         }
         return isWorthChecking() ? check(Consistency.LOCAL) : completedFuture(null);
     }
 
-    /// The first puts of a new cluster could exceed a small quota before the leader has replicated
-    /// it. If the leader's quota differs from this member's, it corrects that.
+    /// The first puts of a new cluster could exceed a small quota before any is replicated.
     private boolean needsFirstQuota() {
         return store.ownQuota().isNear(0, 0)
-                && store.quota().equals(Quota.NONE)
+                && store.quotas().isEmpty()
                 && command instanceof Command.Execute execute
                 && execute.operation().mayPut();
     }

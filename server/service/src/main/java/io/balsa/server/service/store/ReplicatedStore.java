@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -77,7 +78,7 @@ public final class ReplicatedStore {
     ///
     /// @param limits of the work that one request may cause
     /// @param linearizable how clients' linearizable reads are served: by a quorum or by a lease
-    /// @param quota applies while this member is the leader
+    /// @param quota this member's own
     public record Options(
             WorkLimits limits, Consistency linearizable, WriteTracer tracer, Quota quota) {}
 
@@ -421,20 +422,24 @@ public final class ReplicatedStore {
         return store.space().noSpace();
     }
 
-    /// The replicated quota; [Quota#NONE] until the store has come near a leader's.
-    public Quota quota() {
-        return store.space().quota();
+    /// A member whose quota is reached, or null.
+    public @Nullable MemberId fullMember() {
+        return store.space().fullMember();
     }
 
-    /// The quota that applies while this member is the leader.
+    /// The replicated quotas. A member has none until the store has come near it.
+    public SortedMap<MemberId, Quota> quotas() {
+        return store.space().quotas();
+    }
+
+    /// The quota that fits this member.
     public Quota ownQuota() {
         return options.quota;
     }
 
     /// The quota that applies to the next writes, as far as this member knows.
     public Quota effectiveQuota() {
-        var replicated = store.space().quota();
-        return replicated.equals(Quota.NONE) ? options.quota : replicated;
+        return options.quota.min(store.space().quota());
     }
 
     /// The state of the cluster, as this member knows it.

@@ -4,12 +4,15 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.Quota;
+import io.balsa.raft.core.MemberId;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// No put is applied while the `NOSPACE` alarm is raised or the store has reached its quota, and
@@ -19,7 +22,7 @@ public final class NoSpaceIsEnforced implements Property {
     private final World world;
     private final Ledger ledger;
     private final List<State> states = new ArrayList<>(List.of(new State(false, false)));
-    private Quota quota = Quota.NONE;
+    private final Map<MemberId, Quota> quotas = new TreeMap<>();
 
     private record State(boolean isRaised, boolean isAtQuota) {
         boolean isFull() {
@@ -75,14 +78,14 @@ public final class NoSpaceIsEnforced implements Property {
                     getClass(),
                     "revision %d puts a key into a full store".formatted(ledger.revision()));
         }
-        if (commit.command() instanceof Command.SetQuota(var limits)) {
-            quota = limits;
+        if (commit.command() instanceof Command.SetQuota(var member, var quota)) {
+            quotas.put(member, quota);
         }
         var isRaised =
                 commit.command() instanceof Command.RejectPuts(var rejects)
                         ? rejects
                         : before.isRaised;
-        var after = new State(isRaised, isAtQuota());
+        var after = new State(isRaised, quotas.values().stream().anyMatch(this::isReached));
         if (after.isAtQuota && !before.isAtQuota) {
             world.count("alarms: the store reaches its quota");
         }
@@ -92,7 +95,7 @@ public final class NoSpaceIsEnforced implements Property {
         states.add(after);
     }
 
-    private boolean isAtQuota() {
+    private boolean isReached(Quota quota) {
         return quota.isDiskFull()
                 || (quota.bytes() > 0 && ledger.store().space().sizeBytes() >= quota.bytes())
                 || (quota.indexBytes() > 0

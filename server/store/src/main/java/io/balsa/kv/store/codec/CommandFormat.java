@@ -30,6 +30,7 @@ import io.balsa.kv.store.model.RangeQuery.Projection;
 import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.raft.core.MemberId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +60,7 @@ import java.util.List;
 ///     revoke     = id:number
 ///     renew      = count:number id:number…
 ///     checkpoint = count:number (id:number renewals:number millis:number)…
-///     quota      = bytes:number index:number isDiskFull:number
+///     quota      = member:number bytes:number index:number isDiskFull:number
 ///     rejectPuts = isRejecting:number                           1 or 0
 ///     raise      = version:number                               at least 1
 ///     auth       = change:1 text… [key:bytes end:bytes]         see `AuthChangeFormat`
@@ -177,7 +178,7 @@ public final class CommandFormat {
     private static void writeBody(CommandWriter writer, Command command) {
         switch (command) {
             case Compact(var revision) -> writeNumber(writer, COMPACT, revision);
-            case SetQuota(var quota) -> writeQuota(writer, quota);
+            case SetQuota(var member, var quota) -> writeQuota(writer, member, quota);
             case RejectPuts(var isRejecting) ->
                     writeNumber(writer, REJECT_PUTS, isRejecting ? 1 : 0);
             case RaiseVersion(var version) -> writeNumber(writer, RAISE_VERSION, version);
@@ -212,8 +213,9 @@ public final class CommandFormat {
         }
     }
 
-    private static void writeQuota(CommandWriter writer, Quota quota) {
-        writeNumber(writer, SET_QUOTA, quota.bytes());
+    private static void writeQuota(CommandWriter writer, MemberId member, Quota quota) {
+        writeNumber(writer, SET_QUOTA, member.value());
+        writer.number(quota.bytes());
         writer.number(quota.indexBytes());
         writer.number(quota.isDiskFull() ? 1 : 0);
     }

@@ -31,6 +31,7 @@ import io.balsa.kv.store.model.RangeQuery.Sort;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.raft.core.MemberId;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -97,7 +98,8 @@ public final class CommandReader {
             case CommandFormat.RENEW_LEASES -> renewLeases();
             case CommandFormat.CHECKPOINT_LEASES -> checkpointLeases();
             case CommandFormat.CHANGE_AUTH -> new ChangeAuth(AuthChangeFormat.read(this));
-            case CommandFormat.SET_QUOTA -> new SetQuota(new Quota(number(), number(), isSet()));
+            case CommandFormat.SET_QUOTA ->
+                    new SetQuota(MemberId.of(positive()), new Quota(number(), number(), isSet()));
             case CommandFormat.REJECT_PUTS -> new RejectPuts(isSet());
             case CommandFormat.RAISE_VERSION -> raiseVersion();
             default -> throw malformed();

@@ -6,6 +6,7 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.raft.core.MemberId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +24,8 @@ public sealed interface Command {
     /// Discards the history before `revision`, which becomes the oldest readable revision.
     record Compact(long revision) implements Command {}
 
-    /// Sets the storage quota; see `StoreSpace.isFull`.
-    record SetQuota(Quota quota) implements Command {}
+    /// Sets a member's quota, or removes it with [Quota#NONE]; see `StoreSpace.isFull`.
+    record SetQuota(MemberId member, Quota quota) implements Command {}
 
     /// Raises or clears the manual `NOSPACE` alarm. While it is raised, the store rejects puts as
     /// if it were full.

@@ -30,7 +30,7 @@ public enum Problem {
     /// See [Quota#isDiskFull].
     DISK_FULL(
             Category.STORE_FULL,
-            "mvcc: database space exceeded: the leader's disk is nearly full. Compact the history,"
+            "mvcc: database space exceeded: a member's disk is nearly full. Compact the history,"
                     + " or free disk space"),
     /// See `StoreSpace.rejectsPuts`.
     ALARM_RAISED(

@@ -2,16 +2,16 @@ package io.balsa.kv.store.model;
 
 import org.jspecify.annotations.Nullable;
 
-/// The limits beyond which a store rejects puts. They are replicated, so all members agree.
+/// One member's limits, beyond which the store rejects puts.
 ///
 /// @param bytes the limit on `StoreSpace.sizeBytes`; 0 for none
 /// @param indexBytes the limit on `StoreSpace.indexBytes`; 0 for none
-/// @param isDiskFull whether the leader's disk is nearly full, whatever the store's size
+/// @param isDiskFull whether the member's disk is nearly full, whatever the store's size
 public record Quota(long bytes, long indexBytes, boolean isDiskFull) {
-    /// The quota of a new store.
+    /// No limits.
     public static final Quota NONE = new Quota(0, 0);
 
-    /// More than clients can write while a leader notices a change and replicates its quota.
+    /// More than clients can write while a member notices a change and replicates its quota.
     private static final long NEAR_BYTES = 64L << 20;
 
     public Quota(long bytes, long indexBytes) {
@@ -20,6 +20,18 @@ public record Quota(long bytes, long indexBytes, boolean isDiskFull) {
 
     public Quota withDiskFull(boolean isFull) {
         return new Quota(bytes, indexBytes, isFull);
+    }
+
+    /// The quota that is reached as soon as either of the two is.
+    public Quota min(Quota other) {
+        return new Quota(
+                lower(bytes, other.bytes),
+                lower(indexBytes, other.indexBytes),
+                isDiskFull || other.isDiskFull);
+    }
+
+    private static long lower(long limit, long other) {
+        return limit > 0 && other > 0 ? Math.min(limit, other) : Math.max(limit, other);
     }
 
     /// Whether a store of this size could reach a limit within moments.

@@ -6,8 +6,10 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.kv.store.session.Sessions;
+import io.balsa.raft.core.MemberId;
 
 import java.util.List;
+import java.util.SortedMap;
 
 /// Everything in a snapshot except the index. Each delta repeats it in full.
 ///
@@ -17,7 +19,7 @@ public record StateHeader(
         List<HistorySize.Bucket> historySizes,
         int clusterVersion,
         boolean rejectsPuts,
-        Quota quota,
+        SortedMap<MemberId, Quota> quotas,
         List<Sessions.Frozen> sessions,
         List<Lease> leases,
         AuthState auth) {}

@@ -23,6 +23,7 @@ import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
 import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;
+import io.balsa.raft.core.MemberId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Reads what a [StateWriter] wrote: first [#header] and the versions, then for each delta [#delta]
@@ -103,10 +105,23 @@ final class StateReader {
                 historySizes,
                 clusterVersion,
                 rejectsPuts,
-                new Quota(in.readLong(), in.readLong(), in.readBoolean()),
+                quotas(),
                 sessions(),
                 leases(),
                 AuthStateFormat.read(data));
+    }
+
+    private SortedMap<MemberId, Quota> quotas() throws IOException {
+        var quotas = new TreeMap<MemberId, Quota>();
+        for (var left = in.readCount(); left > 0; left--) {
+            var member = in.readLong();
+            if (member <= 0) {
+                throw new IOException("the snapshot has a quota of member " + member);
+            }
+            quotas.put(
+                    MemberId.of(member), new Quota(in.readLong(), in.readLong(), in.readBoolean()));
+        }
+        return quotas;
     }
 
     /// Reads the header of the next delta. Returns null if there is none.

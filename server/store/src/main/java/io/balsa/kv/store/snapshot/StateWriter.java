@@ -36,7 +36,8 @@ import java.util.function.Consumer;
 ///
 ///     header = version u32, revision u64, compactedRevision u64, changesFrom u64
 ///              history sizes u32, each: lastEnd u64, bytes u64, indexBytes u64
-///              clusterVersion u32, rejectsPuts u8, quota u64, indexQuota u64, isDiskFull u8
+///              clusterVersion u32, rejectsPuts u8
+///              quotas u32, each: member u64, bytes u64, indexBytes u64, isDiskFull u8
 ///              owners u32, each: name, evicted, tombstones u32, each: name
 ///                                sessions u32, each: session
 ///              leases u32, each: id u64, ttlMillis u64, remainingMillis u64, renewals u64
@@ -55,7 +56,7 @@ import java.util.function.Consumer;
 /// numbers and metadata are in [VersionFormat]. A delta has the versions that were written or
 /// superseded after the revision that it continues.
 final class StateWriter {
-    static final int VERSION = 7;
+    static final int VERSION = 8;
 
     /// The first byte of a delta.
     static final int DELTA = 'D';
@@ -101,9 +102,13 @@ final class StateWriter {
         }
         data.writeInt(header.clusterVersion());
         data.writeBoolean(header.rejectsPuts());
-        data.writeLong(header.quota().bytes());
-        data.writeLong(header.quota().indexBytes());
-        data.writeBoolean(header.quota().isDiskFull());
+        data.writeInt(header.quotas().size());
+        for (var quota : header.quotas().entrySet()) {
+            data.writeLong(quota.getKey().value());
+            data.writeLong(quota.getValue().bytes());
+            data.writeLong(quota.getValue().indexBytes());
+            data.writeBoolean(quota.getValue().isDiskFull());
+        }
         data.writeInt(header.sessions().size());
         for (var owner : header.sessions()) {
             write(data, owner);

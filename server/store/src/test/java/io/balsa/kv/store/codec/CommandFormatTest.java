@@ -30,6 +30,7 @@ import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.raft.core.MemberId;
 
 import org.junit.jupiter.api.Test;
 
@@ -71,14 +72,14 @@ class CommandFormatTest {
     @Test
     void aCompactionAndAQuotaAreTheirNumbers() throws MalformedCommandException {
         var compact = new Command.Compact(300);
-        var quota = new Command.SetQuota(new Quota(300, 2, true));
+        var quota = new Command.SetQuota(MemberId.of(3), new Quota(300, 2, true));
 
         assertThat(HexFormat.of().formatHex(CommandFormat.encode(compact).array()))
                 .isEqualTo("0205d804");
         assertThat(read("0205d804")).isEqualTo(compact);
         assertThat(HexFormat.of().formatHex(CommandFormat.encode(quota).array()))
-                .isEqualTo("020cd8040402");
-        assertThat(read("020cd8040402")).isEqualTo(quota);
+                .isEqualTo("020c06d8040402");
+        assertThat(read("020c06d8040402")).isEqualTo(quota);
     }
 
     @Test

@@ -179,7 +179,7 @@ class EtcdMaintenanceTest {
     void aFullStoreRejectsPutsAndRaisesAnAlarmUntilSpaceIsFreed() {
         var settings = VirtualMembers.settingsOfThree(Map.of());
         settings.forEach(each -> each.put("limits.store_bytes_max", "100000"));
-        // A member reports its own quota until the leader's has been replicated.
+        // A member reports its own quota until a smaller one has been replicated.
         settings.getLast().put("limits.store_bytes_max", "100001");
         var servers = members.startAll(settings);
         var server = servers.getFirst();

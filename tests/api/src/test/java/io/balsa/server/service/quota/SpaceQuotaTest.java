@@ -7,14 +7,20 @@ import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.etcd.AlarmMember;
+import io.balsa.wire.etcd.AlarmRequest;
+import io.balsa.wire.etcd.ClusterGrpc;
+import io.balsa.wire.etcd.MaintenanceGrpc;
+import io.balsa.wire.etcd.MemberRemoveRequest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
-/// `NOSPACE` comes before the heap or the disk is exhausted, says why, and ends by itself.
+/// `NOSPACE` comes before any member's heap or disk is exhausted, says why, and ends by itself.
 class SpaceQuotaTest {
     private static final String FULL =
             "RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded";
@@ -66,29 +72,80 @@ class SpaceQuotaTest {
     }
 
     @Test
-    void aLeaderWhoseDiskIsNearlyFullHandsOverToOneWithSpace() {
+    void aFollowerWhoseDiskIsNearlyFullRaisesTheAlarmUntilItHasSpace() {
         var servers = members.three(SMALL_FILES);
-        var first = members.leader(servers);
+        var leader = members.leader(servers);
+        var follower = members.followers(servers).getFirst();
+        var client = new StoreClient(members, leader);
 
-        leaveLittleSpace(first);
+        leaveLittleSpace(follower);
         members.advance(Duration.ofSeconds(5));
 
-        assertThat(members.leader(servers)).isNotEqualTo(first);
-        assertThat(new StoreClient(members, first).put("key", "value")).isEqualTo(2);
+        assertThatThrownBy(() -> client.put("key", "")).hasMessage(FULL);
+        assertThat(membersWithAlarm(leader)).containsExactly(follower.id().value());
+        follower.disk().limitCapacity(Long.MAX_VALUE);
+        members.await(() -> membersWithAlarm(leader).isEmpty());
+        assertThat(client.put("key", "value")).isEqualTo(2);
     }
 
     @Test
-    void leadershipSettlesIfAllDisksAreNearlyFull() {
+    void theSmallestHeapAppliesUntilItsMemberRestartsWithMore() {
+        var servers = fillTheIndexOfTheLastMember();
+
+        servers.getLast().configure(VirtualMembers.settings(3, 3, Map.of()));
+        members.restart(servers.getLast());
+
+        members.await(() -> membersWithAlarm(servers.getFirst()).isEmpty());
+        put(new StoreClient(members, servers.getFirst()), 200, "");
+    }
+
+    @Test
+    void theLimitsOfAStoppedMemberApplyUntilItIsRemoved() {
+        var servers = fillTheIndexOfTheLastMember();
+        var leader = servers.getFirst();
+        members.stop(servers.getLast());
+        members.advance(Duration.ofSeconds(30));
+        assertThat(membersWithAlarm(leader)).containsExactly(3L);
+
+        var _ =
+                ClusterGrpc.newBlockingStub(members.channel(leader))
+                        .memberRemove(MemberRemoveRequest.newBuilder().setID(3).build());
+
+        members.await(() -> membersWithAlarm(leader).isEmpty());
+        put(new StoreClient(members, leader), 200, "");
+    }
+
+    @Test
+    void anIdleClusterWithFullDisksAppendsNothing() {
         var servers = members.three(SMALL_FILES);
         servers.forEach(SpaceQuotaTest::leaveLittleSpace);
         members.advance(Duration.ofSeconds(5));
-        var term = members.leader(servers).state().term();
+        var last = members.leader(servers).state().lastEntry();
 
         members.advance(Duration.ofSeconds(30));
 
         var leader = members.leader(servers);
-        assertThat(leader.state().term()).isEqualTo(term);
+        assertThat(leader.state().lastEntry()).isEqualTo(last);
         assertThatThrownBy(() -> new StoreClient(members, leader).put("key", "")).hasMessage(FULL);
+    }
+
+    private List<SimulatedServer> fillTheIndexOfTheLastMember() {
+        var settings = VirtualMembers.settingsOfThree(Map.of());
+        settings.getLast().put("limits.index_bytes_max", "20000");
+        var servers = members.startAll(settings);
+        assertThat(members.leader(servers)).isEqualTo(servers.getFirst());
+        var client = new StoreClient(members, servers.getFirst());
+        assertThatThrownBy(() -> put(client, 200, "")).hasMessage(FULL);
+        return servers;
+    }
+
+    private List<Long> membersWithAlarm(SimulatedServer server) {
+        return MaintenanceGrpc.newBlockingStub(members.channel(server))
+                .alarm(AlarmRequest.getDefaultInstance())
+                .getAlarmsList()
+                .stream()
+                .map(AlarmMember::getMemberID)
+                .toList();
     }
 
     private static void leaveLittleSpace(SimulatedServer server) {
