@@ -38,6 +38,9 @@ class CorruptDataIT {
     private static final ByteString VALUE = ByteString.copyFrom(new byte[20_000]);
     private static final int KEYS = 80;
 
+    /// In a revision file. Unlike a damaged value, it hides all later records.
+    private static final int FIRST_METADATA = 10;
+
     @RegisterExtension final TestMembers members = new TestMembers();
 
     /// @param kind the directory of the file
@@ -69,7 +72,13 @@ class CorruptDataIT {
         if (suffix.equals("missing")) {
             FileDisk.deleteDirectory(data.resolve(kind));
         } else {
-            flipAByte(data.resolve(kind), suffix, suffix.equals(".delta") ? 10_000 : 300_000);
+            var place =
+                    switch (suffix) {
+                        case ".delta" -> 10_000;
+                        case ".tail" -> FIRST_METADATA;
+                        default -> 300_000;
+                    };
+            flipAByte(data.resolve(kind), suffix, place);
         }
         put(leader, "after");
 
@@ -170,7 +179,7 @@ class CorruptDataIT {
         TestMembers.await(() -> hasSnapshot(List.of(settings), 0));
         server.close();
         var revisions = Path.of(settings.get("node.data_dir"), "revisions");
-        flipAByte(revisions, ".tail", 300_000);
+        flipAByte(revisions, ".tail", FIRST_METADATA);
         var files = revisions.toFile().list();
 
         assertThatThrownBy(() -> members.start(settings))

@@ -43,6 +43,35 @@ class CorruptDataTest {
     }
 
     @Test
+    void aDamagedValueInTheTailIsRepairedWithoutDiscardingAnything() throws IOException {
+        var corrupt = stoppedFollowerWithASnapshot("10000");
+        flipABitOfTheFirstValue(corrupt);
+
+        corrupt.start();
+
+        assertThat(corrupt.running().repairs()).isEmpty();
+        members.await(() -> corrupt.running().member().upkeep().progress().repairedFiles() == 1);
+        assertThat(corrupt.disk().filesWithFlippedBits()).isEmpty();
+        assertRecovers(corrupt);
+    }
+
+    @Test
+    void aSoleMemberStartsWithADamagedValueInTheTailAndServesTheOthers() throws IOException {
+        var server = members.alone();
+        put(server, "key");
+        members.await(server.running().member().node().trigger().snapshot());
+        members.stop(server);
+        flipABitOfTheFirstValue(server);
+
+        server.start();
+
+        members.awaitLeader(server);
+        var client = new StoreClient(members, server);
+        assertThat(client.get("key1", 0)).isEqualTo(VALUE.toStringUtf8());
+        assertThatThrownBy(() -> client.get("key0", 0)).hasMessageContaining("UNAVAILABLE");
+    }
+
+    @Test
     void aRepairOfRevisionFilesSurvivesACrashAtEveryStep() throws IOException {
         var corrupt = stoppedFollowerWithASnapshot();
         flipABit(corrupt, ".tail", 0);
@@ -91,9 +120,17 @@ class CorruptDataTest {
 
     /// The others have written more since it stopped.
     private SimulatedServer stoppedFollowerWithASnapshot() {
+        return stoppedFollowerWithASnapshot("0");
+    }
+
+    private SimulatedServer stoppedFollowerWithASnapshot(String retainedEntries) {
         var servers =
                 members.three(
-                        Map.of("snapshot.entries_max", "50", "raft.log_retention_entries", "0"));
+                        Map.of(
+                                "snapshot.entries_max",
+                                "50",
+                                "raft.log_retention_entries",
+                                retainedEntries));
         var leader = members.leader(servers);
         var follower = members.followers(servers).getFirst();
         put(leader, "before");
@@ -161,7 +198,12 @@ class CorruptDataTest {
         return ByteString.copyFrom(new byte[1]);
     }
 
-    /// Within the first value of a file, or the index in a snapshot.
+    private static void flipABitOfTheFirstValue(SimulatedServer server) throws IOException {
+        server.disk().powerOn();
+        server.flipBit(server.storeDisk().list().getFirst(), Byte.SIZE * VALUE.size() / 2);
+    }
+
+    /// Within the first entry of a log, the index in a snapshot, or the first metadata in a tail.
     ///
     /// @param skipped how many older files with this suffix to skip
     private static void flipABit(SimulatedServer server, String suffix, int skipped)
@@ -177,7 +219,12 @@ class CorruptDataTest {
                         .skip(skipped)
                         .findFirst()
                         .orElseThrow();
-        var position = suffix.equals(".snapshot") ? 4_200 : VALUE.size() / 2;
+        var position =
+                switch (suffix) {
+                    case ".snapshot" -> 4_200;
+                    case ".tail" -> 10;
+                    default -> VALUE.size() / 2;
+                };
         disk.flipBit(file, Byte.SIZE * position);
     }
 }

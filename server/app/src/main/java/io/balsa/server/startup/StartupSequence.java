@@ -93,7 +93,7 @@ public final class StartupSequence {
     private Member startMember(
             StorageOpener.Disks disks, SocketTransport transport, ServerMetrics metrics)
             throws StartException {
-        var replica = StoreOpener.open(config, disks.storeDirectory(), parts);
+        var replica = disks.store();
         var raft =
                 new RaftSetup.Environment(
                         transport.runtime(new ThreadRuntime("member-" + config.node().id())),

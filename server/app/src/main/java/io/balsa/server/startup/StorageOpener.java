@@ -1,5 +1,6 @@
 package io.balsa.server.startup;
 
+import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.DataDirectory;
@@ -13,9 +14,8 @@ import org.slf4j.LoggerFactory;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 
-/// Opens the log and the snapshots.
+/// Opens the log, the snapshots and the store.
 public final class StorageOpener {
     private static final Logger LOG = LoggerFactory.getLogger(StorageOpener.class);
 
@@ -24,40 +24,35 @@ public final class StorageOpener {
     /// The open stores of a member.
     ///
     /// @param cluster the cluster that they belong to
-    /// @param storeDirectory the directory of the revision files
+    /// @param store empty; the member restores it from its snapshot and its log
     /// @param claim closed if the member fails to start, which releases a newly initialized data
     ///   directory
     public record Disks(
-            long cluster,
-            LogStore log,
-            DiskSnapshots snapshots,
-            Path storeDirectory,
-            Closeable claim) {}
+            long cluster, LogStore log, DiskSnapshots snapshots, KvStore store, Closeable claim) {}
 
     public static Disks open(ServerConfig config, OpenResources parts) throws StartException {
         var directory = Preflight.check(config, parts);
         var dataPath = config.node().dataDirectory();
         try {
-            var stores = stores(config, directory);
+            var store =
+                    StoreOpener.open(config, directory.subdirectory(StoreOpener.DIRECTORY), parts);
+            var stores = stores(config, directory, store);
             var log = parts.add(stores.log());
             var snapshots = parts.add(stores.snapshots());
             stores.repairs().forEach(repair -> LOG.warn("in {}: {}", dataPath, repair));
-            var storeDirectory = directory.subdirectory(StoreOpener.DIRECTORY);
-            return new Disks(
-                    ClusterId.effective(config), log, snapshots, storeDirectory, directory.claim());
+            return new Disks(ClusterId.effective(config), log, snapshots, store, directory.claim());
         } catch (IOException failure) {
             throw StartExceptions.data(dataPath, failure);
         }
     }
 
     /// Migrates the log first if its kind differs from the configured one.
-    private static MemberStores stores(ServerConfig config, DataDirectory directory)
+    private static MemberStores stores(ServerConfig config, DataDirectory directory, KvStore store)
             throws IOException {
         var logs = new LogDirectories(directory, config.raft().segmentBytes());
         var snapshots = directory.disk("snapshots");
         var isRepairing = config.repairsFromPeers();
-        var check =
-                RevisionFilesCheck.atStartup(directory.disk(StoreOpener.DIRECTORY), isRepairing);
+        var check = RevisionFilesCheck.atStartup(store, isRepairing);
         var wanted = config.storage().log();
         var present = logs.present(wanted);
         logs.keepOnly(present);

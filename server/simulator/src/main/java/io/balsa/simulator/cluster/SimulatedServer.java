@@ -139,12 +139,13 @@ public final class SimulatedServer {
         var process = host.boot();
         backups.disk().powerOn();
         try {
-            var stores = openStores();
+            var replica = newStore();
+            var stores = openStores(replica);
             narrate(stores.repairs().isEmpty() ? "starts" : "starts and quarantines corrupt data");
             if (!stores.repairs().isEmpty()) {
                 cluster.redundancy().onDataLost();
             }
-            run(process, stores);
+            run(process, stores, replica);
         } catch (IOException failure) {
             onFailedStart(process, failure);
         } catch (UncheckedIOException failure) {
@@ -154,9 +155,18 @@ public final class SimulatedServer {
 
     /// Opens the log and the snapshots like a start does. The disk must have power.
     public MemberStores openStores() throws IOException {
+        return openStores(newStore());
+    }
+
+    private KvStore newStore() {
+        var options = config.storage().store().withRecentChangesMax(cluster.recentChangesMax(id()));
+        return cluster.newStore(storeDisk(), options, installedVersion);
+    }
+
+    private MemberStores openStores(KvStore replica) throws IOException {
         var segments = new SegmentFiles(disk(), cluster.hardware().segmentBytes());
         var isRepairing = config.repairsFromPeers();
-        var check = RevisionFilesCheck.atStartup(storeDisk(), isRepairing);
+        var check = RevisionFilesCheck.atStartup(replica, isRepairing);
         return MemberStores.open(segments, disk(), check, isRepairing);
     }
 
@@ -168,11 +178,9 @@ public final class SimulatedServer {
         process.control().crash();
     }
 
-    private void run(SimulatedProcess process, MemberStores stores) {
+    private void run(SimulatedProcess process, MemberStores stores, KvStore replica) {
         var meters = metrics.get();
         runningVersion = installedVersion;
-        var options = config.storage().store().withRecentChangesMax(cluster.recentChangesMax(id()));
-        var replica = cluster.newStore(storeDisk(), options, runningVersion);
         var raft =
                 new RaftSetup.Environment(
                         process.control(),

@@ -191,12 +191,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 new LeaseCommands(store.leases(), store, options.limits().revokeKeysMax());
     }
 
-    /// Checks that `disk` has the revision files that a snapshot needs. Changes nothing.
-    ///
-    /// @param bytesMax about how many bytes of the newest files to verify block by block
-    /// @throws IOException if files are missing, damaged or unreadable
-    public static void verify(Disk disk, InputStream snapshot, long bytesMax) throws IOException {
-        RevisionFiles.verify(disk, StateRestoration.checkpointOf(snapshot), bytesMax);
+    RevisionFiles revisionFiles() {
+        return files;
     }
 
     /// Applies a command encoded by [CommandFormat]. A malformed command is rejected and changes

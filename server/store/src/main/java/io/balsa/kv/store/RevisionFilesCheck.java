@@ -2,6 +2,7 @@ package io.balsa.kv.store;
 
 import io.balsa.kv.store.files.CorruptFileException;
 import io.balsa.kv.store.files.RevisionFiles;
+import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.StateFilesCheck;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
@@ -9,10 +10,8 @@ import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/// Checks the revision files on `disk` before a member starts.
-///
-/// @param bytesMax about how many bytes of the newest files to verify block by block
-public record RevisionFilesCheck(Disk disk, long bytesMax) implements StateFilesCheck {
+/// Checks the revision files before a member starts, or for an offline tool.
+public final class RevisionFilesCheck implements StateFilesCheck {
     /// Bounds the time of a start. The background scrub finds damage in older files.
     private static final long STARTUP_BYTES_MAX = 32 << 20;
 
@@ -21,16 +20,41 @@ public record RevisionFilesCheck(Disk disk, long bytesMax) implements StateFiles
                     + " directory, check the disk, then restore a backup with"
                     + " `balsa snapshot restore`.";
 
+    private final RevisionFiles files;
+    private final long bytesMax;
+    private final boolean isStartup;
+
+    /// A check for a tool, which reports any damage in what it reads.
+    ///
+    /// @param bytesMax about how many bytes of the newest files to verify block by block
+    public RevisionFilesCheck(Disk disk, long bytesMax) {
+        this(new RevisionFiles(disk, StoreOptions.DEFAULT.fileBytes()), bytesMax, false);
+    }
+
+    private RevisionFilesCheck(RevisionFiles files, long bytesMax, boolean isStartup) {
+        this.files = files;
+        this.bytesMax = bytesMax;
+        this.isStartup = isStartup;
+    }
+
     /// A member that cannot repair its data verifies only what it cannot start without: the intact
     /// blocks of a damaged file are still worth serving.
-    public static RevisionFilesCheck atStartup(Disk disk, boolean isRepairing) {
-        return new RevisionFilesCheck(disk, isRepairing ? STARTUP_BYTES_MAX : 0);
+    ///
+    /// @param store an empty store, whose restore then uses what the check has read
+    public static RevisionFilesCheck atStartup(KvStore store, boolean isRepairing) {
+        return new RevisionFilesCheck(
+                store.revisionFiles(), isRepairing ? STARTUP_BYTES_MAX : 0, true);
     }
 
     @Override
     public void verify(InputStream snapshot) throws IOException {
         try {
-            KvStore.verify(disk, snapshot, bytesMax);
+            var checkpoint = StateRestoration.checkpointOf(snapshot);
+            if (isStartup) {
+                files.verifyAtStartup(checkpoint, bytesMax);
+            } else {
+                files.verify(checkpoint, bytesMax);
+            }
         } catch (CorruptFileException corrupt) {
             var unusable =
                     new CorruptSnapshotException(
@@ -42,6 +66,6 @@ public record RevisionFilesCheck(Disk disk, long bytesMax) implements StateFiles
 
     @Override
     public void deleteFiles() throws IOException {
-        RevisionFiles.deleteAll(disk);
+        files.deleteAll();
     }
 }

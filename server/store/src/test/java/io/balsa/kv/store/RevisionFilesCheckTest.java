@@ -107,6 +107,54 @@ class RevisionFilesCheckTest {
         assertThat(disk.list()).noneMatch(name -> name.endsWith(".suspect"));
     }
 
+    @Test
+    void aStartKeepsADamagedValueInTheTailButAToolReportsIt() throws IOException {
+        flipABit(tail());
+
+        var restarted = start();
+
+        assertThat(restarted.upkeep().statistics().damaged()).hasSize(1);
+        assertThat(restarted.revision()).isEqualTo(store.store.revision());
+        assertThatThrownBy(() -> verify(disk, 0)).isInstanceOf(CorruptSnapshotException.class);
+    }
+
+    @Test
+    void aStartRejectsADamagedValueInTheTailThatACommandNeeded() throws IOException {
+        var firstRevision = Long.parseLong(tail().replace(".tail", ""));
+        flipABit(tail());
+        var restarted = new LoggedStore(start());
+        var keepValue = new Put(Bytes.of("key-" + (firstRevision - 2) % 40), null, 0L, false);
+        assertThatThrownBy(() -> restarted.apply(keepValue))
+                .isInstanceOf(ValueUnavailableException.class);
+
+        assertThatThrownBy(this::start)
+                .isInstanceOf(CorruptSnapshotException.class)
+                .hasMessageContaining(tail());
+    }
+
+    /// If the restore scanned the tail again, it would find the damage.
+    @Test
+    void aStartScansTheTailOnce() throws IOException {
+        var restarted = new KvStore(disk, LoggedStore.TINY);
+        RevisionFilesCheck.atStartup(restarted, true).verify(new ByteArrayInputStream(snapshot));
+        flipABit(tail());
+
+        restarted.restore(new ByteArrayInputStream(snapshot));
+
+        assertThat(restarted.upkeep().statistics().damaged()).isEmpty();
+    }
+
+    private String tail() throws IOException {
+        return disk.list().stream().filter(name -> name.endsWith(".tail")).findAny().orElseThrow();
+    }
+
+    private KvStore start() throws IOException {
+        var restarted = new KvStore(disk, LoggedStore.TINY);
+        RevisionFilesCheck.atStartup(restarted, true).verify(new ByteArrayInputStream(snapshot));
+        restarted.restore(new ByteArrayInputStream(snapshot));
+        return restarted;
+    }
+
     /// Damages a file, and applies a command that needs the damaged value.
     private String damageAFileWithLatestValues() throws IOException {
         var name = disk.list().get(2);

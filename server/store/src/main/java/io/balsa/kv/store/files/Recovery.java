@@ -24,19 +24,47 @@ final class Recovery {
 
     private final Disk disk;
     private final Checkpoint checkpoint;
+    private final DamagedValues damagedValues;
     private final List<Candidate> chosen = new ArrayList<>();
     private final List<String> obsolete = new ArrayList<>();
 
+    /// What a damaged value means in a file that is cut.
+    private enum DamagedValues {
+        /// The file ends before it.
+        END_THE_FILE,
+        /// The file is used, and marked as damaged. The record's metadata must be intact.
+        ARE_KEPT
+    }
+
     /// @param name the revisions that it can be used for
-    /// @param table of its usable records if it must be cut after them, otherwise null
-    private record Candidate(FileName name, String nameOnDisk, @Nullable BlockTable table) {}
+    /// @param scan of its usable records if it must be cut after them, otherwise null
+    private record Candidate(FileName name, String nameOnDisk, @Nullable Scan scan) {}
+
+    /// Keeps damaged values only if their revisions would otherwise be missing. If other files have
+    /// them, the damage may be the torn end of a file that was never synced.
+    static Recovery tolerant(Disk disk, Checkpoint checkpoint, boolean isStartup)
+            throws IOException {
+        try {
+            return new Recovery(disk, checkpoint, isStartup, DamagedValues.END_THE_FILE);
+        } catch (CorruptFileException _) {
+            return new Recovery(disk, checkpoint, isStartup, DamagedValues.ARE_KEPT);
+        }
+    }
+
+    /// Chooses as for a startup, but treats a damaged value in a file that is cut as a gap.
+    static Recovery strict(Disk disk, Checkpoint checkpoint) throws IOException {
+        return new Recovery(disk, checkpoint, true, DamagedValues.END_THE_FILE);
+    }
 
     /// @param isStartup whether to cut off this member's revisions after the checkpoint. The log is
     ///   the only truth about them, and replays them
-    /// @throws IOException if revisions are missing
-    Recovery(Disk disk, Checkpoint checkpoint, boolean isStartup) throws IOException {
+    /// @throws CorruptFileException if revisions are missing
+    private Recovery(
+            Disk disk, Checkpoint checkpoint, boolean isStartup, DamagedValues damagedValues)
+            throws IOException {
         this.disk = disk;
         this.checkpoint = checkpoint;
+        this.damagedValues = damagedValues;
         var received = FileName.list(disk, RECEIVED).stream().filter(checkpoint::canUse).toList();
         var candidates = new ArrayList<Candidate>();
         received.forEach(name -> candidates.add(new Candidate(name, name.with(RECEIVED), null)));
@@ -60,6 +88,10 @@ final class Recovery {
         choose(candidates);
     }
 
+    Checkpoint checkpoint() {
+        return checkpoint;
+    }
+
     private void choose(List<Candidate> candidates) throws IOException {
         candidates.sort(Comparator.comparing(Candidate::name, FileName.ORDER));
         for (var candidate : candidates) {
@@ -78,24 +110,28 @@ final class Recovery {
         }
     }
 
-    /// The complete, intact revisions of a file, up to the checkpoint; null if there are none.
+    /// The complete, usable revisions of a file, up to the checkpoint; null if there are none.
     private @Nullable Candidate scan(FileName name) throws IOException {
         try (var file = disk.open(name.toString())) {
             var scan = new Scan(file, checkpoint.revision());
-            if (scan.lastRevision < checkpoint.revision()) {
+            if (!scan.isComplete) {
                 // Repeated for a table without the records of an incomplete revision.
                 scan = new Scan(file, scan.lastRevision);
             }
             return scan.lastRevision < name.first()
                     ? null
-                    : new Candidate(name.endingAt(scan.lastRevision), name.toString(), scan.table);
+                    : new Candidate(name.endingAt(scan.lastRevision), name.toString(), scan);
         }
     }
 
-    /// Reads records up to a revision, or up to the first that is not intact.
-    private static final class Scan {
+    /// Reads records up to a revision, or up to the first that is not usable.
+    private final class Scan {
         final BlockTable table = new BlockTable();
         long lastRevision;
+        boolean isDamaged;
+
+        /// Whether the last record in the table ends its revision.
+        boolean isComplete = true;
 
         Scan(DiskFile file, long revisionMax) throws IOException {
             var window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, file.size()));
@@ -118,16 +154,29 @@ final class Recovery {
         /// Returns whether to continue.
         private boolean add(ChangeReader records, long revisionMax) {
             try {
-                while (lastRevision < revisionMax && records.nextIfComplete()) {
-                    table.add(
-                            records.revision(),
-                            records.isPut() ? records.subRevision() : -1,
-                            records.record().remaining());
-                    lastRevision = records.isLast() ? records.revision() : lastRevision;
+                for (var start = 0;
+                        lastRevision < revisionMax && records.nextIfComplete();
+                        start = records.end()) {
+                    verifyValue(records);
+                    var subRevision = records.isPut() ? records.subRevision() : -1;
+                    table.add(records.revision(), subRevision, records.end() - start);
+                    isComplete = records.isLast();
+                    lastRevision = isComplete ? records.revision() : lastRevision;
                 }
                 return true;
             } catch (IOException torn) {
                 return false;
+            }
+        }
+
+        private void verifyValue(ChangeReader record) throws IOException {
+            try {
+                record.verifyValue();
+            } catch (CorruptFileException damage) {
+                if (damagedValues == DamagedValues.END_THE_FILE) {
+                    throw damage;
+                }
+                isDamaged = true;
             }
         }
     }
@@ -138,8 +187,13 @@ final class Recovery {
         var suspects = FileName.list(disk, FileName.SUSPECT);
         var bytes = 0L;
         for (var candidate : chosen.reversed()) {
-            var isDue = bytes < bytesMax || suspects.stream().anyMatch(candidate.name::overlaps);
-            if (candidate.table == null && isDue) {
+            var isSuspect = suspects.stream().anyMatch(candidate.name::overlaps);
+            if (candidate.scan != null && candidate.scan.isDamaged && isSuspect) {
+                throw new CorruptFileException(
+                        candidate.nameOnDisk
+                                + " is damaged, and a command needs one of its values");
+            }
+            if (candidate.scan == null && (bytes < bytesMax || isSuspect)) {
                 var file =
                         RevisionFile.open(
                                 disk,
@@ -163,17 +217,20 @@ final class Recovery {
         var files = new ArrayList<RevisionFile>();
         for (var candidate : chosen) {
             var name = candidate.name;
-            var wanted =
-                    (candidate.table == null ? name : name.endingAt(Long.MAX_VALUE)).toString();
+            var wanted = (candidate.scan == null ? name : name.endingAt(Long.MAX_VALUE)).toString();
             if (!candidate.nameOnDisk.equals(wanted)) {
                 disk.rename(candidate.nameOnDisk, wanted);
             }
-            if (candidate.table == null) {
+            if (candidate.scan == null) {
                 files.add(RevisionFile.open(disk, name, FINISHED));
             } else {
-                var writer = new RevisionWriter(disk, wanted, candidate.table);
+                var writer = new RevisionWriter(disk, wanted, candidate.scan.table);
                 writer.sync();
-                files.add(RevisionFile.growing(name, writer));
+                var file = RevisionFile.growing(name, writer);
+                if (candidate.scan.isDamaged) {
+                    file.markDamaged();
+                }
+                files.add(file);
             }
         }
         return files;

@@ -55,6 +55,10 @@ final class RevisionFile {
         return isDamaged;
     }
 
+    void markDamaged() {
+        isDamaged = true;
+    }
+
     long bytes() {
         return switch (state) {
             case Growing(_, var writer) -> writer.table().end();

@@ -72,28 +72,48 @@ public final class RevisionFiles implements ValueSource, Closeable {
     /// False until a restore or the first append has decided what the directory's files are for.
     private volatile boolean isRecovered;
 
+    /// What [#verifyAtStartup] has chosen, so that the restore need not scan the tail again.
+    private volatile @Nullable Recovery verified;
+
     /// @param fileBytes the size at which a file is finished
     public RevisionFiles(Disk disk, long fileBytes) {
         this.disk = disk;
         this.fileBytes = fileBytes;
     }
 
-    /// Checks that `disk` has what a checkpoint needs. Changes nothing.
+    /// Checks that the disk has what a checkpoint needs. Changes nothing.
     ///
-    /// @param bytesMax about how many bytes of the newest files to verify
+    /// @param bytesMax about how many bytes of the newest finished files to verify
     /// @throws CorruptFileException if it does not
     /// @throws IOException if a read fails
-    public static void verify(Disk disk, Checkpoint checkpoint, long bytesMax) throws IOException {
+    public void verify(Checkpoint needed, long bytesMax) throws IOException {
         try {
-            new Recovery(disk, checkpoint, true).verify(bytesMax);
+            Recovery.strict(disk, needed).verify(bytesMax);
         } catch (CorruptFileException _) {
             // One bad read is no reason to give up the files.
-            new Recovery(disk, checkpoint, true).verify(bytesMax);
+            Recovery.strict(disk, needed).verify(bytesMax);
         }
     }
 
-    /// Deletes all revision files on `disk`, and no others.
-    public static void deleteAll(Disk disk) throws IOException {
+    /// Like [#verify], but accepts damaged values in the file that is cut, unless a command has
+    /// needed one. The directory must not change before the first [#restore].
+    public void verifyAtStartup(Checkpoint needed, long bytesMax) throws IOException {
+        try {
+            verified = verifiedRecovery(needed, bytesMax);
+        } catch (CorruptFileException _) {
+            verified = verifiedRecovery(needed, bytesMax);
+        }
+    }
+
+    private Recovery verifiedRecovery(Checkpoint needed, long bytesMax) throws IOException {
+        var recovery = Recovery.tolerant(disk, needed, true);
+        recovery.verify(bytesMax);
+        return recovery;
+    }
+
+    /// Deletes all revision files on the disk, and no others. Only before the first [#restore].
+    public void deleteAll() throws IOException {
+        verified = null;
         for (var suffix : FileName.SUFFIXES) {
             for (var name : FileName.list(disk, suffix)) {
                 disk.delete(name.with(suffix));
@@ -120,7 +140,12 @@ public final class RevisionFiles implements ValueSource, Closeable {
         synchronized (directoryLock) {
             endTail();
             syncUnlessFull();
-            replace(files, new Recovery(disk, restored, !isRecovered).apply());
+            var recovery = verified;
+            verified = null;
+            if (recovery == null || !recovery.checkpoint().equals(restored)) {
+                recovery = Recovery.tolerant(disk, restored, !isRecovered);
+            }
+            replace(files, recovery.apply());
             checkpoint = restored;
             lastRevision = restored.revision();
             isRecovered = true;
