@@ -35,10 +35,11 @@ final class StorageConfigReader {
 
     private StoreOptions store() {
         var defaults = StoreOptions.DEFAULT;
-        var cache = new Bounds(0, LimitConfigReader.BYTES_MAX, "cache_bytes cannot be negative");
+        var heapBytes = Runtime.getRuntime().maxMemory();
+        var cache = new Bounds(0, heapBytes / 2, "cache_bytes cannot be negative");
         var file = new Bounds(1, FILE_BYTES_MAX, "file_bytes must be greater than 0");
         // A small heap cannot spare the default.
-        var cacheBytes = Math.min(defaults.cacheBytes(), Runtime.getRuntime().maxMemory() / 8);
+        var cacheBytes = Math.min(defaults.cacheBytes(), heapBytes / 8);
         return defaults.withCacheBytes(settings.number("storage.cache_bytes", cacheBytes, cache))
                 .withFileBytes(settings.number("storage.file_bytes", defaults.fileBytes(), file));
     }

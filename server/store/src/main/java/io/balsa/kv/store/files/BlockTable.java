@@ -14,8 +14,11 @@ import java.util.Arrays;
 ///
 /// Thread-safe, because the table of the last file is read while it grows.
 final class BlockTable {
+    /// Only a block of a single record can be larger.
+    static final int BLOCK_BYTES_MAX = 8 << 10;
+
     private static final int VERSION = 1;
-    private static final int BLOCK_BYTES_MAX = 8 << 10;
+
     private static final int BLOCK_RECORDS_MAX = 32;
     private static final int ENTRY_BYTES = 2 * Long.BYTES + Integer.BYTES;
     private static final int TRAILER_BYTES = Long.BYTES + 3 * Integer.BYTES;
@@ -67,9 +70,8 @@ final class BlockTable {
         return block < blocks ? positions.get(block) : end;
     }
 
-    /// A buffer of the size of a block.
-    synchronized ByteBuffer newBuffer(int block) {
-        return ByteBuffer.allocate(Math.toIntExact(position(block + 1) - position(block)));
+    synchronized int blockBytes(int block) {
+        return Math.toIntExact(position(block + 1) - position(block));
     }
 
     /// The size of the file once it ends with this table.

@@ -76,7 +76,7 @@ final class ChangeBatch {
     private KeyChange change(ChangeReader record) throws IOException {
         var change = record.change(values);
         if (record.isPut() && bytes < LOADED_BYTES_MAX) {
-            change.keyValue().cache(record.value());
+            change = new KeyChange(change.keyValue().holding(record.value()), change.previous());
         }
         changes++;
         bytes += change.keyValue().bytes();

@@ -61,7 +61,7 @@ final class ChangeFormat {
         target.putInt(start, length)
                 .putInt(start + Integer.BYTES, checksum(target, start + HEADER_BYTES, length));
         var keepsValue = previous != null && !keyValue.isLoaded();
-        (keepsValue ? requireNonNull(previous) : keyValue).value().writeTo(target);
+        (keepsValue ? requireNonNull(previous) : keyValue).writeValueTo(target);
     }
 
     /// @param bytes a heap buffer

@@ -120,6 +120,11 @@ final class ChangeReader {
         return Bytes.copyOf(bytes.slice(end - valueSize, valueSize));
     }
 
+    void writeValueTo(ByteBuffer target) throws IOException {
+        verifyValue();
+        target.put(bytes.array(), bytes.arrayOffset() + end - valueSize, valueSize);
+    }
+
     void verifyValue() throws IOException {
         if (ChangeFormat.checksum(bytes, end - valueSize, valueSize) != valueChecksum) {
             throw new CorruptFileException("checksum mismatch in a value of revision " + revision);

@@ -110,13 +110,19 @@ final class RevisionFile {
 
     /// Reads a block, and passes it to `function`, which may be called twice.
     ///
+    /// @param buffer is used if the block fits
     /// @throws IOException if the block is unreadable or corrupt. The file is then damaged
-    <T extends @Nullable Object> T readBlock(BlockTable table, int block, BlockFunction<T> function)
+    <T extends @Nullable Object> T readBlock(
+            BlockTable table, int block, ByteBuffer buffer, BlockFunction<T> function)
             throws IOException {
+        var size = table.blockBytes(block);
+        var bytes = size <= buffer.capacity() ? buffer : ByteBuffer.allocate(size);
         return retrying(() -> {
-            var bytes = table.newBuffer(block);
-            read(table.position(block), bytes);
-            return function.apply(new ChangeReader(bytes.clear()));
+            read(table.position(block), bytes.clear().limit(size));
+            if (bytes.hasRemaining()) {
+                throw new CorruptFileException("it is truncated");
+            }
+            return function.apply(new ChangeReader(bytes.flip()));
         });
     }
 
@@ -125,6 +131,7 @@ final class RevisionFile {
         return readBlock(
                 table,
                 block,
+                ByteBuffer.allocate(0),
                 records -> {
                     while (records.next()) {
                         records.verifyValue();

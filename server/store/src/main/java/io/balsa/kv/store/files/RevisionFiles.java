@@ -1,6 +1,5 @@
 package io.balsa.kv.store.files;
 
-import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges;
@@ -14,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -64,6 +65,9 @@ public final class RevisionFiles implements ValueSource, Closeable {
     private volatile @Nullable IOException syncFailure;
 
     private final ChangeBatch.LargeRevisions largeRevisions = new ChangeBatch.LargeRevisions(this);
+
+    /// Saves a read of a value the allocation of its block.
+    private final AtomicReference<@Nullable ByteBuffer> spareBuffer = new AtomicReference<>();
 
     private @Nullable RevisionFile tail;
     private volatile long lastRevision = Checkpoint.NONE.revision();
@@ -268,30 +272,21 @@ public final class RevisionFiles implements ValueSource, Closeable {
     }
 
     @Override
-    public Bytes read(KeyValue keyValue) {
+    public void read(KeyValue keyValue, ByteBuffer target) {
         try (var _ = pins.pin()) {
             var file = covering(keyValue.modRevision());
-            var value = file == null ? null : read(file, keyValue);
-            if (value == null) {
-                value = readFromAny(keyValue);
+            if (file != null && read(file, keyValue, target)) {
+                return;
             }
-            if (value == null) {
-                throw new IOException("it has been compacted");
+            for (var other : openFiles()) {
+                if (covers(other, keyValue.modRevision()) && read(other, keyValue, target)) {
+                    return;
+                }
             }
-            return value;
+            throw new IOException("it has been compacted");
         } catch (IOException failure) {
             throw new ValueUnavailableException(keyValue.modRevision(), failure);
         }
-    }
-
-    private @Nullable Bytes readFromAny(KeyValue wanted) throws IOException {
-        for (var file : openFiles()) {
-            var value = covers(file, wanted.modRevision()) ? read(file, wanted) : null;
-            if (value != null) {
-                return value;
-            }
-        }
-        return null;
     }
 
     /// The files in use, and then the retired ones, newest first. What a cleaned file lacks may be
@@ -300,22 +295,29 @@ public final class RevisionFiles implements ValueSource, Closeable {
         return Stream.concat(files.stream(), pins.retired().reversed().stream()).toList();
     }
 
-    private static @Nullable Bytes read(RevisionFile file, KeyValue wanted) throws IOException {
+    /// Returns false if the file lacks the value.
+    private boolean read(RevisionFile file, KeyValue wanted, ByteBuffer target) throws IOException {
         var table = file.table();
         var block = table.find(wanted.modRevision(), wanted.subRevision());
-        return file.<@Nullable Bytes>readBlock(
-                table,
-                block,
-                records -> {
-                    while (records.next()) {
-                        if (records.revision() == wanted.modRevision()
-                                && records.subRevision() == wanted.subRevision()
-                                && records.isPut()) {
-                            return records.value();
-                        }
-                    }
-                    return null;
-                });
+        var spare = spareBuffer.getAndSet(null);
+        var buffer = spare != null ? spare : ByteBuffer.allocate(BlockTable.BLOCK_BYTES_MAX);
+        var isFound =
+                file.readBlock(table, block, buffer, records -> copy(records, wanted, target));
+        spareBuffer.setRelease(buffer);
+        return isFound;
+    }
+
+    private static boolean copy(ChangeReader records, KeyValue wanted, ByteBuffer target)
+            throws IOException {
+        while (records.next()) {
+            if (records.revision() == wanted.modRevision()
+                    && records.subRevision() == wanted.subRevision()
+                    && records.isPut()) {
+                records.writeValueTo(target);
+                return true;
+            }
+        }
+        return false;
     }
 
     private @Nullable RevisionFile covering(long revision) {

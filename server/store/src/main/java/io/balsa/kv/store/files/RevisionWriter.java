@@ -136,7 +136,7 @@ final class RevisionWriter {
         return file;
     }
 
-    /// Fills `target` from `position` on.
+    /// Fills `target` from `position` on, as far as the file goes.
     void read(long position, ByteBuffer target) throws IOException {
         DiskFile source;
         int inFile;
@@ -151,9 +151,11 @@ final class RevisionWriter {
                         target.remaining() - inFile);
             }
         }
+        var fromFile = target.slice(0, inFile);
         if (inFile > 0) {
-            requireNonNull(source).read(position, target.slice(0, inFile));
+            requireNonNull(source).read(position, fromFile);
         }
+        target.position(fromFile.hasRemaining() ? fromFile.position() : target.limit());
     }
 
     /// Makes all records durable.

@@ -3,85 +3,147 @@ package io.balsa.kv.store.files;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.model.KeyValue.StoredValue;
 import io.balsa.kv.store.model.ValueSource;
 
-import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Decides which key-values of the index hold their values in memory: those that were recently
-/// written or read, by the CLOCK algorithm. A hit needs no lookup and no lock, because the value
-/// hangs off its index entry. Thread-safe.
+/// Keeps the values that were recently written or read in a ring buffer. New values overwrite the
+/// oldest, and a value that is used shortly before its turn is appended again.
+///
+/// The ring is allocated once. Values as objects would live just long enough to be promoted, and
+/// fill the old generation with garbage at the rate of the writes.
+///
+/// A hit needs no lookup, because the index entry has the value's position, and no lock: a reader
+/// copies the bytes, and then checks that the writer has not reached them. Thread-safe.
 public final class ValueCache implements ValueSource {
-    /// The objects around a value, including a key-value that the index has dropped.
-    private static final int ENTRY_BYTES = 112;
+    /// Small enough for G1 to treat a chunk as an ordinary object.
+    private static final int CHUNK_BYTES_MAX = 64 << 10;
+
+    /// A value is renewed if it is used within this last fraction of its time.
+    private static final int RENEWAL_DIVISOR = 4;
+
+    private static final long FIRST_POSITION = KeyValue.NOT_CACHED + 1;
 
     private final ValueSource files;
-    private final long bytesMax;
-    private final Queue<KeyValue> entries = new ArrayDeque<>();
+    private final int chunkBytes;
+    private final long capacity;
+
+    /// Each is allocated when the ring first reaches it.
+    private final byte[][] chunks;
+
     private final LongAdder misses = new LongAdder();
-    private long bytes;
+
+    /// The position after the newest value, which may still be being copied. Positions never wrap.
+    private volatile long end = FIRST_POSITION;
 
     public ValueCache(ValueSource files, long bytesMax) {
         this.files = files;
-        this.bytesMax = bytesMax;
+        this.chunkBytes = Math.clamp(bytesMax, 1, CHUNK_BYTES_MAX);
+        this.chunks = new byte[Math.toIntExact(bytesMax / chunkBytes)][];
+        this.capacity = (long) chunks.length * chunkBytes;
     }
 
-    /// The index entry for a key-value that is being written. Its value cannot be evicted before
+    /// The index entry for a key-value that is being written. It holds its value until
     /// [#onWritten].
     public KeyValue entryFor(KeyValue written) {
-        var entry =
-                written.withValue(
-                        new StoredValue(this, written.valueSize(), written.valueChecksum()));
-        entry.cache(written.value());
-        return entry;
+        return written.toBeStoredIn(this);
     }
 
     /// The values of these changes are in the files.
-    public synchronized void onWritten(List<KeyChange> changes) {
+    public void onWritten(List<KeyChange> changes) {
         for (var change : changes) {
-            if (change.keyValue().valueSize() > 0 && change.keyValue().isLoaded()) {
-                add(change.keyValue());
+            var keyValue = change.keyValue();
+            if (keyValue.valueSize() > 0 && keyValue.isLoaded()) {
+                onLoad(keyValue, keyValue.value());
             }
         }
     }
 
     @Override
-    public Bytes read(KeyValue keyValue) {
-        misses.increment();
-        return files.read(keyValue);
+    public void onLoad(KeyValue keyValue, Bytes value) {
+        keyValue.onCached(value.size() > capacity ? KeyValue.NOT_CACHED : append(value));
+    }
+
+    /// Returns the value's position.
+    private synchronized long append(Bytes value) {
+        var position = end;
+        end = position + value.size();
+        VarHandle.storeStoreFence();
+        for (var done = 0; done < value.size(); ) {
+            var chunk = chunkAt(position + done);
+            var offset = (int) ((position + done) % chunkBytes);
+            var count = Math.min(value.size() - done, chunkBytes - offset);
+            if (chunks[chunk] == null) {
+                chunks[chunk] = new byte[chunkBytes];
+            }
+            System.arraycopy(value.array(), done, chunks[chunk], offset, count);
+            done += count;
+        }
+        return position;
+    }
+
+    private int chunkAt(long position) {
+        return (int) (position / chunkBytes % chunks.length);
     }
 
     @Override
-    public synchronized void onLoad(KeyValue keyValue, Bytes value) {
-        if (!keyValue.isLoaded()) {
-            keyValue.cache(value);
-            add(keyValue);
+    public boolean isCached(KeyValue keyValue) {
+        return isIntact(keyValue.cachePosition());
+    }
+
+    private boolean isIntact(long position) {
+        return position != KeyValue.NOT_CACHED && end - position <= capacity;
+    }
+
+    @Override
+    public @Nullable Bytes cached(KeyValue keyValue) {
+        var position = keyValue.cachePosition();
+        if (!isIntact(position)) {
+            return null;
+        }
+        var bytes = new byte[keyValue.valueSize()];
+        if (!copy(position, bytes.length, ByteBuffer.wrap(bytes))) {
+            return null;
+        }
+        var value = Bytes.owning(bytes);
+        if (end - position - bytes.length > capacity - capacity / RENEWAL_DIVISOR) {
+            onLoad(keyValue, value);
+        }
+        return value;
+    }
+
+    @Override
+    public void read(KeyValue keyValue, ByteBuffer target) {
+        var position = keyValue.cachePosition();
+        if (!isIntact(position) || !copy(position, keyValue.valueSize(), target)) {
+            misses.increment();
+            files.read(keyValue, target);
         }
     }
 
-    private void add(KeyValue keyValue) {
-        entries.add(keyValue);
-        bytes += cost(keyValue);
-        while (bytes > bytesMax) {
-            var oldest = entries.remove();
-            if (oldest.tryEvict()) {
-                bytes -= cost(oldest);
-            } else {
-                entries.add(oldest);
-            }
+    /// Returns false, and leaves the position of `target`, if the bytes have been overwritten.
+    private boolean copy(long position, int size, ByteBuffer target) {
+        var start = target.position();
+        for (var done = 0; done < size; ) {
+            var offset = (int) ((position + done) % chunkBytes);
+            var count = Math.min(size - done, chunkBytes - offset);
+            target.put(chunks[chunkAt(position + done)], offset, count);
+            done += count;
         }
+        VarHandle.loadLoadFence();
+        var isIntact = isIntact(position);
+        target.position(isIntact ? start + size : start);
+        return isIntact;
     }
 
-    private static long cost(KeyValue keyValue) {
-        return ENTRY_BYTES + keyValue.bytes();
-    }
-
-    /// The approximate heap size.
-    public synchronized long bytes() {
-        return bytes;
+    /// The heap size.
+    public long bytes() {
+        return Math.min(end - FIRST_POSITION, capacity);
     }
 
     /// How often the latest value of a key was read from disk.

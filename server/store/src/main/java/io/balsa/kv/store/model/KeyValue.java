@@ -4,6 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.zip.CRC32C;
 
@@ -12,12 +15,18 @@ import java.util.zip.CRC32C;
 /// A generation of a key starts with the put that creates it and ends with its deletion. The next
 /// put starts a new generation.
 ///
-/// A key-value from the store refers to its value on disk, and holds it only while it is cached.
-/// [#value] and [#loaded] may therefore block; nothing else does, except [#equals]. Thread-safe.
+/// A key-value from the store only refers to its value, which is on disk and may be cached.
+/// [#value], [#writeValueTo] and [#loaded] may therefore block; nothing else does, except
+/// [#equals]. Thread-safe.
 public final class KeyValue {
     /// The order of the revision files.
     public static final Comparator<KeyValue> REVISION_ORDER =
             Comparator.comparingLong(KeyValue::modRevision).thenComparingInt(KeyValue::subRevision);
+
+    /// The [#cachePosition] of a value that has never been cached.
+    public static final long NOT_CACHED = 0;
+
+    private static final VarHandle CACHE_POSITION = cachePositionHandle();
 
     private final Bytes key;
     private final long createRevision;
@@ -28,12 +37,15 @@ public final class KeyValue {
     private final int valueSize;
     private final int valueChecksum;
 
-    /// Null if the value is never evicted.
+    /// Null if it holds its value.
     private final @Nullable ValueSource source;
 
-    // Unsynchronized: a stale read costs at most a disk read or an early eviction.
+    /// If there is a source, only until the value has been stored there.
     private @Nullable Bytes value;
-    private boolean isReferenced;
+
+    /// Not volatile, which would cost each new key-value a fence.
+    @SuppressWarnings("UnusedVariable") // Accessed through its handle.
+    private long cachePosition;
 
     /// A value on disk.
     ///
@@ -82,6 +94,15 @@ public final class KeyValue {
         this.valueChecksum = checksum;
         this.source = source;
         this.value = value;
+    }
+
+    private static VarHandle cachePositionHandle() {
+        try {
+            return MethodHandles.lookup()
+                    .findVarHandle(KeyValue.class, "cachePosition", long.class);
+        } catch (ReflectiveOperationException impossible) {
+            throw new LinkageError(impossible.getMessage(), impossible);
+        }
     }
 
     private static int checksum(Bytes value) {
@@ -141,6 +162,16 @@ public final class KeyValue {
                 : new KeyValue(this, stored.size, stored.checksum, stored.source, null);
     }
 
+    /// A copy that holds `loaded`, the value that this one refers to.
+    public KeyValue holding(Bytes loaded) {
+        return new KeyValue(this, valueSize, valueChecksum, null, loaded);
+    }
+
+    /// A copy that holds its value until [#onCached], and then refers to it in `store`.
+    public KeyValue toBeStoredIn(ValueSource store) {
+        return valueSize == 0 ? this : new KeyValue(this, valueSize, valueChecksum, store, value());
+    }
+
     public Bytes key() {
         return key;
     }
@@ -186,17 +217,34 @@ public final class KeyValue {
         return (long) key.size() + valueSize;
     }
 
-    /// The value. Unless it is in memory, it is read from disk each time, bypassing the cache.
+    /// The value. If it is read from disk, it is not cached.
     ///
     /// @throws ValueUnavailableException if it cannot be read
     public Bytes value() {
         var held = value;
-        return held != null ? held : requireNonNull(source).read(this);
+        if (held != null) {
+            return held;
+        }
+        var bytes = new byte[valueSize];
+        requireNonNull(source).read(this, ByteBuffer.wrap(bytes));
+        return Bytes.owning(bytes);
+    }
+
+    /// Appends the [#value] to `target`, without a copy on the heap.
+    ///
+    /// @throws ValueUnavailableException if it cannot be read
+    public void writeValueTo(ByteBuffer target) {
+        var held = value;
+        if (held != null) {
+            held.writeTo(target);
+        } else {
+            requireNonNull(source).read(this, target);
+        }
     }
 
     /// Whether the value is in memory at this instant. To keep it there, use [#ifLoaded].
     public boolean isLoaded() {
-        return value != null;
+        return value != null || requireNonNull(source).isCached(this);
     }
 
     /// A copy that holds its value, or null if that would need the disk.
@@ -205,11 +253,8 @@ public final class KeyValue {
             return this;
         }
         var held = value;
-        if (held == null) {
-            return null;
-        }
-        isReferenced = true;
-        return new KeyValue(this, valueSize, valueChecksum, null, held);
+        held = held != null ? held : source.cached(this);
+        return held == null ? null : holding(held);
     }
 
     /// A copy that holds its value. If that is read from disk, it is also cached.
@@ -220,25 +265,20 @@ public final class KeyValue {
         if (cached != null) {
             return cached;
         }
-        var read = requireNonNull(source).read(this);
-        source.onLoad(this, read);
-        return new KeyValue(this, valueSize, valueChecksum, null, read);
+        var read = value();
+        requireNonNull(source).onLoad(this, read);
+        return holding(read);
     }
 
-    /// For the cache: keeps the value that this key-value refers to in memory.
-    public void cache(Bytes read) {
-        value = read;
+    /// For its source: where the cache has put the value, or [#NOT_CACHED].
+    public long cachePosition() {
+        return (long) CACHE_POSITION.getAcquire(this);
     }
 
-    /// For the cache: drops the value, unless it was used since the last call. Returns whether it
-    /// was dropped.
-    public boolean tryEvict() {
-        if (isReferenced) {
-            isReferenced = false;
-            return false;
-        }
-        value = source == null ? value : null;
-        return true;
+    /// For its source, which can read the value from now on.
+    public void onCached(long position) {
+        CACHE_POSITION.setRelease(this, position);
+        value = null;
     }
 
     @Override

@@ -1,11 +1,26 @@
 package io.balsa.kv.store.model;
 
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+
 /// Where the values of key-values are stored. Thread-safe.
+@FunctionalInterface
 public interface ValueSource {
-    /// Reads the value that `keyValue` refers to. Blocks.
+    /// Appends the value that `keyValue` refers to to `target`. May block.
     ///
     /// @throws ValueUnavailableException if it cannot be read
-    Bytes read(KeyValue keyValue);
+    void read(KeyValue keyValue, ByteBuffer target);
+
+    /// Whether the value can be read without the disk at this instant.
+    default boolean isCached(KeyValue keyValue) {
+        return false;
+    }
+
+    /// The value, or null if that would need the disk. Counts as a use of the cached value.
+    default @Nullable Bytes cached(KeyValue keyValue) {
+        return null;
+    }
 
     /// Called when a value was read for a response, and is likely to be wanted again.
     default void onLoad(KeyValue keyValue, Bytes value) {}

@@ -1,6 +1,5 @@
 package io.balsa.kv.store.snapshot;
 
-import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.raft.node.SnapshotMerger;
@@ -8,6 +7,7 @@ import io.balsa.raft.node.SnapshotMerger;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Supplier;
@@ -68,7 +68,7 @@ public final class StateMerger implements SnapshotMerger {
         }
     }
 
-    private static Bytes unreadable(KeyValue keyValue) {
+    private static void unreadable(KeyValue keyValue, ByteBuffer target) {
         throw new IllegalStateException("a merge reads no values");
     }
 

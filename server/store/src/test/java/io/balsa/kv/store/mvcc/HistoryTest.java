@@ -19,7 +19,7 @@ class HistoryTest {
     /// A version and the revision that superseded it.
     private record Old(KeyValue keyValue, long end) {}
 
-    private final History history = new History(_ -> Bytes.EMPTY);
+    private final History history = new History((_, _) -> {});
     private final List<Old> all = new ArrayList<>();
 
     /// Few keys have long histories, which fill chunks of their own; many keys have short ones.
