@@ -5,6 +5,7 @@ import io.balsa.server.net.large.MessageEncoding;
 import io.balsa.server.net.large.MessagePieces.Piece;
 import io.balsa.server.net.large.MessageSink;
 import io.grpc.StatusException;
+import io.netty.buffer.ByteBuf;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -29,6 +30,11 @@ final class FrameSink implements MessageSink {
     }
 
     @Override
+    public ByteBuf allocate(int bytes) {
+        return frames.channel().alloc().directBuffer(bytes);
+    }
+
+    @Override
     public Runnable reserve(long bytes) throws StatusException {
         var reservation = memory.responses().reservation();
         if (!reservation.add(bytes)) {
@@ -40,9 +46,14 @@ final class FrameSink implements MessageSink {
     /// The next piece is encoded while this one is being sent, so two are in memory at most.
     @Override
     public CompletableFuture<?> write(Piece piece) throws StatusException {
-        var release = reserve(piece.size());
-        var data = frames.channel().alloc().directBuffer(piece.size(), piece.size());
-        piece.parts().forEach(data::writeBytes);
+        var data = piece.bytes();
+        Runnable release;
+        try {
+            release = reserve(data.capacity());
+        } catch (StatusException full) {
+            data.release();
+            throw full;
+        }
         var previous = latest;
         var sent = new CompletableFuture<Boolean>();
         latest = sent;

@@ -8,6 +8,7 @@ import io.balsa.kv.store.model.KvResult.DeleteResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.server.net.large.LazyMessage;
+import io.balsa.server.net.large.WireFields;
 import io.balsa.wire.v1.ExecuteRequest.CommandCase;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.GetResult;
@@ -54,7 +55,7 @@ final class KvResponses {
         var value = keyValue.valueSize();
         var size =
                 keyValue(keyValue.withoutValue()).getSerializedSize()
-                        + (value == 0 ? 0 : LazyMessage.fieldSize(field, value));
+                        + (value == 0 ? 0 : WireFields.size(field, value));
         return new LazyMessage.Leaf(size, () -> keyValue(keyValue));
     }
 

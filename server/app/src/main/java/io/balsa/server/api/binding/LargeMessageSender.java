@@ -93,10 +93,10 @@ public final class LargeMessageSender {
 
     /// Returns whether more pieces follow.
     private boolean writePiece() throws StatusException {
-        var current = pieces == null ? new MessagePieces(messages.next(), sink.encoding()) : pieces;
+        var current = pieces == null ? new MessagePieces(messages.next(), sink) : pieces;
         var piece = current.next();
         pieces = piece.isLast() ? null : current;
-        var earned = SECONDS.toNanos(piece.size()) / SLOWEST_BYTES_PER_SECOND;
+        var earned = SECONDS.toNanos(piece.bytes().readableBytes()) / SLOWEST_BYTES_PER_SECOND;
         creditNanos = Math.min(creditNanos + earned, timeoutNanos);
         taken = sink.write(piece);
         return !piece.isLast() || messages.hasNext();

@@ -1,7 +1,5 @@
 package io.balsa.server.api.etcd;
 
-import static io.balsa.wire.etcd.KeyValue.VALUE_FIELD_NUMBER;
-
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.DeleteResult;
@@ -85,13 +83,9 @@ final class LargeResponses {
     }
 
     private static LazyMessage keyValue(KeyValue keyValue) {
-        return new LazyMessage.Leaf(size(keyValue), () -> EtcdMessages.keyValue(keyValue));
-    }
-
-    /// The encoded size of a key-value, without reading its value.
-    static long size(KeyValue keyValue) {
-        var value = keyValue.valueSize();
-        return EtcdMessages.keyValue(keyValue.withoutValue()).getSerializedSize()
-                + (value == 0 ? 0 : LazyMessage.fieldSize(VALUE_FIELD_NUMBER, value));
+        return new LazyMessage.Leaf(
+                KeyValueEncoding.size(keyValue),
+                () -> EtcdMessages.keyValue(keyValue),
+                target -> KeyValueEncoding.put(target, keyValue));
     }
 }

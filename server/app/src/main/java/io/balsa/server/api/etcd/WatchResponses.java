@@ -1,9 +1,8 @@
 package io.balsa.server.api.etcd;
 
-import com.google.protobuf.CodedOutputStream;
-
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.server.net.large.LazyMessage;
+import io.balsa.server.net.large.WireFields;
 import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.server.service.watch.EventBatch;
 import io.balsa.server.service.watch.WatchEvent;
@@ -12,8 +11,7 @@ import io.balsa.wire.etcd.Event;
 import io.balsa.wire.etcd.Event.EventType;
 import io.balsa.wire.etcd.WatchResponse;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -47,7 +45,12 @@ public final class WatchResponses {
     ///
     /// @param previous whether to include the previous key-value
     public static byte[] encode(KeyChange change, boolean previous) {
-        return bytes(WatchResponse.newBuilder().addEvents(event(change, previous)));
+        var size = KeyValueEncoding.eventSize(change, previous);
+        var target =
+                ByteBuffer.allocate((int) WireFields.size(WatchResponse.EVENTS_FIELD_NUMBER, size));
+        WireFields.putLength(target, WatchResponse.EVENTS_FIELD_NUMBER, size);
+        KeyValueEncoding.putEvent(target, change, previous);
+        return target.array();
     }
 
     private static Event event(KeyChange change, boolean previous) {
@@ -64,19 +67,10 @@ public final class WatchResponses {
 
     /// The same event, with its size computed without reading its values.
     private static LazyMessage lazyEvent(KeyChange change, boolean previous) {
-        var size =
-                LazyMessage.fieldSize(
-                        Event.KV_FIELD_NUMBER, LargeResponses.size(change.keyValue()));
-        if (change.isDelete()) {
-            size +=
-                    CodedOutputStream.computeEnumSize(
-                            Event.TYPE_FIELD_NUMBER, EventType.DELETE_VALUE);
-        }
-        var before = change.previous();
-        if (previous && before != null) {
-            size += LazyMessage.fieldSize(Event.PREV_KV_FIELD_NUMBER, LargeResponses.size(before));
-        }
-        return new LazyMessage.Leaf(size, () -> event(change, previous));
+        return new LazyMessage.Leaf(
+                KeyValueEncoding.eventSize(change, previous),
+                () -> event(change, previous),
+                target -> KeyValueEncoding.putEvent(target, change, previous));
     }
 
     /// A response without events.
@@ -168,8 +162,9 @@ public final class WatchResponses {
         }
 
         private long size(WatchEvent event) {
-            return LazyMessage.fieldSize(
-                    WatchResponse.EVENTS_FIELD_NUMBER, lazyEvent(event.change(), previous).size());
+            return WireFields.size(
+                    WatchResponse.EVENTS_FIELD_NUMBER,
+                    KeyValueEncoding.eventSize(event.change(), previous));
         }
     }
 
@@ -182,17 +177,10 @@ public final class WatchResponses {
 
     /// Avoids a builder, because this is encoded for every response.
     private static byte[] id(long watchId) {
-        var field =
-                new byte
-                        [CodedOutputStream.computeInt64Size(
-                                WatchResponse.WATCH_ID_FIELD_NUMBER, watchId)];
-        try {
-            CodedOutputStream.newInstance(field)
-                    .writeInt64(WatchResponse.WATCH_ID_FIELD_NUMBER, watchId);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-        return field;
+        var field = WatchResponse.WATCH_ID_FIELD_NUMBER;
+        var target = ByteBuffer.allocate(WireFields.numberSize(field, watchId));
+        WireFields.putNumber(target, field, watchId);
+        return target.array();
     }
 
     private byte[] header(long revision) {

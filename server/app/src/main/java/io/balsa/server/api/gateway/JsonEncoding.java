@@ -2,11 +2,11 @@ package io.balsa.server.api.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.Message;
-
 import io.balsa.server.net.large.LazyMessage;
+import io.balsa.server.net.large.LazyMessage.Leaf;
 import io.balsa.server.net.large.LazyMessage.Parent;
 import io.balsa.server.net.large.MessageEncoding;
+import io.netty.buffer.ByteBuf;
 
 import java.nio.ByteBuffer;
 
@@ -27,36 +27,35 @@ record JsonEncoding(String before, String after) implements MessageEncoding {
     }
 
     @Override
-    public byte[] beforeChild(Parent parent, boolean isFirst, LazyMessage child) {
-        if (!isFirst) {
-            return new byte[] {','};
-        }
+    public void beforeChild(Parent parent, boolean isFirst, LazyMessage child, ByteBuf out) {
+        out.writeCharSequence(isFirst ? opening(parent) : ",", UTF_8);
+    }
+
+    private static String opening(Parent parent) {
         var head = ResponseWriter.print(parent.head());
         var open = head.equals("{}") ? "{" : head.substring(0, head.length() - 1) + ",";
         var field = parent.field();
-        return "%s\"%s\":%s"
-                .formatted(open, field.getName(), field.isRepeated() ? "[" : "")
-                .getBytes(UTF_8);
+        return "%s\"%s\":%s".formatted(open, field.getName(), field.isRepeated() ? "[" : "");
     }
 
     @Override
-    public byte[] leaf(Message content) {
-        return ResponseWriter.print(content).getBytes(UTF_8);
+    public void leaf(Leaf leaf, ByteBuf out) {
+        out.writeBytes(ResponseWriter.print(leaf.content().get()).getBytes(UTF_8));
     }
 
     @Override
-    public byte[] afterChildren(Parent parent) {
-        return (parent.field().isRepeated() ? "]}" : "}").getBytes(UTF_8);
+    public void afterChildren(Parent parent, ByteBuf out) {
+        out.writeCharSequence(parent.field().isRepeated() ? "]}" : "}", UTF_8);
     }
 
     @Override
-    public byte[] afterMessage() {
-        return after.getBytes(UTF_8);
+    public void afterMessage(ByteBuf out) {
+        out.writeCharSequence(after, UTF_8);
     }
 
     /// A whole message that has been printed already.
     ByteBuffer enclose(byte[] message) {
         var whole = ByteBuffer.allocate(before.length() + message.length + after.length());
-        return whole.put(before.getBytes(UTF_8)).put(message).put(afterMessage()).flip();
+        return whole.put(before.getBytes(UTF_8)).put(message).put(after.getBytes(UTF_8)).flip();
     }
 }

@@ -16,6 +16,7 @@ import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.netty.buffer.ByteBufUtil;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -176,14 +177,14 @@ final class ResponseStream<A> implements InProcessCall.Client<A>, StreamedBody, 
 
     @Override
     public CompletableFuture<?> write(Piece piece) {
-        var chunk = ByteBuffer.allocate(piece.size());
-        piece.parts().forEach(chunk::put);
+        var chunk = ByteBuffer.wrap(ByteBufUtil.getBytes(piece.bytes()));
+        piece.bytes().release();
         var taken = new CompletableFuture<Boolean>();
         hasPieces = true;
         response.complete(HttpResponse.streamed(200, "application/json", this));
         then(() -> {
             isWithinMessage = true;
-            if (caller.await(body).write(chunk.flip())) {
+            if (caller.await(body).write(chunk)) {
                 isWithinMessage = !piece.isLast();
                 pieceTaken = taken;
                 onWritable();

@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.server.net.large.MessagePieces.Piece;
 import io.grpc.ServerCall;
+import io.netty.buffer.ByteBufInputStream;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -38,7 +38,7 @@ public final class AssemblingSink<A> implements MessageSink {
 
     @Override
     public CompletableFuture<?> write(Piece piece) {
-        piece.parts().forEach(part -> parts.add(new ByteArrayInputStream(part)));
+        parts.add(new ByteBufInputStream(piece.bytes(), true));
         if (piece.isLast()) {
             try (var message = new SequenceInputStream(Collections.enumeration(parts))) {
                 message.skipNBytes(GrpcEncoding.PREFIX_BYTES);

@@ -1,23 +1,17 @@
 package io.balsa.server.net.large;
 
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.Message;
-import com.google.protobuf.WireFormat;
-
+import io.balsa.server.net.large.LazyMessage.Leaf;
 import io.balsa.server.net.large.LazyMessage.Parent;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.netty.buffer.ByteBuf;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
 /// Protobuf in gRPC's Length-Prefixed-Message.
 public final class GrpcEncoding implements MessageEncoding {
     /// The bytes before each message: not compressed, and its length.
     public static final int PREFIX_BYTES = 5;
-
-    private static final byte[] NOTHING = {};
 
     /// Protobuf has no messages of 2 GiB or more. etcd fails them with the same code.
     @Override
@@ -35,38 +29,39 @@ public final class GrpcEncoding implements MessageEncoding {
     }
 
     @Override
-    public byte[] beforeChild(Parent parent, boolean isFirst, LazyMessage child) {
-        var field = parent.field().getNumber();
-        var size =
-                (isFirst ? parent.head().getSerializedSize() : 0)
-                        + CodedOutputStream.computeTagSize(field)
-                        + CodedOutputStream.computeUInt64SizeNoTag(child.size());
-        var bytes = new byte[size];
-        var out = CodedOutputStream.newInstance(bytes);
-        try {
-            if (isFirst) {
-                parent.head().writeTo(out);
-            }
-            out.writeTag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-            out.writeUInt64NoTag(child.size());
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+    public void beforeChild(Parent parent, boolean isFirst, LazyMessage child, ByteBuf out) {
+        if (isFirst) {
+            out.writeBytes(parent.head().toByteArray());
         }
-        return bytes;
+        var field = parent.field().getNumber();
+        var bytes = WireFields.size(field, child.size()) - child.size();
+        WireFields.putLength(claim(out, bytes), field, child.size());
+    }
+
+    /// With a wrong size, the client would misread everything that follows.
+    @Override
+    public void leaf(Leaf leaf, ByteBuf out) {
+        var target = claim(out, leaf.size());
+        leaf.encoder().accept(target);
+        if (target.hasRemaining()) {
+            throw new IllegalStateException(
+                    "a message is %d bytes shorter than announced".formatted(target.remaining()));
+        }
+    }
+
+    /// A view of the next `bytes` of `out`, which count as written.
+    private static ByteBuffer claim(ByteBuf out, long bytes) {
+        var size = Math.toIntExact(bytes);
+        var start = out.writerIndex();
+        if (out.writableBytes() < size) {
+            out.capacity(Math.addExact(start, size));
+        }
+        return out.writerIndex(start + size).internalNioBuffer(start, size);
     }
 
     @Override
-    public byte[] leaf(Message content) {
-        return content.toByteArray();
-    }
+    public void afterChildren(Parent parent, ByteBuf out) {}
 
     @Override
-    public byte[] afterChildren(Parent parent) {
-        return NOTHING;
-    }
-
-    @Override
-    public byte[] afterMessage() {
-        return NOTHING;
-    }
+    public void afterMessage(ByteBuf out) {}
 }

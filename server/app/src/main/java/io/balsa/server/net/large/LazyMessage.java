@@ -1,13 +1,12 @@
 package io.balsa.server.net.large;
 
-import static com.google.protobuf.CodedOutputStream.computeTagSize;
-import static com.google.protobuf.CodedOutputStream.computeUInt64SizeNoTag;
-
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 
+import java.nio.ByteBuffer;
 import java.util.AbstractList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -20,7 +19,14 @@ public sealed interface LazyMessage {
     /// A message that fits in memory.
     ///
     /// @param content may read the disk
-    record Leaf(long size, Supplier<Message> content) implements LazyMessage {}
+    /// @param encoder appends the protobuf encoding of `content`. May read the disk
+    record Leaf(long size, Supplier<Message> content, Consumer<ByteBuffer> encoder)
+            implements LazyMessage {
+        /// A leaf that is built in order to be encoded.
+        public Leaf(long size, Supplier<Message> content) {
+            this(size, content, target -> target.put(content.get().toByteArray()));
+        }
+    }
 
     /// A message with one large field.
     ///
@@ -62,14 +68,9 @@ public sealed interface LazyMessage {
                 };
         long size = head.getSerializedSize();
         for (var each : children) {
-            size += fieldSize(field, each.size());
+            size += WireFields.size(field, each.size());
         }
         var descriptor = head.getDescriptorForType().findFieldByNumber(field);
         return new Parent(size, head, descriptor, children);
-    }
-
-    /// The encoded size of a field that holds a message or bytes of this size.
-    static long fieldSize(int field, long size) {
-        return computeTagSize(field) + computeUInt64SizeNoTag(size) + size;
     }
 }

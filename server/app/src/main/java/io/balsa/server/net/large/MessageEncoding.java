@@ -1,11 +1,11 @@
 package io.balsa.server.net.large;
 
-import com.google.protobuf.Message;
-
+import io.balsa.server.net.large.LazyMessage.Leaf;
 import io.balsa.server.net.large.LazyMessage.Parent;
 import io.grpc.StatusException;
+import io.netty.buffer.ByteBuf;
 
-/// A wire format for a [LazyMessage]. Each method returns the bytes for one place in its tree.
+/// A wire format for a [LazyMessage]. Each method encodes one place in its tree.
 public interface MessageEncoding {
 
     /// What precedes a whole message.
@@ -14,13 +14,14 @@ public interface MessageEncoding {
     byte[] beforeMessage(LazyMessage message) throws StatusException;
 
     /// What precedes a child. Before the first, that includes the parent's head.
-    byte[] beforeChild(Parent parent, boolean isFirst, LazyMessage child);
+    void beforeChild(Parent parent, boolean isFirst, LazyMessage child, ByteBuf out);
 
-    byte[] leaf(Message content);
+    /// May read the disk.
+    void leaf(Leaf leaf, ByteBuf out);
 
     /// What follows the last child.
-    byte[] afterChildren(Parent parent);
+    void afterChildren(Parent parent, ByteBuf out);
 
     /// What follows a whole message.
-    byte[] afterMessage();
+    void afterMessage(ByteBuf out);
 }

@@ -1,86 +1,84 @@
 package io.balsa.server.net.large;
 
-import com.google.protobuf.Message;
-
 import io.balsa.server.net.large.LazyMessage.Leaf;
 import io.balsa.server.net.large.LazyMessage.Parent;
 import io.grpc.StatusException;
+import io.netty.buffer.ByteBuf;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.ListIterator;
 
-/// Encodes one [LazyMessage] piece by piece. Between two pieces it holds only its position in the
-/// tree. One thread at a time may use it.
+/// Encodes one [LazyMessage] piece by piece, into the buffers of a [MessageSink]. Between two
+/// pieces it holds only its position in the tree. One thread at a time may use it.
 public final class MessagePieces {
-    /// A piece ends with the leaf that takes it to this size.
+    /// Only a single leaf makes a piece larger.
     private static final int PIECE_BYTES = 256 << 10;
+
+    /// Room for what surrounds a leaf, so that a buffer rarely has to grow.
+    private static final int FRAMING_BYTES = 128;
 
     /// Consecutive bytes of a message.
     ///
-    /// @param size of all parts
+    /// @param bytes must be released
     /// @param isLast whether it ends the message
-    public record Piece(List<byte[]> parts, int size, boolean isLast) {}
+    public record Piece(ByteBuf bytes, boolean isLast) {}
 
     /// A parent whose children are being encoded.
     private record Position(Parent parent, ListIterator<LazyMessage> children) {}
 
+    private final LazyMessage message;
+    private final MessageSink sink;
     private final MessageEncoding encoding;
+    private final byte[] prefix;
     private final Deque<Position> path = new ArrayDeque<>();
-    private List<byte[]> parts = new ArrayList<>();
-    private int size;
 
-    /// @throws StatusException if the encoding cannot hold the message
-    public MessagePieces(LazyMessage message, MessageEncoding encoding) throws StatusException {
-        this.encoding = encoding;
-        add(encoding.beforeMessage(message));
-        enter(message);
+    /// @throws StatusException if the sink's encoding cannot hold the message
+    public MessagePieces(LazyMessage message, MessageSink sink) throws StatusException {
+        this.message = message;
+        this.sink = sink;
+        this.encoding = sink.encoding();
+        this.prefix = encoding.beforeMessage(message);
     }
 
     /// The next piece, unless the last has been returned. May read the disk.
     public Piece next() {
-        while (size < PIECE_BYTES && !path.isEmpty()) {
-            var position = path.getLast();
-            if (position.children.hasNext()) {
-                var isFirst = !position.children.hasPrevious();
-                var child = position.children.next();
-                add(encoding.beforeChild(position.parent, isFirst, child));
-                enter(child);
-            } else {
-                add(encoding.afterChildren(path.removeLast().parent));
+        var out = sink.allocate((int) Math.min(message.size() + FRAMING_BYTES, PIECE_BYTES));
+        try {
+            if (path.isEmpty()) {
+                enter(message, out.writeBytes(prefix));
             }
+            fill(out);
+            return new Piece(out.retain(), path.isEmpty());
+        } finally {
+            out.release();
         }
-        if (path.isEmpty()) {
-            add(encoding.afterMessage());
-        }
-        var piece = new Piece(parts, size, path.isEmpty());
-        parts = new ArrayList<>();
-        size = 0;
-        return piece;
     }
 
-    private void enter(LazyMessage message) {
-        switch (message) {
+    private void fill(ByteBuf out) {
+        while (!path.isEmpty()) {
+            var position = path.getLast();
+            if (!position.children.hasNext()) {
+                encoding.afterChildren(path.removeLast().parent, out);
+                continue;
+            }
+            var isFirst = !position.children.hasPrevious();
+            var child = position.children.next();
+            var bytes = FRAMING_BYTES + (child instanceof Leaf ? child.size() : 0);
+            if (out.isReadable() && out.writerIndex() + bytes > PIECE_BYTES) {
+                position.children.previous();
+                return;
+            }
+            encoding.beforeChild(position.parent, isFirst, child, out);
+            enter(child, out);
+        }
+        encoding.afterMessage(out);
+    }
+
+    private void enter(LazyMessage child, ByteBuf out) {
+        switch (child) {
             case Parent parent -> path.add(new Position(parent, parent.children().listIterator()));
-            case Leaf leaf -> add(encoding.leaf(content(leaf)));
+            case Leaf leaf -> encoding.leaf(leaf, out);
         }
-    }
-
-    /// With a wrong size, the client would misread everything that follows.
-    private static Message content(Leaf leaf) {
-        var content = leaf.content().get();
-        if (content.getSerializedSize() != leaf.size()) {
-            throw new IllegalStateException(
-                    "a message of %d bytes was announced with %d"
-                            .formatted(content.getSerializedSize(), leaf.size()));
-        }
-        return content;
-    }
-
-    private void add(byte[] part) {
-        parts.add(part);
-        size += part.length;
     }
 }

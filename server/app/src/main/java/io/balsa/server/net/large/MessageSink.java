@@ -3,6 +3,8 @@ package io.balsa.server.net.large;
 import io.balsa.server.net.large.MessagePieces.Piece;
 import io.grpc.Attributes;
 import io.grpc.StatusException;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -16,13 +18,18 @@ public interface MessageSink {
 
     MessageEncoding encoding();
 
+    /// A buffer for a piece, which can grow.
+    default ByteBuf allocate(int bytes) {
+        return Unpooled.buffer(bytes);
+    }
+
     /// Charges the client for memory that is held until it has read a response.
     ///
     /// @return releases the memory
     /// @throws StatusException if the client has exhausted its share
     Runnable reserve(long bytes) throws StatusException;
 
-    /// Sends a piece.
+    /// Sends a piece, and releases its buffer.
     ///
     /// @return completes when the client has taken enough for the next piece to follow
     /// @throws StatusException if the client has exhausted its share of memory
