@@ -2,6 +2,7 @@ package io.balsa.server.service.watch;
 
 import static io.balsa.server.service.watch.JobStack.once;
 
+import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueUnavailableException;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 
 /// Sends a run of consecutive revisions to one group of watches, in small steps.
@@ -48,6 +50,7 @@ final class EventDelivery {
     private long eventBytes;
 
     private long bytes;
+    private boolean areLoaded = true;
     private int revisionIndex;
     private int changeIndex;
 
@@ -80,7 +83,7 @@ final class EventDelivery {
     /// Whether the collected events should be loaded before they are sent. Those of a large
     /// revision are read one by one instead.
     boolean needsLoading() {
-        return !isLarge() && !events.stream().allMatch(event -> event.isLoaded(previous));
+        return !isLarge() && !areLoaded;
     }
 
     private boolean isLarge() {
@@ -88,12 +91,27 @@ final class EventDelivery {
     }
 
     /// Reads the values of the collected events. Runs on another thread, while the delivery waits.
-    void load() {
-        try {
-            events.forEach(event -> event.load(previous));
-        } catch (ValueUnavailableException _) {
-            // Sending the event fails again, and then only for the watches that need it.
+    ///
+    /// @return the collected revisions with these values, for a delivery that replaces this one
+    List<RevisionChanges> load() {
+        var loaded = new IdentityHashMap<KeyChange, KeyChange>();
+        for (var event : events) {
+            var change = event.change();
+            try {
+                event.load();
+                loaded.put(change, event.change());
+            } catch (ValueUnavailableException _) {
+                // Sending the event fails again, and then only for the watches that need it.
+            }
         }
+        return revisions.subList(0, revisionIndex).stream()
+                .map(each ->
+                        new RevisionChanges(
+                                each.revision(),
+                                each.list().stream()
+                                        .map(change -> loaded.getOrDefault(change, change))
+                                        .toList()))
+                .toList();
     }
 
     /// Starts to send the collected events.
@@ -108,8 +126,8 @@ final class EventDelivery {
         return revisions.get(revisionIndex - 1).revision();
     }
 
-    /// Collects the next event, and returns whether more follow. Until the events are sent, no
-    /// watch may join the group.
+    /// Collects the next event, and returns whether more follow. If a watch joins the group before
+    /// the events are sent, they are incomplete.
     boolean collect() {
         var changes = revisions.get(revisionIndex).list();
         var event = new WatchEvent(changes.get(changeIndex++), events.size(), encoder);
@@ -117,7 +135,7 @@ final class EventDelivery {
         // Once over the limit, counting the watches would be slow and pointless.
         var watchers = bytes >= BYTES_MAX ? 1 : group.count(event.key(), BYTES_MAX / size + 1);
         if (watchers > 0) {
-            events.add(event);
+            add(event);
             eventBytes += size;
             bytes += size * watchers;
         }
@@ -126,6 +144,18 @@ final class EventDelivery {
         }
         changeIndex = 0;
         return ++revisionIndex < revisions.size() && bytes < BYTES_MAX;
+    }
+
+    /// A cached previous value is kept without a look at the watches, which would cost more.
+    private void add(WatchEvent event) {
+        var before = event.change().previous();
+        if (previous
+                && before != null
+                && (before.isLoaded() || group.mayWantPrevious(event.key()))) {
+            event.requirePrevious();
+        }
+        areLoaded &= event.isLoaded();
+        events.add(event);
     }
 
     /// Serves the next range that contains the current key, or else the watches of the key itself.

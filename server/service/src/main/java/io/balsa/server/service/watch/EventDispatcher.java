@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Reads changes from the change log, and sends them to the watches of one owner.
@@ -28,10 +29,9 @@ import java.util.random.RandomGenerator;
 /// independently, a little per round, so it does not delay the others. A paused watch keeps only
 /// its next revision, and no events.
 ///
-/// A group whose changes are on the disk leaves the round while another thread reads them, and so
-/// does a group that is behind and needs values from the disk. For the watches that are up to date,
-/// such a detour would cost more than the read: a previous value that is not in memory is read
-/// here, one per step.
+/// A group whose changes or values are on the disk leaves the round while another thread reads
+/// them. Only two kinds of values are read here, one per step: those that are evicted just before
+/// they are encoded, and the few that a watch wants of a revision that is too large to load.
 ///
 /// Anything that touches many watches runs as one of the owner's [JobStack]. Confined to one
 /// thread.
@@ -288,7 +288,12 @@ final class EventDispatcher {
                 fetch().run();
                 return;
             }
-            disk.execute(this::fetch, next -> hub.execute(() -> resume(next)));
+            read(this::fetch);
+        }
+
+        /// Runs `task` on another thread. It returns how the hub's thread continues.
+        private void read(Supplier<Runnable> task) {
+            disk.execute(task, next -> hub.execute(() -> resume(next)));
         }
 
         /// The group of the watches that are up to date skips ahead whenever it is empty.
@@ -333,20 +338,27 @@ final class EventDispatcher {
                 return;
             }
             var delivery = new EventDelivery(group, revisions, encoder, pin, jobs);
-            jobs.start(delivery::collect, once(() -> load(delivery)));
+            jobs.start(delivery::collect, once(() -> load(delivery, last)));
         }
 
-        private void load(EventDelivery delivery) {
-            if (!isBehind() || !delivery.needsLoading()) {
+        /// A watch that joins the group meanwhile may want other events, so they are collected
+        /// again. The values that were read are kept, so that this ends even without a cache.
+        private void load(EventDelivery delivery, long last) {
+            if (!delivery.needsLoading()) {
                 send(delivery);
                 return;
             }
-            disk.execute(
-                    () -> {
-                        delivery.load();
-                        return () -> send(delivery);
-                    },
-                    hub);
+            var additions = group.additions();
+            read(() -> {
+                var loaded = delivery.load();
+                return () -> {
+                    if (group.additions() == additions) {
+                        send(delivery);
+                    } else {
+                        collect(loaded, last);
+                    }
+                };
+            });
         }
 
         private void send(EventDelivery delivery) {

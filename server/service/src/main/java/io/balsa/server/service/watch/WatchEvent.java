@@ -18,6 +18,9 @@ public final class WatchEvent {
     private final int position;
     private final EventEncoder encoder;
 
+    /// Whether [#load] includes the previous value.
+    private boolean needsPrevious;
+
     private byte @Nullable [] plain;
     private byte @Nullable [] withPrevious;
 
@@ -68,19 +71,24 @@ public final class WatchEvent {
         return HEAP_BYTES + key().size();
     }
 
+    void requirePrevious() {
+        needsPrevious = true;
+    }
+
     /// Whether it can be encoded without the disk.
-    boolean isLoaded(boolean previous) {
+    boolean isLoaded() {
         var before = change.previous();
-        return change.keyValue().isLoaded() && (!previous || before == null || before.isLoaded());
+        return change.keyValue().isLoaded()
+                && (!needsPrevious || before == null || before.isLoaded());
     }
 
     /// Reads its values from the disk, and keeps them.
-    void load(boolean previous) {
+    void load() {
         var before = change.previous();
         change =
                 new KeyChange(
                         change.keyValue().loaded(),
-                        previous && before != null ? before.loaded() : before);
+                        needsPrevious && before != null ? before.loaded() : before);
     }
 
     void forgetEncodings() {

@@ -11,6 +11,9 @@ import java.util.random.RandomGenerator;
 
 /// Watches of one owner that have reached the same revision, indexed by their keys.
 final class WatcherGroup {
+    /// Bounds the cost of [#mayWantPrevious].
+    private static final int RANGES_MAX = 32;
+
     /// The next revision to read.
     long next;
 
@@ -18,6 +21,7 @@ final class WatcherGroup {
     private final RangeTree<WatcherList> ofRanges;
     private int size;
     private int withPrevious;
+    private long additions;
 
     WatcherGroup(long next, RandomGenerator random) {
         this.next = next;
@@ -33,6 +37,24 @@ final class WatcherGroup {
         return withPrevious > 0;
     }
 
+    /// False if no watch of `key` gets previous key-values.
+    boolean mayWantPrevious(Bytes key) {
+        var ofKey = ofKey(key);
+        if (ofKey != null && ofKey.wantsPrevious()) {
+            return true;
+        }
+        var range = nextRange(key, null);
+        for (var i = 0; i < RANGES_MAX && range != null && !range.value().wantsPrevious(); i++) {
+            range = nextRange(key, range.keys());
+        }
+        return range != null;
+    }
+
+    /// How many watches have ever joined.
+    long additions() {
+        return additions;
+    }
+
     void add(Watcher watcher) {
         var keys = watcher.options().keys();
         if (keys.isSingle()) {
@@ -42,6 +64,7 @@ final class WatcherGroup {
         }
         watcher.group = this;
         size++;
+        additions++;
         withPrevious += watcher.options().previous() ? 1 : 0;
     }
 

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 final class WatcherList {
     private @Nullable Watcher first;
     private int size;
+    private int withPrevious;
 
     void add(Watcher watcher) {
         watcher.following = first;
@@ -18,6 +19,7 @@ final class WatcherList {
         }
         first = watcher;
         size++;
+        withPrevious += watcher.options().previous() ? 1 : 0;
     }
 
     void remove(Watcher watcher) {
@@ -32,6 +34,7 @@ final class WatcherList {
         watcher.following = null;
         watcher.preceding = null;
         size--;
+        withPrevious -= watcher.options().previous() ? 1 : 0;
     }
 
     int size() {
@@ -40,6 +43,10 @@ final class WatcherList {
 
     boolean isEmpty() {
         return first == null;
+    }
+
+    boolean wantsPrevious() {
+        return withPrevious > 0;
     }
 
     @Nullable Watcher first() {

@@ -75,6 +75,11 @@ final class LoggedChanges {
         return store.upkeep().statistics().pins();
     }
 
+    /// How often a value of the index was not cached.
+    long diskReads() {
+        return store.upkeep().statistics().cacheMisses();
+    }
+
     /// Overwrites the value that a revision has put, in the files.
     void damage(long revision) throws IOException {
         var value = "at " + revision;

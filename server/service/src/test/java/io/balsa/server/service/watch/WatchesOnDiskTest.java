@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -113,11 +114,80 @@ class WatchesOnDiskTest {
         changes.put("a");
         changes.put("b");
         stream.requestProgress();
-        settle();
+        finishReads();
 
         assertThat(client.configured).endsWith("failed: VALUE_UNAVAILABLE");
         assertThat(client.responses).isZero();
         assertThat(plain.shown(0)).hasSize(1);
+    }
+
+    @Test
+    void aPreviousValueThatIsNotCachedIsReadByAnotherThread() {
+        putAndEvict("a");
+        var cold = watchWithPrevious("a");
+        var other = new RecordingClient();
+        hub.open(other, "other", other, _ -> null).create(options("a", 0, false), 0);
+        settle();
+
+        changes.put("a");
+        settle();
+
+        assertThat(other.shown(0)).hasSize(1);
+        assertThat(cold.shown(0)).isEmpty();
+        assertThat(changes.diskReads()).isZero();
+        reads.remove().run();
+        settle();
+        assertThat(cold.shown(0)).hasSize(1);
+        assertThat(changes.diskReads()).isOne();
+        assertThat(changes.pins()).isZero();
+    }
+
+    @Test
+    void aWatchThatBeginsDuringThatReadMissesNothing() {
+        putAndEvict("a", "b");
+        var first = watchWithPrevious("a");
+        settle();
+        var revision = changes.log().lastRevision() + 1;
+        changes.put("b");
+        changes.put("a");
+        settle();
+
+        var late = new RecordingClient();
+        hub.open(late, "owner", late, _ -> null).create(options("b", revision, true), 0);
+        settle();
+        reads.remove().run();
+        settle();
+
+        assertThat(changes.diskReads()).isOne();
+        finishReads();
+        assertThat(first.shown(0)).hasSize(1);
+        assertThat(late.shown(0)).hasSize(1);
+        assertThat(changes.diskReads()).isEqualTo(2);
+    }
+
+    @Test
+    void aPreviousValueThatNoWatchWantsIsNotRead() {
+        putAndEvict("a");
+        watchWithPrevious("b");
+        var plain = watch("a", 0);
+        settle();
+
+        changes.put("a");
+        settle();
+
+        assertThat(plain.shown(0)).hasSize(1);
+        assertThat(changes.diskReads()).isZero();
+    }
+
+    private void putAndEvict(String... keys) {
+        List.of(keys).forEach(changes::put);
+        changes.put("filler", 100);
+    }
+
+    private RecordingClient watchWithPrevious(String key) {
+        var client = new RecordingClient();
+        hub.open(client, "owner", client, _ -> null).create(options(key, 0, true), 0);
+        return client;
     }
 
     @Test
