@@ -265,7 +265,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     /// Like [#problem], for a transaction that visits many keys. The supplier does the work on a
-    /// point-in-time view, on any thread.
+    /// point-in-time view, on any thread, while an earlier [#pin] is held.
     public Supplier<@Nullable Problem> deferredProblem(Execute command) {
         // The view has no leases, so those that the command names are looked up now.
         var live =

@@ -92,6 +92,7 @@ record PreProposalCheck(
     }
 
     /// The view is taken only once a worker is free, so that queued commands do not pin old state.
+    /// The write's own pin keeps its values readable.
     private CompletableFuture<Optional<Problem>> checkOnWorker(Command.Execute execute, long keys) {
         Function<KvStore, Supplier<@Nullable Problem>> freeze =
                 replica -> replica.deferredProblem(execute);

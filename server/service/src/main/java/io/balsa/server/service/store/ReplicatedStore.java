@@ -122,7 +122,8 @@ public final class ReplicatedStore {
         return submit(caller, command, Kind.WRITE, false);
     }
 
-    /// What a write returns may be compacted as soon as it is applied, so the pin comes first.
+    /// What a write returns may be compacted as soon as it is applied, so the pin comes first. It
+    /// also covers the values that a transaction's dry run compares.
     private CompletableFuture<StoreResult> submitPinned(
             CallerContext caller, Execute command, Kind kind, boolean isRetry) {
         var mayReturnValues =
