@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 class CleaningTest {
     private static final int COMMANDS = 3_000;
@@ -97,6 +98,34 @@ class CleaningTest {
         single.cleanAll();
 
         assertThat(single.store.upkeep().statistics().damaged()).isEmpty();
+    }
+
+    @Test
+    void aDamagedBlockWithoutSurvivorsIsNotEvenRead() throws Exception {
+        var writes = List.of(putAll("a", "b", "c", "d"), putAll("a", "c"), new Command.Compact(3));
+        var expected = new Replica(writes, 0);
+        var single = new Replica(writes, 0);
+        expected.applyThrough(3);
+        single.applyThrough(3);
+        single.checkpoint();
+        single.disk.flipBit(single.disk.list().getFirst(), 800);
+
+        single.cleanAll();
+
+        assertThat(single.store.upkeep().statistics().cleanedBytes()).isBetween(20_000L, 21_000L);
+        assertThat(single.content()).isEqualTo(expected.content());
+    }
+
+    /// One revision, with a block for each key.
+    private static Command putAll(String... keys) {
+        var puts =
+                Stream.of(keys)
+                        .<Operation>map(key ->
+                                new Operation.Put(
+                                        Bytes.of(key), Bytes.of(key.repeat(10_000)), false))
+                        .toList();
+        return new Command.Execute(
+                new Operation.Txn(List.of(), puts, List.of()), null, WorkLimits.NONE);
     }
 
     @Test

@@ -1,14 +1,13 @@
 package io.balsa.kv.store.files;
 
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.kv.store.model.StateHash;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
@@ -50,10 +49,7 @@ final class Cleaner {
         final RevisionFile file;
         final long last;
 
-        /// Hashes of the survivors' addresses. A collision would only keep a dead record.
-        long[] survivors = {};
-
-        int count;
+        final Survivors survivors = new Survivors();
         long liveBytes;
 
         Input(RevisionFile file, long last) {
@@ -62,29 +58,8 @@ final class Cleaner {
         }
 
         void add(KeyValue survivor) {
-            if (count == survivors.length) {
-                survivors = Arrays.copyOf(survivors, 8 + count + count / 2);
-            }
-            survivors[count++] = address(survivor.modRevision(), survivor.subRevision());
+            survivors.add(survivor);
             liveBytes += RECORD_BYTES + survivor.bytes();
-        }
-
-        boolean survives(ChangeReader record, long compactedRevision) {
-            return record.revision() <= last
-                    && (record.revision() >= compactedRevision
-                            || (record.isPut()
-                                    && Arrays.binarySearch(
-                                                    survivors,
-                                                    0,
-                                                    count,
-                                                    address(
-                                                            record.revision(),
-                                                            record.subRevision()))
-                                            >= 0));
-        }
-
-        private static long address(long revision, int subRevision) {
-            return StateHash.mix(StateHash.mix(0, revision), subRevision);
         }
 
         boolean isThin() {
@@ -173,7 +148,7 @@ final class Cleaner {
                 addMerge(run, compacted);
                 runBytes = 0;
             }
-            Arrays.sort(input.survivors, 0, input.count);
+
             run.add(input);
             runBytes += input.liveBytes;
         }
@@ -193,8 +168,8 @@ final class Cleaner {
         run.clear();
     }
 
-    /// Cleans until it has read about `bytesMax` bytes or finished a file. Returns false if nothing
-    /// was left to do.
+    /// Cleans until it has passed about `bytesMax` bytes or finished a file. Returns false if
+    /// nothing was left to do.
     ///
     /// @throws IOException if a file is damaged or the disk is full. The next plan tries again
     boolean clean(long bytesMax) throws IOException {
@@ -238,16 +213,62 @@ final class Cleaner {
         }
     }
 
+    /// A pass over one input. It does not read the blocks of which nothing survives.
+    private static final class Copy {
+        private final Input input;
+        private final long compacted;
+        private final BlockTable table;
+        private final Survivors.Places survivors;
+
+        /// The first block that may have uncompacted revisions.
+        private final int firstUncompacted;
+
+        private ByteBuffer buffer = ByteBuffer.allocate(0);
+        private int nextBlock;
+
+        Copy(Input input, long compacted) throws IOException {
+            this.input = input;
+            this.compacted = compacted;
+            this.table = input.liveBytes == 0 ? new BlockTable() : input.file.readTable();
+            this.survivors = input.survivors.locate(table);
+            this.firstUncompacted =
+                    input.last < compacted ? table.blocks() : table.find(compacted, -1);
+        }
+
+        boolean hasNextBlock() {
+            return nextBlock < table.blocks();
+        }
+
+        /// Returns the block's size.
+        int copyNextBlock(RevisionWriter writer) throws IOException {
+            var block = nextBlock++;
+            var bytes = table.blockBytes(block);
+            if (block >= firstUncompacted || survivors.hasAnyIn(block)) {
+                buffer = bytes <= buffer.capacity() ? buffer : ByteBuffer.allocate(bytes);
+                for (var records = input.file.verifiedBlock(table, block, buffer);
+                        records.next(); ) {
+                    if (survives(records)) {
+                        writer.append(records);
+                    }
+                }
+            }
+            return bytes;
+        }
+
+        private boolean survives(ChangeReader record) {
+            return record.revision() <= input.last
+                    && (record.revision() >= compacted || survivors.contains(record));
+        }
+    }
+
     /// The cleaning of adjacent files into one.
     private final class Merge {
         final List<Input> inputs;
         private final FileName name;
         @Nullable RevisionFile output;
 
-        // The next block to read.
         private int index;
-        private @Nullable BlockTable table;
-        private int block;
+        private @Nullable Copy copy;
 
         Merge(List<Input> inputs, FileName name) {
             this.inputs = inputs;
@@ -305,24 +326,17 @@ final class Cleaner {
             return true;
         }
 
-        /// Returns the bytes read.
+        /// Returns the bytes that it has passed.
         private long copyNextBlock(Input input, RevisionWriter writer) throws IOException {
-            if (table == null) {
-                table = input.liveBytes == 0 ? new BlockTable() : input.file.readTable();
+            if (copy == null) {
+                copy = new Copy(input, name.cleanedAt());
             }
-            if (block == table.blocks()) {
-                index++;
-                table = null;
-                block = 0;
-                return 0;
+            if (copy.hasNextBlock()) {
+                return copy.copyNextBlock(writer);
             }
-            var records = input.file.verifiedBlock(table, block++);
-            while (records.next()) {
-                if (input.survives(records, name.cleanedAt())) {
-                    writer.append(records);
-                }
-            }
-            return records.end();
+            index++;
+            copy = null;
+            return 0;
         }
 
         void discardOutput() throws IOException {

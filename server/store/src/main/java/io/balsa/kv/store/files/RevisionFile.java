@@ -128,10 +128,15 @@ final class RevisionFile {
 
     /// Verifies every checksum in a block, and returns its records.
     ChangeReader verifiedBlock(BlockTable table, int block) throws IOException {
+        return verifiedBlock(table, block, ByteBuffer.allocate(0));
+    }
+
+    /// @param buffer holds the records if they fit
+    ChangeReader verifiedBlock(BlockTable table, int block, ByteBuffer buffer) throws IOException {
         return readBlock(
                 table,
                 block,
-                ByteBuffer.allocate(0),
+                buffer,
                 records -> {
                     while (records.next()) {
                         records.verifyValue();
