@@ -44,11 +44,6 @@
       <artifactId>netty-pkitesting</artifactId>
       <optional>true</optional>
     </dependency>
-    <dependency>
-      <groupId>io.balsa</groupId>
-      <artifactId>balsa-kv-store</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

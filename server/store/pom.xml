@@ -25,5 +25,10 @@
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-log</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-raft-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

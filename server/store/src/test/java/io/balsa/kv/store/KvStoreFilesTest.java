@@ -1,17 +1,16 @@
-package io.balsa.raft.testkit.contract;
+package io.balsa.kv.store;
 
-import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.testkit.contract.StateFilesContract;
 
 import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
 
-/// The revision files of the server's store survive their transfer.
+/// The revision files of the store survive their transfer.
 class KvStoreFilesTest extends StateFilesContract<LazyResult, KvStore> {
     @Override
     protected KvStore open(Disk disk) {

@@ -1,9 +1,7 @@
-package io.balsa.raft.testkit.contract;
+package io.balsa.kv.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
@@ -13,6 +11,7 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.SessionLimits;
 import io.balsa.kv.store.model.SessionSerial;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.testkit.contract.StateMachineContract;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// The server's store honors the state machine contract, including its cached results.
+/// The store honors the state machine contract, including its cached results.
 class KvStoreTest extends StateMachineContract<LazyResult, KvStore> {
     /// Few and small, so that sessions and cached results are evicted constantly.
     private static final SessionLimits LIMITS = new SessionLimits(3, 4, 2_000);
