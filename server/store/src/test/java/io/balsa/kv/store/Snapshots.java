@@ -1,9 +1,10 @@
 package io.balsa.kv.store;
 
+import io.balsa.raft.testkit.world.DirectTransfer;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
 /// Moves snapshots between stores, as the Raft node does.
 public final class Snapshots {
@@ -18,30 +19,10 @@ public final class Snapshots {
         return bytes.toByteArray();
     }
 
-    /// Sends the files that `receiver` lacks, and returns their bytes.
-    public static long sendFiles(KvStore sender, KvStore receiver) throws IOException {
-        var sent = 0L;
-        try (var outgoing = sender.files().open();
-                var incoming = receiver.files().receive(outgoing.files())) {
-            for (var file : outgoing.files()) {
-                for (var position = incoming.received(file);
-                        position < file.bytes();
-                        position = incoming.received(file)) {
-                    var chunk = ByteBuffer.allocate(1_000);
-                    outgoing.read(file, position, chunk);
-                    sent += chunk.position();
-                    incoming.write(file, chunk.flip());
-                }
-            }
-            incoming.finish();
-        }
-        return sent;
-    }
-
     /// Installs a snapshot of `sender` in `receiver`, and returns that.
     public static KvStore install(byte[] snapshot, KvStore sender, KvStore receiver)
             throws IOException {
-        sendFiles(sender, receiver);
+        DirectTransfer.send(sender.files(), receiver.files());
         receiver.restore(new ByteArrayInputStream(snapshot));
         return receiver;
     }

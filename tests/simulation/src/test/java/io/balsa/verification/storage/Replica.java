@@ -12,12 +12,12 @@ import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.raft.core.EntryId;
+import io.balsa.raft.testkit.world.DirectTransfer;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -118,22 +118,7 @@ final class Replica {
 
     /// Receives the files that it lacks, and returns their bytes.
     long receiveFiles(Replica sender) throws IOException {
-        var received = 0L;
-        try (var outgoing = sender.store.files().open();
-                var incoming = store.files().receive(outgoing.files())) {
-            for (var file : outgoing.files()) {
-                for (var at = incoming.received(file);
-                        at < file.bytes();
-                        at = incoming.received(file)) {
-                    var chunk = ByteBuffer.allocate(700);
-                    outgoing.read(file, at, chunk);
-                    received += chunk.position();
-                    incoming.write(file, chunk.flip());
-                }
-            }
-            incoming.finish();
-        }
-        return received;
+        return DirectTransfer.send(sender.store.files(), store.files());
     }
 
     /// Installs the latest snapshot of `leader`, unless it has that much already.

@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.StateView;
+import io.balsa.raft.testkit.world.DirectTransfer;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -88,32 +89,23 @@ final class WrittenSnapshot {
     /// The same, but abandons the transfer unfinished after `bytesMax`.
     long sendFiles(StateMachine<?> machine, long bytesMax) throws IOException {
         var target = machine.files();
-        if (target == null) {
-            return 0;
-        }
-        var sent = 0L;
-        try (var incoming = target.receive(List.copyOf(files.keySet()))) {
-            for (var file : files.entrySet()) {
-                sent += send(file.getKey(), file.getValue(), incoming, bytesMax - sent);
-            }
-            if (sent < bytesMax) {
-                incoming.finish();
-            }
-        }
-        return sent;
+        return target == null ? 0 : DirectTransfer.send(new CopiedFiles(files), target, bytesMax);
     }
 
-    private static long send(
-            StateFiles.File file, ByteBuffer bytes, StateFiles.Incoming incoming, long bytesMax)
-            throws IOException {
-        var first = Math.toIntExact(incoming.received(file));
-        var end = first + (int) Math.min(bytesMax, file.bytes() - first);
-        for (var position = first; position < end; ) {
-            var length = Math.min(CHUNK_BYTES, end - position);
-            incoming.write(file, bytes.slice(position, length).asReadOnlyBuffer());
-            position += length;
-            assertThat(incoming.received(file)).as("received of %s", file).isEqualTo(position);
+    private record CopiedFiles(Map<StateFiles.File, ByteBuffer> contents)
+            implements StateFiles.Outgoing {
+        @Override
+        public List<StateFiles.File> files() {
+            return List.copyOf(contents.keySet());
         }
-        return (long) end - first;
+
+        @Override
+        public void read(StateFiles.File file, long position, ByteBuffer target) {
+            var length = (int) Math.min(target.remaining(), file.bytes() - position);
+            target.put(requireNonNull(contents.get(file)).slice((int) position, length));
+        }
+
+        @Override
+        public void close() {}
     }
 }

@@ -16,6 +16,7 @@ import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.testkit.world.DirectTransfer;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -103,17 +104,7 @@ final class LoggedChanges {
     void installSnapshotOf(LoggedChanges other) throws IOException {
         var snapshot = new ByteArrayOutputStream();
         other.store.view().writeTo(snapshot);
-        try (var sender = other.store.files().open();
-                var receiver = store.files().receive(sender.files())) {
-            for (var file : sender.files()) {
-                if (receiver.received(file) == 0) {
-                    var bytes = ByteBuffer.allocate((int) file.bytes());
-                    sender.read(file, 0, bytes);
-                    receiver.write(file, bytes.flip());
-                }
-            }
-            receiver.finish();
-        }
+        DirectTransfer.send(other.store.files(), store.files());
         store.restore(new ByteArrayInputStream(snapshot.toByteArray()));
     }
 
