@@ -140,9 +140,6 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// delay for other requests. Part of the format: must never differ between members.
     public static final int REVOKE_KEYS_MAX = 10_000;
 
-    /// Part of the format: must never differ between members.
-    private static final int SESSION_READ_WEIGHT = 8;
-
     /// A delta is written only if the index has at least this many bytes for each of its revisions.
     private static final long DELTA_REVISION_BYTES = 64;
 
@@ -259,7 +256,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
     /// See [WriteCheck#keysMax].
     public long keysMax(Execute command, long newKeys) {
-        var check = new WriteCheck(store.now(), _ -> true, command.limits(), readWeight(command));
+        var check = new WriteCheck(store.now(), _ -> true, command.limits(), isStored(command));
         return Math.min(
                 check.keysMax(command.operation(), newKeys), command.limits().transactionKeysMax());
     }
@@ -273,8 +270,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                         .filter(store.leases()::isLive)
                         .collect(Collectors.toSet());
         var check =
-                new WriteCheck(
-                        store.freeze(), live::contains, command.limits(), readWeight(command));
+                new WriteCheck(store.freeze(), live::contains, command.limits(), isStored(command));
         return () -> check.problem(command.operation());
     }
 
@@ -320,13 +316,12 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     private WriteExecution execution(Execute command) {
-        return new WriteExecution(store, command.limits(), readWeight(command));
+        return new WriteExecution(store, command.limits(), isStored(command));
     }
 
-    /// A session stores the response in the replicated state, so every member pays for computing
-    /// it.
-    private static int readWeight(Execute command) {
-        return command.sessionSerial() == null ? 1 : SESSION_READ_WEIGHT;
+    /// Whether a session stores the response in the replicated state.
+    private static boolean isStored(Execute command) {
+        return command.sessionSerial() != null;
     }
 
     private KvResult compact(long revision) {

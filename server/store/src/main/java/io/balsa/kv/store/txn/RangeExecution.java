@@ -19,6 +19,9 @@ import java.util.PriorityQueue;
 
 /// Executes range queries.
 final class RangeExecution {
+    /// The cost of a key in a response that a session stores, which every member computes. Part of
+    /// the format: must never differ between members.
+    private static final int STORED_KEY_WEIGHT = 8;
 
     private RangeExecution() {}
 
@@ -31,17 +34,13 @@ final class RangeExecution {
             return keys + (sortsBytes(query) ? QueryExecution.QUICK_KEYS_MAX : 0);
         }
         var keys = keysToVisit(keyValues, query);
+        if (!sortsBytes(query)) {
+            return keys;
+        }
+        var bytes = query.projection() == Projection.COUNT ? 0 : keyValues.bytes(query.keys());
         // Sorting by value may read the disk, so it is never quick.
-        return keys
-                + bytesToSort(keyValues, query) / ChosenBranch.KEY_BYTES
-                + (sortsBytes(query) && query.sort().by() == SortBy.VALUE
-                        ? QueryExecution.QUICK_KEYS_MAX
-                        : 0);
-    }
-
-    private static long bytesToSort(OrderedKeyValues keyValues, RangeQuery query) {
-        var isSorted = query.projection() != Projection.COUNT && sortsBytes(query);
-        return isSorted ? keyValues.bytes(query.keys()) : 0;
+        var reads = query.sort().by() == SortBy.VALUE ? QueryExecution.QUICK_KEYS_MAX : 0;
+        return keys + bytes / ChosenBranch.KEY_BYTES + reads;
     }
 
     private static boolean sortsBytes(RangeQuery query) {
@@ -68,17 +67,15 @@ final class RangeExecution {
     /// Charges the worst-case cost of the query to `budget` without executing it. An earlier
     /// revision costs more, because its keys must be read to be counted.
     ///
-    /// @param weight the cost of one key; above 1 if a session stores the response, whose size is
-    ///   then charged too
+    /// @param isStored whether a session stores the response, whose size is then charged too
     static void reserve(
-            OrderedKeyValues keyValues, RangeQuery query, int weight, WorkBudget budget) {
+            OrderedKeyValues keyValues, RangeQuery query, boolean isStored, WorkBudget budget) {
         var keys = keysToVisit(keyValues, query);
         if (query.projection() == Projection.COUNT && keyValues instanceof HistoricalKeyValues) {
             var _ = keyValues.count(query.keys()); // Charges the budget for each key read.
         }
-        if (!budget.chargeKeys(keys * weight)
-                || query.projection() == Projection.COUNT
-                || weight == 1) {
+        var fits = budget.chargeKeys(isStored ? keys * STORED_KEY_WEIGHT : keys);
+        if (!fits || !isStored || query.projection() == Projection.COUNT) {
             return;
         }
         if (query.sort().by() == SortBy.VALUE) {
@@ -132,7 +129,7 @@ final class RangeExecution {
                 query.keys(),
                 keyValue -> {
                     if (query.filter().passes(keyValue)) {
-                        found.add(needed(query, keyValue));
+                        found.add(keyValue);
                     }
                     return found.size() <= limit && budget.chargeKeys(1);
                 });
@@ -156,7 +153,7 @@ final class RangeExecution {
                         if (best.size() > limit) {
                             best.remove();
                         }
-                        best.add(needed(query, keyValue));
+                        best.add(keyValue);
                     }
                     return budget.chargeKeys(1);
                 });
@@ -164,13 +161,6 @@ final class RangeExecution {
         found.sort(order);
 
         return found;
-    }
-
-    /// The part of a key-value that must be retained for the response.
-    private static KeyValue needed(RangeQuery query, KeyValue keyValue) {
-        return query.projection() == Projection.KEYS && query.sort().by() != SortBy.VALUE
-                ? keyValue.withoutValue()
-                : keyValue;
     }
 
     private static long bytes(RangeQuery query, KeyValue keyValue) {

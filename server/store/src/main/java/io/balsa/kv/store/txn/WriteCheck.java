@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 /// Checks a command against the store's state and its work limits, without changing anything.
 ///
 /// @param isLive whether the lease with this id exists and is not revoked
-/// @param readWeight see [WriteExecution]
-public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits, int readWeight) {
+/// @param isStored whether a session stores the response, which limits its size
+public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits, boolean isStored) {
 
     /// Why a command would be rejected, or null.
     public @Nullable Problem problem(Operation command) {
@@ -34,7 +34,7 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
             var budget = WorkBudget.of(limits);
             return problem(ChosenBranch.of(txn, view.latest(), budget), budget);
         }
-        if (command instanceof DeleteRange(_, var previous) && previous && isStored()) {
+        if (command instanceof DeleteRange(_, var previous) && previous && isStored) {
             var budget = WorkBudget.unlimited();
             reserve(command, budget);
             return budget.problem();
@@ -52,7 +52,7 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
                 var keys = RangeExecution.keysToRead(view.at(query, WorkBudget.unlimited()), query);
                 // Only the caller's member computes a large result, unless a session stores it. But
                 // every member reads up to the query's limit to size the result.
-                yield !isStored() && query.revision() <= 0 && !RangeExecution.endsAtLimit(query)
+                yield !isStored && query.revision() <= 0 && !RangeExecution.endsAtLimit(query)
                         ? Math.min(keys, QueryExecution.QUICK_KEYS_MAX)
                         : keys;
             }
@@ -89,11 +89,6 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
                 });
     }
 
-    /// Whether a session stores the response, which limits its size.
-    private boolean isStored() {
-        return readWeight > 1;
-    }
-
     /// Charges for key-values that the transaction itself puts and then reads.
     private void reserveOwnPuts(List<Operation> path, WorkBudget budget) {
         var puts = new ArrayList<Put>();
@@ -104,7 +99,7 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
                     && query.projection() != Projection.COUNT
                     && query.revision() <= 0
                     && budget.chargeKeys(puts.size())
-                    && isStored()) {
+                    && isStored) {
                 puts.stream()
                         .filter(put -> query.keys().contains(put.key()))
                         .forEach(put ->
@@ -154,12 +149,12 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
                 // Even for the current revision, because the transaction may write before it reads.
                 var past =
                         new HistoricalKeyValues(latest, view.history(), query.revision(), budget);
-                RangeExecution.reserve(past, query, readWeight, budget);
+                RangeExecution.reserve(past, query, isStored, budget);
             }
-            case RangeQuery query -> RangeExecution.reserve(latest, query, readWeight, budget);
-            case DeleteRange(var keys, var previous) when previous && isStored() ->
+            case RangeQuery query -> RangeExecution.reserve(latest, query, isStored, budget);
+            case DeleteRange(var keys, var previous) when previous && isStored ->
                     budget.chargeResponse(latest.count(keys), latest.bytes(keys));
-            case Put(var key, _, _, var previous) when previous && isStored() ->
+            case Put(var key, _, _, var previous) when previous && isStored ->
                     budget.chargeResponse(1, latest.bytes(KeyRange.of(key)));
             case Put _, DeleteRange _, Txn _ -> budget.chargeKeys(1);
         }

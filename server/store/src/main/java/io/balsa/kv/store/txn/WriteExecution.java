@@ -26,11 +26,11 @@ public final class WriteExecution {
     private final long before;
     private final WriteCheck check;
 
-    /// @param readWeight the cost of reading one key; higher if every member computes the response
-    public WriteExecution(MvccStore store, WorkLimits limits, int readWeight) {
+    /// @param isStored whether a session stores the response, so that every member computes it
+    public WriteExecution(MvccStore store, WorkLimits limits, boolean isStored) {
         this.store = store;
         this.before = store.revision();
-        this.check = new WriteCheck(store.now(), store.leases()::isLive, limits, readWeight);
+        this.check = new WriteCheck(store.now(), store.leases()::isLive, limits, isStored);
     }
 
     /// The caller must commit the changes.
