@@ -42,8 +42,8 @@ public final class UpkeepTask implements AutoCloseable {
     private final Upkeep files;
     private final Scheduler clock;
     private final DiskSpace space;
-    private final Cleaning cleaning;
-    private final Scrubbing scrubbing;
+    private final CleaningSchedule cleaning;
+    private final ScrubSchedule scrubbing;
     private final Repair repair;
     private final Lane lane;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
@@ -69,8 +69,9 @@ public final class UpkeepTask implements AutoCloseable {
         this.clock = runtime.scheduler();
         this.syncAt = clock.nanoTime();
         this.space = new DiskSpace(files);
-        this.cleaning = new Cleaning(files, space, parts.trigger, parts.compactions, syncAt);
-        this.scrubbing = new Scrubbing(files, scrubIntervalNanos, syncAt);
+        this.cleaning =
+                new CleaningSchedule(files, space, parts.trigger, parts.compactions, syncAt);
+        this.scrubbing = new ScrubSchedule(files, scrubIntervalNanos, syncAt);
         this.repair = new Repair(files, parts.store, parts.trigger, syncAt);
         this.lane = runtime.lane("upkeep", this::run);
     }

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 /// Each run reads one step, about 20 MB/s, plus a multiple of what clients have written since the
 /// last run. The multiple grows with the dead share of the files, so cleaning overtakes any writer
 /// before half of the files is dead.
-final class Cleaning {
-    private static final Logger LOG = LoggerFactory.getLogger(Cleaning.class);
+final class CleaningSchedule {
+    private static final Logger LOG = LoggerFactory.getLogger(CleaningSchedule.class);
 
     private static final int STEPS_PER_FILE = 64;
 
@@ -49,7 +49,8 @@ final class Cleaning {
 
     private long requestedBytes;
 
-    Cleaning(Upkeep files, DiskSpace space, Trigger trigger, CompactionLog compactions, long now) {
+    CleaningSchedule(
+            Upkeep files, DiskSpace space, Trigger trigger, CompactionLog compactions, long now) {
         this.files = files;
         this.space = space;
         this.trigger = trigger;

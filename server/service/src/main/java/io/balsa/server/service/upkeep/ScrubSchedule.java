@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Verifies all revision files once per interval, so that damage to cold values is found while
 /// other members still have good copies. The first pass begins soon after the start, because a
 /// member may never run for a whole interval.
-final class Scrubbing {
-    private static final Logger LOG = LoggerFactory.getLogger(Scrubbing.class);
+final class ScrubSchedule {
+    private static final Logger LOG = LoggerFactory.getLogger(ScrubSchedule.class);
 
     private static final long FIRST_DELAY_NANOS = MINUTES.toNanos(1);
     private static final long STEP_NANOS = SECONDS.toNanos(1);
@@ -37,7 +37,7 @@ final class Scrubbing {
     private final AtomicLong passes = new AtomicLong();
     private volatile double share;
 
-    Scrubbing(Upkeep files, long intervalNanos, long now) {
+    ScrubSchedule(Upkeep files, long intervalNanos, long now) {
         this.files = files;
         this.intervalNanos = intervalNanos;
         this.stepAt = now + Math.min(FIRST_DELAY_NANOS, intervalNanos);
