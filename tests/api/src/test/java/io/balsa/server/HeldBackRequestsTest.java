@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Login;
-import io.balsa.simulator.cluster.FaultyProxy;
+import io.balsa.simulator.cluster.RequestProxy;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.KVGrpc;
@@ -28,7 +28,7 @@ class HeldBackRequestsTest {
 
     private final SimulatedServer member = members.alone();
     private final ClientOptions options = ClientOptions.of(member.address());
-    private final FaultyProxy proxy = new FaultyProxy(members.client());
+    private final RequestProxy proxy = new RequestProxy(members.client());
 
     @Test
     void aLostLoginDoesNotBlockLaterCalls() {

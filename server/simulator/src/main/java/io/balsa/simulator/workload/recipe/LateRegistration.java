@@ -2,7 +2,7 @@ package io.balsa.simulator.workload.recipe;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.simulator.cluster.FaultyProxy;
+import io.balsa.simulator.cluster.RequestProxy;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.KVGrpc;
@@ -26,13 +26,13 @@ final class LateRegistration {
 
     private final WorkloadContext context;
     private final SimulatedApiClient client;
-    private final FaultyProxy proxy;
+    private final RequestProxy proxy;
     private boolean isHealthy;
 
     LateRegistration(WorkloadContext context) {
         this.context = context;
         this.client = context.cluster().newClient("application behind a proxy");
-        this.proxy = new FaultyProxy(client);
+        this.proxy = new RequestProxy(client);
     }
 
     /// The instance is unhealthy at first, because a registration ends if its first check fails.

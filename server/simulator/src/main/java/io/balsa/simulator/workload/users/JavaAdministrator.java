@@ -1,7 +1,7 @@
 package io.balsa.simulator.workload.users;
 
 import io.balsa.client.users.AsyncUsers;
-import io.balsa.simulator.cluster.FaultyProxy;
+import io.balsa.simulator.cluster.RequestProxy;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.property.access.AccessHistory;
 import io.balsa.simulator.property.access.AdminTokenIsAccepted;
@@ -22,7 +22,7 @@ final class JavaAdministrator {
     private final WorkloadContext context;
     private final AdminTokenIsAccepted adminTokenIsAccepted;
     private final SimulatedApiClient client;
-    private final FaultyProxy proxy;
+    private final RequestProxy proxy;
     private final AsyncUsers users;
     private boolean isServed;
 
@@ -31,7 +31,7 @@ final class JavaAdministrator {
         this.adminTokenIsAccepted =
                 context.checking(new AdminTokenIsAccepted(context.world(), history));
         this.client = context.cluster().newClient("Java administrator");
-        this.proxy = new FaultyProxy(client);
+        this.proxy = new RequestProxy(client);
         var options =
                 context.javaOptions()
                         .withTimeout(Duration.ofMillis(600))

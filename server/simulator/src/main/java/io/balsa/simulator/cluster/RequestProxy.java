@@ -16,13 +16,13 @@ import java.util.Set;
 
 /// A proxy between a Java client and the members. Unlike a TCP connection, it can hold back single
 /// requests while later ones pass.
-public final class FaultyProxy implements ClientInterceptor {
+public final class RequestProxy implements ClientInterceptor {
     private final SimulatedApiClient process;
     private final Set<MethodDescriptor<?, ?>> heldMethods = new HashSet<>();
     private final Set<MethodDescriptor<?, ?>> unknownMethods = new HashSet<>();
     private final List<Object> held = new ArrayList<>();
 
-    public FaultyProxy(SimulatedApiClient process) {
+    public RequestProxy(SimulatedApiClient process) {
         this.process = process;
     }
 
