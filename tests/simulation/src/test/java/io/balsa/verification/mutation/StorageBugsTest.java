@@ -110,7 +110,7 @@ class StorageBugsTest {
                 inStore(
                         "files are closed although a reader has pinned them",
                         "files/Pins",
-                        new Change(" && ended.getFirst().pins.get() == 0", "")),
+                        new Change("ended.getFirst().pins.get() == 0", "true")),
                 SlowReadersKeepTheirValues.class);
     }
 

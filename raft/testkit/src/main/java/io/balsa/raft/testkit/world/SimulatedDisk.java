@@ -26,6 +26,7 @@ public final class SimulatedDisk implements Disk {
     private final NavigableMap<String, FileContents> files = new TreeMap<>();
     private long capacityBytes = Long.MAX_VALUE;
     private ReadFaults readFaults = ReadFaults.NONE;
+    private boolean failsNextSync;
     private long writes;
     private long tornWrites;
     private long faultyReads;
@@ -157,6 +158,10 @@ public final class SimulatedDisk implements Disk {
     }
 
     void sync(FileContents contents) throws IOException {
+        if (failsNextSync) {
+            failsNextSync = false;
+            throw new IOException("input/output error");
+        }
         if (power.survives() == PowerSupply.Survival.EVERYTHING) {
             contents.sync();
         }
@@ -226,6 +231,11 @@ public final class SimulatedDisk implements Disk {
     /// Adds random faults to reads from now on. The data on the disk stays intact.
     public void setReadFaults(ReadFaults faults) {
         readFaults = faults;
+    }
+
+    /// Lets the next fsync of a growing file fail. Later ones succeed again.
+    public void failNextSync() {
+        failsNextSync = true;
     }
 
     /// Replaces the disk by an empty one.

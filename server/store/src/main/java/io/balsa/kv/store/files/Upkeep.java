@@ -21,6 +21,7 @@ public final class Upkeep implements Closeable {
 
     private final RevisionFiles files;
     private final ValueCache cache;
+    private final long pinnedBytesMin;
     private final Cleaner cleaner;
     private final FileTransfer transfer;
     private final AtomicReference<@Nullable Survey> survey = new AtomicReference<>();
@@ -59,6 +60,11 @@ public final class Upkeep implements Closeable {
             long cacheMisses) {}
 
     public Upkeep(RevisionFiles files, ValueCache cache) {
+        this(files, cache, PINNED_BYTES_MIN);
+    }
+
+    Upkeep(RevisionFiles files, ValueCache cache, long pinnedBytesMin) {
+        this.pinnedBytesMin = pinnedBytesMin;
         this.files = files;
         this.cache = cache;
         this.cleaner = new Cleaner(files);
@@ -102,8 +108,8 @@ public final class Upkeep implements Closeable {
     /// @throws IOException if a file is damaged or the disk is full. Nothing is lost, and the next
     ///   checkpoint tries again
     public boolean clean(long bytesMax) throws IOException {
-        var isMuchPinned = files.pins.retiredBytes() > PINNED_BYTES_MIN;
-        files.pins.reclaim(isMuchPinned ? Math.max(PINNED_BYTES_MIN, freeBytes()) : Long.MAX_VALUE);
+        var isMuchPinned = files.pins.retiredBytes() > pinnedBytesMin;
+        files.pins.reclaim(isMuchPinned ? Math.max(pinnedBytesMin, freeBytes()) : Long.MAX_VALUE);
         var next = survey.getAndSet(null);
         if (next != null) {
             try (var _ = files.pin()) {
