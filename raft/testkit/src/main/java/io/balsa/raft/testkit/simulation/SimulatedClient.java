@@ -13,6 +13,7 @@ import io.balsa.raft.testkit.property.LocalReadsAreMonotonic;
 import io.balsa.raft.testkit.property.ReadsSeeAcknowledgedWrites;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.Fingerprint;
+import io.balsa.raft.testkit.world.InjectedReadError;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
 import io.balsa.raft.testkit.world.SimulatedTime;
 
@@ -222,8 +223,11 @@ final class SimulatedClient<R> {
             return;
         }
         var reason = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (reason instanceof UncheckedIOException) {
+        if (request.action instanceof Action.Get
+                && reason instanceof UncheckedIOException unreadable
+                && unreadable.getCause() instanceof InjectedReadError) {
             // A state machine with files could not read them; the client tries another member.
+            group.coverage().count("reads that met an unreadable disk");
             shared.time().after(travel(), () -> request.end("outcome unknown", false, () -> {}));
         } else if (!(reason instanceof RaftException rejection)) {
             group.checker()

@@ -172,7 +172,7 @@ public final class SimulatedDisk implements Disk {
         power.check();
         if (happens(readFaults.errorRate())) {
             faultyReads++;
-            throw new IOException("input/output error");
+            throw new InjectedReadError();
         }
         var start = target.position();
         contents.read(position, target);
