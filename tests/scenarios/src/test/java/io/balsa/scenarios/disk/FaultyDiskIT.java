@@ -43,9 +43,11 @@ class FaultyDiskIT {
     private static final boolean USES_ROCKSDB =
             "rocksdb".equals(System.getenv("BALSA_STORAGE_LOG"));
 
-    /// With [#LARGE_VALUE], a store of 24 MB, which is large enough for delta snapshots.
-    private static final int LARGE_KEYS = 60;
+    /// A snapshot has the keys, but not their values. With [#KEY_PADDING] it takes 24 MB, so a
+    /// merge lasts long enough to be caught, and does not fit on a nearly full disk.
+    private static final int LARGE_KEYS = 600;
 
+    private static final String KEY_PADDING = randomText(40_000);
     private static final String LARGE_VALUE = randomText(400_000);
     private static final Pattern MERGED = Pattern.compile("merged the latest snapshot");
 
@@ -85,7 +87,7 @@ class FaultyDiskIT {
                         member.set("snapshot.entries_max", 20).set("snapshot.max_delta_chain", 1));
         var leader = cluster.awaitLeader();
         for (var i = 0; i < LARGE_KEYS; i++) {
-            cluster.put(leader, "large-" + i, LARGE_VALUE);
+            putLargeKey(leader, i);
         }
         cluster.repeat(i -> {
             var http = cluster.member(i % 3 + 1).http().withTimeout(Duration.ofMillis(300));
@@ -117,6 +119,14 @@ class FaultyDiskIT {
                                     .set("snapshot.bytes_max", 0));
                 });
         cluster.put(cluster.awaitLeader(), "key", "first");
+    }
+
+    /// The key is too long for a URL.
+    private void putLargeKey(MemberProcess member, int number) throws Exception {
+        var key = MemberHttpClient.base64("large-" + number + KEY_PADDING);
+        var put = "{\"key\":\"%s\"}".formatted(key);
+        cluster.await(
+                "it acknowledges a large key", () -> member.http().post("/v3/kv/put", put).isOk());
     }
 
     private void hangTheLeadersDisk() throws Exception {
@@ -183,7 +193,7 @@ class FaultyDiskIT {
         var leader = cluster.awaitLeader();
         var faulty = cluster.without(leader).getFirst();
         pauseDuringAMerge(faulty);
-        disk(faulty).fillExcept(8_000_000); // Enough for the log, but not for a copy of the store.
+        disk(faulty).fillExcept(8_000_000); // Enough for the log, but not for a second snapshot.
         faulty.resume();
 
         cluster.awaitLog(faulty, "MERGE_UNKNOWN.*disk is full");
@@ -226,7 +236,7 @@ class FaultyDiskIT {
                                 MemberHttpClient.base64("large."));
         var expected = "\"count\":\"%d\"".formatted(LARGE_KEYS);
         cluster.await(
-                "it has all large values",
+                "it has all large keys",
                 () -> member.http().post("/v3/kv/range", count).matches(200, expected));
         var before = merges(member);
         cluster.await("it merges again", () -> merges(member) > before);
