@@ -61,6 +61,10 @@ public record Plan(
         for (var count = random.nextInt(2, 6); count > 0; count--) {
             workloads.put(kinds[random.nextInt(kinds.length)], random.nextInt(1, 5));
         }
+        if (workloads.containsKey(WorkloadKind.BACKUPS) && random.nextBoolean()) {
+            // Otherwise too few runs have a removed member to request a backup from.
+            workloads.putIfAbsent(WorkloadKind.MEMBERSHIP, 1);
+        }
         return workloads;
     }
 

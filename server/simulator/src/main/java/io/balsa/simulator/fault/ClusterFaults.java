@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.raft.core.FollowerProgress;
 import io.balsa.raft.testkit.simulation.FileCorruption;
 import io.balsa.raft.testkit.world.ProcessingDelays;
+import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.network.Connection;
@@ -113,6 +114,39 @@ public final class ClusterFaults {
         }
     }
 
+    /// Pauses a client, unless the faults have ended.
+    public void pause(SimulatedApiClient client, long nanos) {
+        if (!hasEnded) {
+            repairAfter(nanos, pause(client.toString(), client.process()));
+        }
+    }
+
+    /// Lets the disks of all members hang, like shared storage, unless the faults have ended. No
+    /// member can then take over from the leader.
+    public void hangAllDisks(long nanos) {
+        if (!hasEnded) {
+            cluster.members().forEach(member -> repairAfter(nanos, hangDisk(member)));
+        }
+    }
+
+    /// Lets all reads from a member's disk fail, unless the faults have ended.
+    public void failReads(SimulatedServer member, long nanos) {
+        if (!hasEnded) {
+            repairAfter(nanos, makeUnreadable(member, 1));
+        }
+    }
+
+    /// Restarts a member with an empty disk.
+    ///
+    /// @return false if the faults have ended, or the cluster cannot spare the disk
+    public boolean replaceDisk(SimulatedServer member) {
+        var isPossible = !hasEnded && canSpareADisk();
+        if (isPossible) {
+            loseDisk(member).run();
+        }
+        return isPossible;
+    }
+
     public boolean hasEnded() {
         return hasEnded;
     }
@@ -154,7 +188,7 @@ public final class ClusterFaults {
             case SLOW_DISK -> slowDisk(victim);
             case HANGING_DISK -> hangDisk(victim);
             case FULL_DISK -> fillDisk(victim);
-            case UNREADABLE_DISK -> failReads(victim, random);
+            case UNREADABLE_DISK -> makeUnreadable(victim, random.nextDouble(0.01, 1));
             case LOST_DISK ->
                     canSpareADisk() ? loseDisk(Choice.any(cluster.members(), random)) : null;
             case CORRUPT_FILE -> canSpareADisk() ? corrupt(victim, random) : null;
@@ -240,9 +274,9 @@ public final class ClusterFaults {
         return repair(member, () -> member.disk().limitCapacity(Long.MAX_VALUE));
     }
 
-    private Runnable failReads(SimulatedServer member, SplittableRandom random) {
+    private Runnable makeUnreadable(SimulatedServer member, double share) {
         member.narrate("has an unreadable disk");
-        member.failReads(random.nextDouble(0.01, 1));
+        member.failReads(share);
         return repair(member, () -> member.failReads(0));
     }
 

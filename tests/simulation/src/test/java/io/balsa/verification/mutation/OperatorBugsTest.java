@@ -42,6 +42,18 @@ class OperatorBugsTest {
     }
 
     @Test
+    void aLaggingMemberRaisesTheVersion() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a member checks only the members that it knows",
+                        "store/ClusterVersion",
+                        new Change(
+                                "store.state(), Consistency.LINEARIZABLE",
+                                "store.state(), Consistency.LOCAL")),
+                VersionWaitsForAllMembers.class);
+    }
+
+    @Test
     void readinessNeedsNoQuorum() throws Exception {
         ServerBugs.assertFound(
                 PlantedBug.inService(

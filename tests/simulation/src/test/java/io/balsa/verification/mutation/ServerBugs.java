@@ -16,7 +16,6 @@ final class ServerBugs {
         for (var seed = 1L; seed <= ServerSeeds.IN_A_BUILD; seed++) {
             var violation = seeds.apply(seed);
             if (violation.startsWith(property.getSimpleName() + ":")) {
-
                 System.out.printf("%s: found by seed %d: %s%n", bug, seed, violation);
                 return;
             } else if (!violation.isEmpty()) {

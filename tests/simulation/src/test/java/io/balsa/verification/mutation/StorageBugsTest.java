@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.property.NoInternalErrors;
 import io.balsa.simulator.property.storage.DamageIsRepaired;
 import io.balsa.simulator.property.storage.FilesSurviveCrashes;
 import io.balsa.simulator.property.storage.NoDamageIsServed;
@@ -112,6 +113,29 @@ class StorageBugsTest {
                         "files/Pins",
                         new Change("ended.getFirst().pins.get() == 0", "true")),
                 SlowReadersKeepTheirValues.class);
+    }
+
+    @Test
+    void findsAnIntactFileThatStaysMarkedAsDamaged() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a file that was unreadable is never read again",
+                        "upkeep/Repair",
+                        new Change("files.recheck()", "statistics.damaged()")),
+                DamageIsRepaired.class);
+    }
+
+    @Test
+    void findsDamageThatIsReportedAsABug() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inFile(
+                        "a backup that meets a damaged block ends with an internal error",
+                        "server/app/src/main/java/io/balsa/server/api/etcd/EtcdErrors.java",
+                        new Change(
+                                "case ValueUnavailableException damage"
+                                        + " -> exception(RequestFailure.of(damage));",
+                                "")),
+                NoInternalErrors.class);
     }
 
     private static PlantedBug inStore(String name, String type, Change change) {

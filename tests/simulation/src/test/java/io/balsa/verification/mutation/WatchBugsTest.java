@@ -1,6 +1,7 @@
 package io.balsa.verification.mutation;
 
 import io.balsa.simulator.property.EveryoneIsServed;
+import io.balsa.simulator.property.watch.JavaWatchesAreReliable;
 import io.balsa.simulator.property.watch.WatchesAreAtomic;
 import io.balsa.simulator.property.watch.WatchesAreBookmarkable;
 import io.balsa.simulator.property.watch.WatchesAreOrdered;
@@ -47,6 +48,16 @@ class WatchBugsTest {
     @Test
     void hiddenCompaction() throws Exception {
         ServerBugs.assertFound(HIDDEN_COMPACTION, WatchesAreReliable.class);
+    }
+
+    @Test
+    void progressOfACancelledWatch() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inFile(
+                        "the Java client takes a stream's progress for that of a cancelled watch",
+                        "client/src/main/java/io/balsa/client/KeyWatch.java",
+                        new Change("end.isDone() || isCancelled", "end.isDone()")),
+                JavaWatchesAreReliable.class);
     }
 
     @Test

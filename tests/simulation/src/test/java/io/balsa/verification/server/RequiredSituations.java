@@ -37,6 +37,7 @@ final class RequiredSituations {
             membership: a change took effect without an acknowledgement
             upgrade: the cluster version rose
             upgrade: the new feature was rejected
+            upgrade: requested at a member that knows no others
             health: ready
             health: SERVING
             a member has a stuck apply thread
@@ -70,6 +71,7 @@ final class RequiredSituations {
             storage: files are cleaned
             storage: the retention compacts
             watches: compacted
+            watches: delivered by the Java client
             watches: periodic progress
             watches: requested progress
             watches: several events of one revision

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.function.Consumer;
 
 /// One call of `Maintenance.Snapshot`, by a client that may be slow or give up.
-final class Download extends ClientCall.Listener<SnapshotResponse> {
+public final class Download extends ClientCall.Listener<SnapshotResponse> {
     private static final long TIMEOUT_NANOS = SECONDS.toNanos(2);
 
     private final WorkloadContext context;
@@ -31,7 +31,7 @@ final class Download extends ClientCall.Listener<SnapshotResponse> {
     private ByteString bytes = ByteString.EMPTY;
 
     /// @param onEnd receives null if the download failed
-    Download(
+    public Download(
             WorkloadContext context,
             SimulatedApiClient client,
             String address,
@@ -44,7 +44,7 @@ final class Download extends ClientCall.Listener<SnapshotResponse> {
         this.isSlow = context.oneIn(3);
     }
 
-    void start() {
+    public void start() {
         call.start(this, context.asRoot());
         call.sendMessage(SnapshotRequest.getDefaultInstance());
         call.halfClose();

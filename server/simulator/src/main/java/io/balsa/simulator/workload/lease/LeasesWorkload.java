@@ -26,6 +26,11 @@ import java.util.List;
 public final class LeasesWorkload implements Workload {
     private static final int KEYS = 3;
 
+    /// Longer than a leader needs to notice that its disk has stalled.
+    private static final long STALLED_TTL_MILLIS = 400;
+
+    private static final long STALL_NANOS = MILLISECONDS.toNanos(STALLED_TTL_MILLIS + 100);
+
     private final WorkloadContext context;
     private final List<Long> granted = new ArrayList<>();
     private final @Nullable IdleLease idleLease;
@@ -52,6 +57,23 @@ public final class LeasesWorkload implements Workload {
         if (idleLease != null) {
             idleLease.start();
         }
+        if (context.clients() > 2) {
+            stallAnExpiry(context.cluster().newClient("holder of a short lease"));
+        }
+    }
+
+    /// Lets a lease become due while the leader rejects all proposals, but stays the leader.
+    private void stallAnExpiry(SimulatedApiClient client) {
+        RenewedLease.grant(
+                context,
+                client,
+                STALLED_TTL_MILLIS,
+                lease -> {
+                    granted.add(lease.id());
+                    lease.abandon();
+                    context.faults().hangAllDisks(STALL_NANOS);
+                    attach(client, lease.id()); // Only a write reveals the stall.
+                });
     }
 
     private void grant(SimulatedApiClient client) {

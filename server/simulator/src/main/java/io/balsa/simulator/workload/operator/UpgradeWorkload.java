@@ -21,6 +21,7 @@ import io.grpc.health.v1.HealthGrpc;
 
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// An operator who upgrades one member after the other, as docs/operate/operations.md describes,
@@ -38,6 +39,10 @@ public final class UpgradeWorkload implements Workload {
     private final CommittedMemberships history;
     private final HealthChecksAreTruthful health;
     private final SimulatedApiClient operator;
+
+    /// Whether the operator installs the release by replacing a member's whole disk.
+    private final boolean replacesDisks;
+
     private boolean isFinishing;
     private boolean isDone;
 
@@ -48,6 +53,7 @@ public final class UpgradeWorkload implements Workload {
         this.history = cluster.memberships();
         this.health = context.checking(new HealthChecksAreTruthful(cluster));
         this.operator = cluster.newClient("upgrading operator");
+        this.replacesDisks = context.clients() > 2;
         context.checking(new VersionWaitsForAllMembers(cluster));
     }
 
@@ -57,13 +63,26 @@ public final class UpgradeWorkload implements Workload {
         cluster.onStart(this::onMemberStart);
     }
 
-    /// A member that has yet to join knows none of the old ones.
+    /// A member with an empty disk can forward a command as soon as it has heard from the leader,
+    /// but knows none of the old members until it has the log.
     private void onMemberStart(SimulatedServer member) {
-        if (member.version() == NEW
-                && member.state().lastEntry().index() == 0
-                && !mayOldOneJoin()) {
-            useNewFeatureAt(member, _ -> {});
+        if (member.version() < NEW) {
+            return;
         }
+        var isFirstContact = new AtomicBoolean(true);
+        var _ =
+                member.running()
+                        .member()
+                        .node()
+                        .watch(state -> {
+                            if (state.leader() != null
+                                    && isFirstContact.getAndSet(false)
+                                    && state.membership().isEmpty()
+                                    && !mayOldOneJoin()) {
+                                world.count("upgrade: requested at a member that knows no others");
+                                useNewFeatureAt(member, _ -> {});
+                            }
+                        });
     }
 
     /// Followers go first, and the leader last.
@@ -87,8 +106,12 @@ public final class UpgradeWorkload implements Workload {
         member.narrate("is upgraded");
         member.configure(context.settings().of(member.id().value(), 1));
         member.install(NEW);
-        member.stop(true);
-        startWhenDown(member);
+        if (replacesDisks && context.faults().replaceDisk(member)) {
+            awaitHealth(member, POLLS_MAX);
+        } else {
+            member.stop(true);
+            startWhenDown(member);
+        }
     }
 
     private void startWhenDown(SimulatedServer member) {

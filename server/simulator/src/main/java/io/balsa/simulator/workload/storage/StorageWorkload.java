@@ -1,5 +1,7 @@
 package io.balsa.simulator.workload.storage;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import com.google.protobuf.ByteString;
 
 import io.balsa.simulator.cluster.SimulatedApiClient;
@@ -7,6 +9,7 @@ import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.workload.UnaryCall;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
+import io.balsa.simulator.workload.backup.Download;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
@@ -17,12 +20,15 @@ import java.util.List;
 /// Runs beside the workloads of every plan, to challenge the storage engine.
 ///
 /// The others write too little to keep the cleaning busy, so in some runs a client overwrites hot
-/// keys among cold ones, and compacts. It also reads all keys at a member that has bit rot.
+/// keys among cold ones, and compacts. It also reads all keys and a backup at a member that has bit
+/// rot, and at a single member whose disk is unreadable.
 public final class StorageWorkload implements Workload {
     private static final int HOT_KEYS = 2;
     private static final int COLD_KEYS = 8;
     private static final int VALUE_BYTES_MAX = 600;
     private static final long PAUSE_MILLIS = 100;
+    private static final long READABLE_NANOS = MILLISECONDS.toNanos(700);
+    private static final long UNREADABLE_NANOS = MILLISECONDS.toNanos(100);
     private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
 
     private final WorkloadContext context;
@@ -33,13 +39,17 @@ public final class StorageWorkload implements Workload {
     public StorageWorkload(WorkloadContext context) {
         this.context = context;
         this.client = context.cluster().newClient("writer of files");
-        context.faults().onBitRot(this::readEverything);
+        context.faults().onBitRot(this::onBitRot);
     }
 
     @Override
     public void start() {
-        if (context.oneIn(4)) {
+        var isSingle = context.settings().size() == 1;
+        if (context.oneIn(4) || isSingle) {
             scheduleRequest();
+        }
+        if (isSingle) {
+            client.startAfter(READABLE_NANOS, this::readWhileUnreadable);
         }
     }
 
@@ -76,10 +86,25 @@ public final class StorageWorkload implements Workload {
     }
 
     /// Some damage is left for the scrub to find.
-    private void readEverything(SimulatedServer member) {
-        if (context.oneIn(3)) {
+    private void onBitRot(SimulatedServer member) {
+        if (!context.oneIn(3)) {
+            readEverything(member);
+        }
+    }
+
+    /// No other member could replace a file that stayed marked as damaged afterwards.
+    private void readWhileUnreadable() {
+        if (isFinishing) {
             return;
         }
+        var member = context.any(context.cluster().members());
+        context.faults().failReads(member, UNREADABLE_NANOS);
+        readEverything(member);
+        readEverything(member);
+        client.startAfter(READABLE_NANOS, this::readWhileUnreadable);
+    }
+
+    private void readEverything(SimulatedServer member) {
         var range =
                 RangeRequest.newBuilder()
                         .setKey(ALL_KEYS)
@@ -89,6 +114,7 @@ public final class StorageWorkload implements Workload {
         var call =
                 new UnaryCall(client, member.address(), context.asRoot(), UnaryCall.TIMEOUT_NANOS);
         client.start(() -> call.send(KVGrpc.getRangeMethod(), range, (_, _) -> {}));
+        client.start(() -> new Download(context, client, member.address(), _ -> {}).start());
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.balsa.simulator.property.watch.WatchObserver;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,10 +15,12 @@ public final class WatchesWorkload implements Workload {
     private final WorkloadContext context;
     private final List<WatchingClient> watchers = new ArrayList<>();
     private final Writer writer;
+    private final @Nullable WatchBurst burst;
 
     public WatchesWorkload(WorkloadContext context) {
         this.context = context;
         this.writer = new Writer(context);
+        this.burst = context.clients() > 2 ? new WatchBurst(context) : null;
         WatchObserver.observe(context.cluster()).forEach(context::checking);
     }
 
@@ -28,6 +32,9 @@ public final class WatchesWorkload implements Workload {
                     new WatchingClient(context, context.cluster().newClient("watcher " + number)));
         }
         watchers.forEach(WatchingClient::start);
+        if (burst != null) {
+            burst.start();
+        }
     }
 
     @Override
