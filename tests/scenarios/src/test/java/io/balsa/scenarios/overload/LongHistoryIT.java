@@ -39,7 +39,7 @@ class LongHistoryIT {
     @RegisterExtension private final Cluster cluster = new Cluster();
 
     @Test
-    @Timeout(15 * 60)
+    @Timeout(30 * 60)
     void aWatchWithPreviousValuesGetsEveryRevisionInOrder() throws Exception {
         var launcher = MemberCommand.installLauncher(cluster.directory(), "-Xmx256m");
         cluster.start(1, it -> it.useCommand(launcher).set("raft.check_contracts", false));

@@ -91,7 +91,9 @@ public final class QuotaReplication {
         track(
                 store.queryAsCluster(this::isNear, Consistency.LOCAL)
                         .thenCompose(isNear ->
-                                isNear ? store.executeAsCluster(command) : completedFuture(null))
+                                isNear
+                                        ? store.executeAsCluster(command).thenApply(_ -> true)
+                                        : completedFuture(true))
                         .thenRunAsync(() -> comparedAt = applied, clock));
     }
 
