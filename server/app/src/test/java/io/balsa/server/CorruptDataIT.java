@@ -72,13 +72,7 @@ class CorruptDataIT {
         if (suffix.equals("missing")) {
             FileDisk.deleteDirectory(data.resolve(kind));
         } else {
-            var place =
-                    switch (suffix) {
-                        case ".delta" -> 10_000;
-                        case ".tail" -> FIRST_METADATA;
-                        default -> 300_000;
-                    };
-            flipAByte(data.resolve(kind), suffix, place);
+            flipAByte(data.resolve(kind), suffix, place(suffix));
         }
         put(leader, "after");
 
@@ -87,6 +81,14 @@ class CorruptDataIT {
         TestMembers.await(() -> repaired.state().logTrust() == LogTrust.PROVEN);
         TestMembers.await(() -> repaired.state().appliedIndex() >= leader.state().commitIndex());
         assertThat(keysAt(repaired)).hasSize(2 * KEYS).isEqualTo(keysAt(leader));
+    }
+
+    private static long place(String suffix) {
+        return switch (suffix) {
+            case ".delta" -> 10_000;
+            case ".tail" -> FIRST_METADATA;
+            default -> 300_000;
+        };
     }
 
     /// Ensures that there is a delta. Its content is irrelevant, because it will be corrupted.
