@@ -6,6 +6,7 @@ import io.balsa.server.net.large.MessagePieces.Piece;
 import io.balsa.server.net.large.MessageSink;
 import io.grpc.StatusException;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -29,9 +30,10 @@ final class FrameSink implements MessageSink {
         return new GrpcEncoding();
     }
 
+    /// gRPC's pool would allocate and free a whole chunk for each response.
     @Override
     public ByteBuf allocate(int bytes) {
-        return frames.channel().alloc().directBuffer(bytes);
+        return ByteBufAllocator.DEFAULT.directBuffer(bytes);
     }
 
     @Override
