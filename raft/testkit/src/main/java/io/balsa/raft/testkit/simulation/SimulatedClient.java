@@ -19,7 +19,6 @@ import io.balsa.raft.testkit.world.SimulatedTime;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -223,9 +222,7 @@ final class SimulatedClient<R> {
             return;
         }
         var reason = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (request.action instanceof Action.Get
-                && reason instanceof UncheckedIOException unreadable
-                && unreadable.getCause() instanceof InjectedReadError) {
+        if (request.action instanceof Action.Get && isInjectedReadError(reason)) {
             // A state machine with files could not read them; the client tries another member.
             group.coverage().count("reads that met an unreadable disk");
             shared.time().after(travel(), () -> request.end("outcome unknown", false, () -> {}));
@@ -240,6 +237,12 @@ final class SimulatedClient<R> {
             var why = rejection.getClass().getSimpleName();
             shared.time().after(travel(), () -> reject(request, why));
         }
+    }
+
+    /// A state machine may wrap the disk's error, also more than once.
+    private static boolean isInjectedReadError(@Nullable Throwable failure) {
+        return failure instanceof InjectedReadError
+                || (failure != null && isInjectedReadError(failure.getCause()));
     }
 
     private void complete(Request request, Result response) {
