@@ -26,6 +26,19 @@ final class Chromium implements AutoCloseable {
             List.of("chromium", "chromium-browser", "google-chrome");
     private static final String ADDRESS = "DevTools listening on ";
 
+    /// Each of these costs CPU time at the start or for each tab.
+    private static final String UNUSED_FEATURES =
+            String.join(
+                    ",",
+                    "AutofillServerCommunication",
+                    "InitialWebUI",
+                    "OptimizationHints",
+                    "PreloadTopChromeWebUI",
+                    "SpareRendererForSitePerProcess",
+                    "Translate",
+                    "WebUIOmniboxAimPopup",
+                    "WebUIOmniboxPopup");
+
     private final HttpClient http = HttpClient.newHttpClient();
     private final List<String> tabs = new ArrayList<>();
     private final Path profile;
@@ -53,6 +66,10 @@ final class Chromium implements AutoCloseable {
                                 "--disable-component-update",
                                 "--disable-extensions",
                                 "--no-first-run",
+                                "--kiosk",
+                                "--renderer-process-limit=1",
+                                "--disable-site-isolation-trials",
+                                "--disable-features=" + UNUSED_FEATURES,
                                 "--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE 127.0.0.1",
                                 "--remote-debugging-port=0",
                                 "--user-data-dir=" + profile,
