@@ -12,6 +12,9 @@ import java.util.zip.CRC32C;
 final class FileWindow {
     private static final int WINDOW_BYTES_MAX = 1 << 20;
 
+    /// Most of a new segment is zeros. Comparing with these is fast even before the JIT warms up.
+    private static final ByteBuffer ZEROS = ByteBuffer.allocate(16 << 10).asReadOnlyBuffer();
+
     private final DiskFile file;
     private final int size;
     private final ByteBuffer window;
@@ -79,17 +82,14 @@ final class FileWindow {
         var content = offset;
         for (var at = offset; at < end; ) {
             var chunk = chunk(at, end - at);
-            var bytes = chunk.remaining() & -SLOT_BYTES;
-            for (var slot = 0; slot < bytes; slot += SLOT_BYTES) {
-                var any = 0L;
-                for (var word = slot; word < slot + SLOT_BYTES; word += Long.BYTES) {
-                    any |= chunk.getLong(word);
-                }
-                if (any != 0) {
-                    content = at + slot + SLOT_BYTES;
-                }
+            var bytes = Math.min(chunk.remaining() & -SLOT_BYTES, ZEROS.capacity());
+            var nonZero = chunk.limit(bytes).mismatch(ZEROS.slice(0, bytes));
+            if (nonZero < 0) {
+                at += bytes;
+            } else {
+                at += (nonZero & -SLOT_BYTES) + SLOT_BYTES;
+                content = at;
             }
-            at += bytes;
         }
         return content;
     }
