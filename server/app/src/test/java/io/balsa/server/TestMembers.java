@@ -34,6 +34,9 @@ public final class TestMembers implements AfterEachCallback {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    /// A member zero-fills a whole segment when it starts.
+    private static final int SEGMENT_BYTES = 4 << 20;
+
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     /// A single-member cluster that has elected itself and applied its first entry.
@@ -55,6 +58,7 @@ public final class TestMembers implements AfterEachCallback {
     public static Map<String, String> settings(Path directory) {
         return Map.of(
                 "raft.check_contracts", "true",
+                "raft.log_segment_bytes", "" + SEGMENT_BYTES,
                 "node.listen_addr", "127.0.0.1:0",
                 "node.data_dir", directory.toString(),
                 "http.listen_addr", "127.0.0.1:0",

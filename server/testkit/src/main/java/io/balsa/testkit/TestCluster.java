@@ -30,6 +30,9 @@ public class TestCluster implements AfterEachCallback {
     /// A timeout that is generous enough for a busy machine.
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /// A member zero-fills a whole segment when it starts.
+    private static final int SEGMENT_BYTES = 4 << 20;
+
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     /// Starts a single-member cluster, and waits until the member is the leader.
@@ -87,6 +90,7 @@ public class TestCluster implements AfterEachCallback {
     }
 
     private Server start(Map<String, String> settings) throws Exception {
+        settings.putIfAbsent("raft.log_segment_bytes", "" + SEGMENT_BYTES);
         return keep(Server.start(ConfigReader.withoutFile(settings)));
     }
 
