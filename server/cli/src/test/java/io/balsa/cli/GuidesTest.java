@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import org.junit.jupiter.api.Test;
 
+import picocli.CommandLine;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,8 @@ class GuidesTest {
             Pattern.compile("(?m)(?:\\./|bin/|^ *|\\$ |-- )balsa ([^|<>#)&;\n]+)");
     private static final Pattern WORD = Pattern.compile("(\"[^\"]*\"|'[^']*'|[^ ])+");
 
+    private final CommandLine line = Main.commandLine();
+
     @Test
     void useOnlyCommandsAndOptionsThatExist() throws IOException {
         var commands = commands();
@@ -38,8 +42,7 @@ class GuidesTest {
         return command.replace("$lease", "694d81417acd4a07").replace("$members", "127.0.0.1:2379");
     }
 
-    private static void parse(List<String> arguments) {
-        var line = Main.commandLine();
+    private void parse(List<String> arguments) {
         line.parseArgs(GlobalOptions.moveAfterCommand(line, arguments).toArray(String[]::new));
     }
 

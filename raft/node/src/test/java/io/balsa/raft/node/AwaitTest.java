@@ -90,7 +90,7 @@ class AwaitTest {
             assertThat(late).isNotDone();
             runtime.pass(SECOND.toNanos());
             assertThat(late).isCompletedExceptionally();
-            runtime.pass(Duration.ofDays(1).toNanos());
+            runtime.jump(Duration.ofDays(1).toNanos());
             assertThat(never).isNotDone();
         }
     }

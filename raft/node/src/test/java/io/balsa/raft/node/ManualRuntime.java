@@ -88,6 +88,12 @@ public final class ManualRuntime implements NodeRuntime {
         run();
     }
 
+    /// Advances the clock by `nanos` in one step, without the heartbeats in between.
+    public void jump(long nanos) {
+        now += nanos;
+        run();
+    }
+
     private static final class ManualLane implements Lane {
         private final String name;
         private final Runnable task;

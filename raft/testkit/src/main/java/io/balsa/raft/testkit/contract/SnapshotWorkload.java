@@ -17,6 +17,7 @@ import java.util.Arrays;
 /// begins with that of the first.
 final class SnapshotWorkload {
     static final int CONTENT_BYTES = 200_000;
+    private static final byte[] CONTENT = randomBytes(CONTENT_BYTES);
     private static final int FIRST_BYTES = 150_000;
 
     /// The snapshot that was certainly the latest before a change, and those that may be it now.
@@ -101,7 +102,7 @@ final class SnapshotWorkload {
     }
 
     static byte[] content(long index) {
-        var content = randomBytes(CONTENT_BYTES);
+        var content = CONTENT.clone();
         content[0] = (byte) (index == 3 ? 3 : 1);
         return index == 1 ? Arrays.copyOf(content, FIRST_BYTES) : content;
     }

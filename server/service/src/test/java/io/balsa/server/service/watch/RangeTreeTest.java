@@ -43,7 +43,8 @@ class RangeTreeTest {
         }
         var expected = new HashSet<>(all);
         expected.removeIf(keys -> !keys.contains(key));
-        assertThat(found).containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(found).hasSameSizeAs(expected);
+        assertThat(new HashSet<>(found)).isEqualTo(expected);
     }
 
     private KeyRange range() {
