@@ -116,6 +116,48 @@ class CleaningTest {
         assertThat(single.content()).isEqualTo(expected.content());
     }
 
+    @Test
+    void aFileIsCleanedOnceItsDamagedValueIsDead() throws Exception {
+        var writes = List.of(putAll("a", "b", "c", "d"), putAll("a"), new Command.Compact(3));
+        var expected = new Replica(writes, 0);
+        expected.applyThrough(3);
+        var single = withTheFirstValueDamaged(writes);
+
+        single.cleanAll();
+
+        assertThat(single.store.upkeep().statistics().damaged()).isEmpty();
+        assertThat(single.content()).isEqualTo(expected.content());
+    }
+
+    @Test
+    void aDamagedValueThatSurvivesDoesNotKeepTheNextFileFromBeingCleaned() throws IOException {
+        var single =
+                withTheFirstValueDamaged(
+                        List.of(
+                                putAll("a", "b"),
+                                putAll("b"),
+                                putAll("b"),
+                                new Command.Compact(4)));
+        var before = single.disk.usedBytes();
+
+        assertThatThrownBy(single::cleanAll).hasMessageContaining("is damaged");
+        single.cleanAll();
+
+        assertThat(single.store.upkeep().statistics().damaged()).hasSize(1);
+        assertThat(single.disk.usedBytes()).isLessThan(before - 9_000);
+    }
+
+    /// A replica that has applied `writes`, and whose scrub has found the damage.
+    private static Replica withTheFirstValueDamaged(List<Command> writes) throws IOException {
+        var single = new Replica(writes, 0);
+        single.applyThrough(writes.size());
+        single.checkpoint();
+        single.disk.flipBit(single.disk.list().getFirst(), 800);
+        assertThatThrownBy(() -> single.store.upkeep().scrub(10_000))
+                .isInstanceOf(IOException.class);
+        return single;
+    }
+
     /// One revision, with a block for each key.
     private static Command putAll(String... keys) {
         var puts =

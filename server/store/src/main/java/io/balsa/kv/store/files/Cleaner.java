@@ -88,8 +88,6 @@ final class Cleaner {
             merges.removeIf(merge -> merge.output == null);
             var busy = merges.isEmpty() ? List.<RevisionFile>of() : merges.getFirst().inputFiles();
             inputs.values().removeIf(input -> busy.contains(input.file));
-            // A damaged file cannot be copied, but it can be deleted.
-            inputs.values().removeIf(input -> input.file.isDamaged() && input.liveBytes > 0);
             group(inputs.values(), compacted);
             countPending();
         }
@@ -113,7 +111,7 @@ final class Cleaner {
                             ? Math.min(name.last(), all.get(i + 1).name().first() - 1)
                             : name.last();
             if (all.get(i).isFinished()
-                    && (last < compacted || !all.get(i).isDamaged())
+                    && (last < compacted || !hasDamagedTable(all.get(i)))
                     && name.first() < compacted
                     && name.first() <= last
                     && name.last() <= checkpoint.revision()
@@ -130,42 +128,60 @@ final class Cleaner {
         return inputs;
     }
 
+    private static boolean hasDamagedTable(RevisionFile file) {
+        if (!file.isDamaged()) {
+            return false;
+        }
+        try {
+            var _ = file.table();
+            return false;
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
     private boolean isSmall(long bytes) {
         return bytes < files.fileBytes / SMALL_DIVISOR;
     }
 
     /// Makes a merge of each run of adjacent thin or small files whose survivors fit in one file.
+    ///
+    /// A damaged file can be copied if nothing survives in its bad blocks. That is tried in a merge
+    /// of its own, so that a failure does not affect its neighbors.
     private void group(Collection<Input> inputs, long compacted) {
         var run = new ArrayList<Input>();
         var runBytes = 0L;
         for (var input : inputs) {
+            if (input.file.isDamaged() && input.liveBytes > 0) {
+                addMerge(List.of(input), compacted);
+                continue;
+            }
             if (!input.isThin() && !isSmall(input.file.bytes())) {
                 continue;
             }
             if (!run.isEmpty()
                     && (run.getLast().last + 1 != input.file.name().first()
                             || runBytes + input.liveBytes > files.fileBytes)) {
-                addMerge(run, compacted);
+                endRun(run, compacted);
                 runBytes = 0;
             }
 
             run.add(input);
             runBytes += input.liveBytes;
         }
-        addMerge(run, compacted);
+        endRun(run, compacted);
     }
 
-    private void addMerge(List<Input> run, long compacted) {
+    private void endRun(List<Input> run, long compacted) {
         if (run.size() > 1 || (run.size() == 1 && run.getFirst().isThin())) {
-            merges.add(
-                    new Merge(
-                            List.copyOf(run),
-                            new FileName(
-                                    run.getFirst().file.name().first(),
-                                    run.getLast().last,
-                                    compacted)));
+            addMerge(List.copyOf(run), compacted);
         }
         run.clear();
+    }
+
+    private void addMerge(List<Input> inputs, long compacted) {
+        var first = inputs.getFirst().file.name().first();
+        merges.add(new Merge(inputs, new FileName(first, inputs.getLast().last, compacted)));
     }
 
     /// Cleans until it has passed about `bytesMax` bytes or finished a file. Returns false if
