@@ -27,7 +27,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
 
 /// A leader whose disk hangs or is full is replaced, reports the fault, and rejoins when the disk
-/// recovers. Only a read-only file system makes a member exit.
+/// recovers. Any full disk stops puts, but not deletes. Only a read-only file system makes a member
+/// exit.
 ///
 /// Runs alone, because a merge can only be caught in progress on an idle machine.
 @Tag("nightly")
@@ -48,7 +49,7 @@ class FaultyDiskIT {
     private static final int LARGE_KEYS = 600;
 
     private static final String KEY_PADDING = randomText(40_000);
-    private static final String LARGE_VALUE = randomText(400_000);
+    private static final String LARGE_KEY = randomText(400_000);
     private static final Pattern MERGED = Pattern.compile("merged the latest snapshot");
 
     @RegisterExtension private final Cluster cluster = new Cluster();
@@ -144,23 +145,28 @@ class FaultyDiskIT {
         cluster.awaitValue(faulty, "key", "second");
     }
 
+    /// `NOSPACE` stops puts before the log is full, so deletes fill it.
     private void fillTheLeadersDisk() throws Exception {
+        var delete = "{\"key\":\"%s\"}".formatted(MemberHttpClient.base64(LARGE_KEY));
         var faulty = cluster.awaitLeader();
         disk(faulty).fill();
         cluster.await(
                 "the leader has no space for its log",
                 () -> {
                     for (var member : cluster.members()) {
-                        probe(member).put("large", LARGE_VALUE);
+                        probe(member).post("/v3/kv/deleterange", delete);
                     }
                     return faulty.http().get("/health").matches(200, "\"disk\":\"full\"");
                 });
 
-        assertFailsOver(faulty, "third");
+        assertFailsOver(faulty, http -> http.post("/v3/kv/deleterange", delete).isOk());
+        var leader = cluster.awaitLeader(cluster.without(faulty));
+        awaitNoSpace(leader);
         cluster.awaitLog(faulty, "writes are suspended until disk space is freed");
 
         disk(faulty).free();
         cluster.awaitResponse(faulty, "/health", 200, "\"healthy\",\"node_id\":\\d+}");
+        cluster.put(leader, "key", "third");
         cluster.awaitValue(faulty, "key", "third");
     }
 
@@ -197,9 +203,10 @@ class FaultyDiskIT {
         faulty.resume();
 
         cluster.awaitLog(faulty, "MERGE_UNKNOWN.*disk is full");
-        cluster.put(leader, "key", "sixth");
+        awaitNoSpace(leader);
 
         disk(faulty).free();
+        cluster.put(leader, "key", "sixth");
         assertRecovers(faulty, "sixth");
     }
 
@@ -219,11 +226,26 @@ class FaultyDiskIT {
         assertRecovers(faulty, "seventh");
     }
 
-    /// Another member becomes the leader and accepts a write in time. The faulty one may exit.
+    private void awaitNoSpace(MemberProcess member) throws Exception {
+        cluster.await(
+                "it rejects puts",
+                () -> member.http().post("/kv/small", "x").matches(507, "disk is nearly full"));
+    }
+
+    private interface Write {
+        boolean isAcknowledged(MemberHttpClient http) throws InterruptedException;
+    }
+
     private void assertFailsOver(MemberProcess faulty, String value) throws Exception {
+        assertFailsOver(faulty, http -> http.put("key", value));
+    }
+
+    /// Another member becomes the leader and accepts a write in time. The faulty one may exit.
+    private void assertFailsOver(MemberProcess faulty, Write write) throws Exception {
         var start = System.nanoTime();
         var leader = cluster.awaitLeader(cluster.without(faulty));
-        Polling.untilTrue("the new leader accepts a write", () -> leader.http().put("key", value));
+        Polling.untilTrue(
+                "the new leader accepts a write", () -> write.isAcknowledged(leader.http()));
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThanOrEqualTo(FAILOVER_MAX);
     }
 
