@@ -160,7 +160,8 @@ public final class Member implements AutoCloseable {
                             settings,
                             environment);
             AutomaticCompaction.start(member.store, settings.history(), clock);
-            new QuotaReplication(member.store, member.upkeep.space()::isFull, clock).start();
+            new QuotaReplication(member.store, settings.quota(), member.upkeep.space(), clock)
+                    .start();
             return member;
         } catch (RuntimeException | Error failure) {
             node.close();
@@ -173,7 +174,7 @@ public final class Member implements AutoCloseable {
                 settings.requests().work(),
                 raft.options().hasLease() ? Consistency.LEASE : Consistency.LINEARIZABLE,
                 environment.tracer(),
-                QuotaSizing.fit(settings.quota(), DiskSpace.capacityBytes(replica.upkeep())));
+                QuotaSizing.fit(settings.quota(), DiskSpace.measureCapacity(replica.upkeep())));
     }
 
     private AccessControl accessControl(UserTokens tokens) {

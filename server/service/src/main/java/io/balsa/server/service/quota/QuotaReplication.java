@@ -1,17 +1,15 @@
 package io.balsa.server.service.quota;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.upkeep.DiskSpace;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,11 +17,9 @@ import org.slf4j.LoggerFactory;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 
 /// Replicates this member's quota, including whether its disk is nearly full, so that the cluster
-/// rejects puts before any member runs out of heap or disk. A member that never had a quota in the
-/// store sets it only when the store's size approaches it. The leader also removes the quotas of
+/// rejects puts before any member runs out of heap or disk. The leader also removes the quotas of
 /// removed members. Every member logs when `NOSPACE` begins and ends.
 ///
 /// It compares what is replicated with what should be, so a command that is lost, or applied late,
@@ -34,18 +30,23 @@ public final class QuotaReplication {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
     private final ReplicatedStore store;
-    private final BooleanSupplier isDiskFull;
+    private final Quota configured;
+    private final DiskSpace disk;
     private final Scheduler clock;
 
     // Confined to the scheduler thread.
     private boolean isBusy;
-    private long comparedAt = -1;
+    private long loggedBytes;
     private @Nullable Problem logged;
 
-    public QuotaReplication(ReplicatedStore store, BooleanSupplier isDiskFull, Scheduler clock) {
+    /// @param configured its `bytes` are 0 for the default
+    public QuotaReplication(
+            ReplicatedStore store, Quota configured, DiskSpace disk, Scheduler clock) {
         this.store = store;
-        this.isDiskFull = isDiskFull;
+        this.configured = configured;
+        this.disk = disk;
         this.clock = clock;
+        this.loggedBytes = store.initialQuota().bytes();
     }
 
     /// Starts the periodic check, which runs until the scheduler shuts down.
@@ -55,20 +56,32 @@ public final class QuotaReplication {
 
     private void poll() {
         logChange();
-        var quotas = store.quotas();
         var state = store.state();
         if (isBusy || state.leader() == null || !state.membership().isMember(state.member())) {
             return;
         }
-        var current = quotas.get(state.member());
-        var wanted = store.ownQuota().withDiskFull(isDiskFull.getAsBoolean());
+        if (!store.hasCaughtUp()) { // It may not know yet what it has replicated before.
+            track(store.catchUp());
+            return;
+        }
+        var quotas = store.quotas();
         var removed = removedMember(quotas.keySet(), state);
         if (removed != null) {
             track(store.executeInTerm(new SetQuota(removed, Quota.NONE), state.term()));
-        } else if (current == null && !wanted.isDiskFull()) {
-            setIfNear(new SetQuota(state.member(), wanted), state.appliedIndex());
-        } else if (!wanted.equals(current)) {
-            track(store.executeAsCluster(new SetQuota(state.member(), wanted)));
+        } else {
+            replicate(state.member(), quotas.getOrDefault(state.member(), Quota.NONE));
+        }
+    }
+
+    private void replicate(MemberId member, Quota current) {
+        var bytes = QuotaSizing.bytes(configured, disk.capacityBytes(), current);
+        if (bytes != loggedBytes) {
+            loggedBytes = bytes;
+            LOG.info("the quota is now {} MiB of data and history", bytes >> 20);
+        }
+        var wanted = new Quota(bytes, configured.indexBytes(), disk.isFull());
+        if (!wanted.equals(current)) {
+            track(store.executeAsCluster(new SetQuota(member, wanted)));
         }
     }
 
@@ -82,23 +95,6 @@ public final class QuotaReplication {
                 .filter(member -> !state.committed().membership().isMember(member))
                 .findFirst()
                 .orElse(null);
-    }
-
-    private void setIfNear(SetQuota command, long applied) {
-        if (applied == comparedAt) {
-            return;
-        }
-        track(
-                store.queryAsCluster(this::isNear, Consistency.LOCAL)
-                        .thenCompose(isNear ->
-                                isNear
-                                        ? store.executeAsCluster(command).thenApply(_ -> true)
-                                        : completedFuture(true))
-                        .thenRunAsync(() -> comparedAt = applied, clock));
-    }
-
-    private boolean isNear(KvStore replica) {
-        return store.ownQuota().isNear(replica.space().sizeBytes(), replica.space().indexBytes());
     }
 
     private void track(CompletableFuture<?> request) {

@@ -5,13 +5,14 @@ import io.balsa.kv.store.model.Quota;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Fits the quota to a member's disk, at startup.
+/// Fits the quota to a member's disk.
 public final class QuotaSizing {
     private static final Logger LOG = LoggerFactory.getLogger(QuotaSizing.class);
 
     private static final long DEFAULT_BYTES_MAX = 16L << 30;
 
-    /// The default is a multiple of this, so that similar disks get the same quota.
+    /// The default is a multiple of this, so that similar disks get the same quota, and it seldom
+    /// changes.
     private static final long STEP_BYTES = 256L << 20;
 
     /// For the Raft log, the snapshots of the index, and the file that is being cleaned.
@@ -22,21 +23,17 @@ public final class QuotaSizing {
 
     private QuotaSizing() {}
 
-    /// The quota of this member. Logs it, and warns if the disk cannot hold it.
+    /// The quota of this member at startup. Logs it, and warns if the disk cannot hold it.
     ///
     /// @param configured its `bytes` are 0 for the default
     /// @param capacityBytes the free space plus the size of the revision files
     public static Quota fit(Quota configured, long capacityBytes) {
-        var fitting = Math.max(0, capacityBytes - OTHER_FILES_BYTES) / SPACE_AMPLIFICATION;
-        var bytes =
-                configured.bytes() > 0
-                        ? configured.bytes()
-                        : Math.clamp(fitting - fitting % STEP_BYTES, STEP_BYTES, DEFAULT_BYTES_MAX);
+        var bytes = bytes(configured, capacityBytes, Quota.NONE);
         LOG.info(
                 "the quota is {} MiB of data and history, and {} MiB of heap for their index",
                 bytes >> 20,
                 configured.indexBytes() >> 20);
-        if (bytes > fitting) {
+        if (bytes > fittingBytes(capacityBytes)) {
             LOG.warn(
                     "the quota may not be met: it needs up to {} MiB of disk space, but {} MiB are"
                             + " available. Puts are rejected when the disk is nearly full. Use a"
@@ -45,5 +42,21 @@ public final class QuotaSizing {
                     capacityBytes >> 20);
         }
         return new Quota(bytes, configured.indexBytes());
+    }
+
+    /// The limit on data and history. The default grows with the disk, but never falls below what
+    /// the member has `replicated`: other files may fill the disk only for a while, and a disk that
+    /// is nearly full stops puts anyway.
+    static long bytes(Quota configured, long capacityBytes, Quota replicated) {
+        if (configured.bytes() > 0) {
+            return configured.bytes();
+        }
+        var fitting = fittingBytes(capacityBytes);
+        var bytes = Math.max(fitting - fitting % STEP_BYTES, replicated.bytes());
+        return Math.clamp(bytes, STEP_BYTES, DEFAULT_BYTES_MAX);
+    }
+
+    private static long fittingBytes(long capacityBytes) {
+        return Math.max(0, capacityBytes - OTHER_FILES_BYTES) / SPACE_AMPLIFICATION;
     }
 }

@@ -44,7 +44,7 @@ record PreProposalCheck(
     /// Completes if the command may enter the log, and fails with a [RequestFailure] otherwise.
     CompletableFuture<?> check() {
         if (needsFirstQuota()) {
-            var first = new Command.SetQuota(store.state().member(), store.ownQuota());
+            var first = new Command.SetQuota(store.state().member(), store.initialQuota());
             return store.executeAsCluster(first).thenCompose(_ -> check(Consistency.LOCAL));
         }
         return isWorthChecking() ? check(Consistency.LOCAL) : completedFuture(null);
@@ -52,8 +52,8 @@ record PreProposalCheck(
 
     /// The first puts of a new cluster could exceed a small quota before any is replicated.
     private boolean needsFirstQuota() {
-        return store.ownQuota().isNear(0, 0)
-                && store.quotas().isEmpty()
+        return store.quotas().isEmpty()
+                && store.hasCaughtUp()
                 && command instanceof Command.Execute execute
                 && execute.operation().mayPut();
     }

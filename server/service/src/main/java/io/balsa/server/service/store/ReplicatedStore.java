@@ -78,7 +78,7 @@ public final class ReplicatedStore {
     ///
     /// @param limits of the work that one request may cause
     /// @param linearizable how clients' linearizable reads are served: by a quorum or by a lease
-    /// @param quota this member's own
+    /// @param quota this member's own at startup
     public record Options(
             WorkLimits limits, Consistency linearizable, WriteTracer tracer, Quota quota) {}
 
@@ -428,19 +428,19 @@ public final class ReplicatedStore {
         return store.space().fullMember();
     }
 
-    /// The replicated quotas. A member has none until the store has come near it.
+    /// The replicated quotas.
     public SortedMap<MemberId, Quota> quotas() {
         return store.space().quotas();
     }
 
-    /// The quota that fits this member.
-    public Quota ownQuota() {
+    /// The quota that fitted this member at startup.
+    public Quota initialQuota() {
         return options.quota;
     }
 
     /// The quota that applies to the next writes, as far as this member knows.
     public Quota effectiveQuota() {
-        return options.quota.min(store.space().quota());
+        return quotas().isEmpty() ? options.quota : store.space().quota();
     }
 
     /// The state of the cluster, as this member knows it.

@@ -18,19 +18,18 @@ public final class DiskSpace {
 
     private final Upkeep files;
 
-    /// The most space that the revision files could have had since the start.
-    private long capacityBytes;
-
+    private volatile long capacityBytes;
     private volatile long freeBytes;
     private volatile boolean isFull;
 
     DiskSpace(Upkeep files) {
         this.files = files;
+        this.capacityBytes = measureCapacity(files);
         this.freeBytes = files.freeBytes();
     }
 
     /// The free space plus the size of the revision files. Blocks on the disk.
-    public static long capacityBytes(Upkeep files) {
+    public static long measureCapacity(Upkeep files) {
         return sum(files.freeBytes(), files.statistics().bytes());
     }
 
@@ -53,6 +52,11 @@ public final class DiskSpace {
             isFull = false;
             LOG.info("the disk has space again: {} MiB are free", free >> 20);
         }
+    }
+
+    /// The most space that the revision files could have had since the start. Thread-safe.
+    public long capacityBytes() {
+        return capacityBytes;
     }
 
     /// Thread-safe.

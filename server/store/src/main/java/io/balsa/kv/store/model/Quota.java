@@ -11,15 +11,8 @@ public record Quota(long bytes, long indexBytes, boolean isDiskFull) {
     /// No limits.
     public static final Quota NONE = new Quota(0, 0);
 
-    /// More than clients can write while a member notices a change and replicates its quota.
-    private static final long NEAR_BYTES = 64L << 20;
-
     public Quota(long bytes, long indexBytes) {
         this(bytes, indexBytes, false);
-    }
-
-    public Quota withDiskFull(boolean isFull) {
-        return new Quota(bytes, indexBytes, isFull);
     }
 
     /// The quota that is reached as soon as either of the two is.
@@ -32,11 +25,6 @@ public record Quota(long bytes, long indexBytes, boolean isDiskFull) {
 
     private static long lower(long limit, long other) {
         return limit > 0 && other > 0 ? Math.min(limit, other) : Math.max(limit, other);
-    }
-
-    /// Whether a store of this size could reach a limit within moments.
-    public boolean isNear(long usedBytes, long usedIndexBytes) {
-        return problem(usedBytes + NEAR_BYTES, usedIndexBytes + NEAR_BYTES) != null;
     }
 
     /// The limit that a store of this size has reached, or null.

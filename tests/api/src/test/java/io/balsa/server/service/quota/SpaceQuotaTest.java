@@ -116,6 +116,46 @@ class SpaceQuotaTest {
     }
 
     @Test
+    void theLimitsOfAMemberThatStoppedWhileTheStoreWasEmptyApply() {
+        var settings = VirtualMembers.settingsOfThree(Map.of());
+        settings.getLast().put("limits.store_bytes_max", "100000000");
+        var servers = members.startAll(settings);
+        members.advance(Duration.ofSeconds(1));
+
+        members.stop(servers.getLast());
+
+        assertThat(quotaBytes(servers.getFirst())).isEqualTo(100_000_000);
+        assertThat(new StoreClient(members, servers.getFirst()).put("key", "")).isEqualTo(2);
+    }
+
+    @Test
+    void theDefaultGrowsWhenDiskSpaceIsFreed() {
+        var server = members.add(VirtualMembers.settings(1, 1, Map.of()));
+        server.disk().limitCapacity(1L << 30);
+        server.start();
+        members.advance(Duration.ofSeconds(5));
+        assertThat(quotaBytes(server)).isEqualTo(256L << 20);
+
+        server.disk().limitCapacity(8_000L << 20);
+        members.advance(Duration.ofSeconds(5));
+
+        assertThat(quotaBytes(server)).isEqualTo(3_328L << 20);
+    }
+
+    @Test
+    void aRestartWithLittleDiskSpaceDoesNotLowerTheDefault() {
+        var servers = members.three();
+        members.advance(Duration.ofSeconds(1));
+        var follower = members.followers(servers).getFirst();
+
+        follower.disk().limitCapacity(1L << 30);
+        members.restart(follower);
+        members.advance(Duration.ofSeconds(5));
+
+        assertThat(servers).extracting(this::quotaBytes).containsOnly(16L << 30);
+    }
+
+    @Test
     void anIdleClusterWithFullDisksAppendsNothing() {
         var servers = members.three(SMALL_FILES);
         servers.forEach(SpaceQuotaTest::leaveLittleSpace);
@@ -146,6 +186,10 @@ class SpaceQuotaTest {
                 .stream()
                 .map(AlarmMember::getMemberID)
                 .toList();
+    }
+
+    private long quotaBytes(SimulatedServer server) {
+        return server.running().member().store().effectiveQuota().bytes();
     }
 
     private static void leaveLittleSpace(SimulatedServer server) {

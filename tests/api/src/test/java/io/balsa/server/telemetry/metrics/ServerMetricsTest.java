@@ -36,6 +36,7 @@ class ServerMetricsTest {
     @Test
     void tracksASingleMember() {
         var server = members.alone(Map.of("limits.value_bytes_max", "100"));
+        members.await(() -> !server.running().member().store().quotas().isEmpty());
         var before = server.state().lastEntry().index();
 
         assertThat(value(server, "raft_current_term", ""))
