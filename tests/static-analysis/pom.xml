@@ -238,10 +238,14 @@
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xms1g</arg>
+                <arg>-J-XX:MetaspaceSize=256m</arg>
+                <arg>-J-XX:ReservedCodeCacheSize=200m</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=byfile</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.*/.* -Xep:AvoidCommonTypeNames:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true</arg>
+                <!-- The checks need no class files. -->
+                <arg>--should-stop=ifNoError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne @unused-libraries.txt -XepExcludedPaths:.*/target/generated-.*/.* -Xep:AvoidCommonTypeNames:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
