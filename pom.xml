@@ -90,8 +90,11 @@
     <!-- The output of tests is saved next to their reports; "false" prints it. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <test.native.access>ALL-UNNAMED</test.native.access>
-    <!-- Most tests finish before the optimizing JIT compiler would pay off. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <!--
+      Most tests finish before the optimizing JIT compiler would pay off. The two sizes avoid full
+      collections while classes are loaded and compiled.
+    -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m</test.jvm>
     <argLine>--enable-native-access=${test.native.access} ${test.jvm} "-Dbalsa.root=${maven.multiModuleProjectDirectory}"</argLine>
 
     <!-- "true" in modules that are not published: tests, examples, benchmarks. -->
@@ -440,6 +443,8 @@
             <compilerArgs>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xms192m</arg>
+              <arg>-J-XX:CompileThresholdScaling=5</arg>
               <arg>-J-XX:AOTCache=${javac.cache}</arg>
               <arg>-J-Xlog:disable</arg>
             </compilerArgs>
@@ -791,6 +796,8 @@
               <compilerArgs>
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xms192m</arg>
+                <arg>-J-XX:CompileThresholdScaling=5</arg>
                 <arg>-J-XX:AOTCache=${javac.cache}</arg>
                 <arg>-J-Xlog:disable</arg>
                 <arg>-Xlint:${lint}</arg>
