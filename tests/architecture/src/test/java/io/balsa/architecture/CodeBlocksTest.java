@@ -2,6 +2,8 @@ package io.balsa.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.stream.Collectors.joining;
+
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -108,7 +110,15 @@ class CodeBlocksTest {
 
     /// Java code without imports, comments and white space.
     private static String tokens(String java) {
-        return java.replaceAll("(?m)^import .*|(^|\\s)//.*", "").replaceAll("\\s+", "");
+        return java.lines()
+                .filter(line -> !line.startsWith("import "))
+                .map(line -> withoutComment(line).strip().replace(" ", ""))
+                .collect(joining());
+    }
+
+    private static String withoutComment(String line) {
+        var start = (" " + line).indexOf(" //");
+        return start < 0 ? line : line.substring(0, start);
     }
 
     @Test

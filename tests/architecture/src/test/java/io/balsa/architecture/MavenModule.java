@@ -8,7 +8,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A Maven module and its allowed dependencies.
@@ -20,6 +23,9 @@ import java.util.stream.Stream;
 record MavenModule(String directory, String packages, List<String> uses, List<String> libraries) {
     static final List<String> ANY = List.of("..");
     private static final List<String> LANGUAGE = List.of("java..", "org.jspecify.annotations");
+
+    /// By package, because the rules look up every dependency of every class.
+    private static final Map<String, Optional<MavenModule>> OWNERS = new HashMap<>();
 
     /// All production modules. Benchmarks and test modules may depend on anything.
     static final List<MavenModule> MAP =
@@ -251,11 +257,14 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
 
     /// Null for the classes of libraries.
     private static @Nullable MavenModule ownerOf(JavaClass type) {
-        var name = type.getPackageName() + ".";
+        return OWNERS.computeIfAbsent(type.getPackageName() + ".", MavenModule::ownerOfPackage)
+                .orElse(null);
+    }
+
+    private static Optional<MavenModule> ownerOfPackage(String name) {
         return MAP.stream()
                 .filter(module -> name.startsWith(module.packages.replace("..", ".")))
-                .max(comparingInt(module -> module.packages.length()))
-                .orElse(null);
+                .max(comparingInt(module -> module.packages.length()));
     }
 
     @Override

@@ -41,6 +41,7 @@ final class SourceTree {
                     "rs",
                     "example");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
+    private static final Set<Path> FILES = files();
 
     private SourceTree() {}
 
@@ -53,12 +54,12 @@ final class SourceTree {
     }
 
     static List<Path> withExtension(String extension) {
-        return files().stream().filter(file -> extension(file).equals(extension)).toList();
+        return FILES.stream().filter(file -> extension(file).equals(extension)).toList();
     }
 
     /// All text files, including scripts without an extension.
     static List<Path> texts() {
-        return files().stream()
+        return FILES.stream()
                 .filter(file -> TEXT.contains(extension(file)) || Files.isExecutable(file))
                 .toList();
     }
