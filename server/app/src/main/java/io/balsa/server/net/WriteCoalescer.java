@@ -31,6 +31,11 @@ final class WriteCoalescer extends ChannelOutboundHandlerAdapter {
                 writePending(context);
             }
         } else {
+            if (buffers.size() == 1) {
+                // The header of a large frame has nothing to be joined with.
+                bytes = 0;
+                var _ = context.write(buffers.removeLast(), promises.removeLast());
+            }
             writePending(context);
             var _ = context.write(message, promise);
         }

@@ -46,8 +46,13 @@ final class ProcessCpus implements ServiceRuntime.Cpus {
 
     @Override
     public long allocatedBytes() {
-        return ManagementFactory.getThreadMXBean() instanceof ThreadMXBean thread
-                ? thread.getCurrentThreadAllocatedBytes()
+        return Threads.BEAN instanceof ThreadMXBean threads
+                ? threads.getCurrentThreadAllocatedBytes()
                 : 0;
+    }
+
+    /// Finding the bean is slow, and should not delay startup.
+    private static final class Threads {
+        static final Object BEAN = ManagementFactory.getThreadMXBean();
     }
 }

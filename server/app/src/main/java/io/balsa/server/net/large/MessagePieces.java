@@ -13,7 +13,7 @@ import java.util.ListIterator;
 /// pieces it holds only its position in the tree. One thread at a time may use it.
 public final class MessagePieces {
     /// Only a single leaf makes a piece larger.
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int PIECE_BYTES = 512 << 10;
 
     /// Room for what surrounds a leaf, so that a buffer rarely has to grow.
     private static final int FRAMING_BYTES = 128;

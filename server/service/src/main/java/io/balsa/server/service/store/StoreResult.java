@@ -99,12 +99,20 @@ public record StoreResult(EntryId at, KvResult result, @Nullable Pin pin) {
     /// A sum over all key-values of a result.
     private static long sum(KvResult result, ToLongFunction<KeyValue> term) {
         return switch (result) {
-            case RangeResult range -> range.keyValues().stream().mapToLong(term).sum();
-            case DeleteResult delete -> delete.previous().stream().mapToLong(term).sum();
-            case TxnResult txn -> txn.results().stream().mapToLong(each -> sum(each, term)).sum();
+            case RangeResult range -> sum(range.keyValues(), term);
+            case DeleteResult delete -> sum(delete.previous(), term);
+            case TxnResult txn -> sum(txn.results(), each -> sum(each, term));
             case PutResult(_, var previous) when previous != null -> term.applyAsLong(previous);
             default -> 0;
         };
+    }
+
+    private static <T> long sum(List<T> items, ToLongFunction<T> term) {
+        var sum = 0L;
+        for (var item : items) {
+            sum += term.applyAsLong(item);
+        }
+        return sum;
     }
 
     private static long cost(KvResult result) {

@@ -98,6 +98,11 @@ final class SortedRun {
         return compare(0, key) > 0;
     }
 
+    /// Whether all its keys sort before this one.
+    boolean isBefore(Bytes key) {
+        return compare(size - 1, key) < 0;
+    }
+
     @Nullable KeyValue get(Bytes key) {
         var slot = slot(key);
         return has(key, slot) ? at(slot) : null;

@@ -79,6 +79,11 @@ abstract class SortedRunList implements LatestKeyValues {
 
     @Override
     public void scan(KeyRange keys, Visitor visitor) {
+        if (keys.isSingle()) {
+            var keyValue = get(keys.key());
+            var _ = keyValue != null && visitor.visit(keyValue);
+            return;
+        }
         if (keys.isEmpty() || runs.isEmpty()) {
             return;
         }
@@ -86,11 +91,18 @@ abstract class SortedRunList implements LatestKeyValues {
         var slot = runs.get(index).slot(keys.key());
         for (; index < runs.size(); index++, slot = 0) {
             var run = runs.get(index);
-            for (; slot < run.size(); slot++) {
-                var keyValue = run.at(slot);
-                if (!keys.contains(keyValue.key()) || !visitor.visit(keyValue)) {
+            // Most keys of a long range need not be fetched from memory just to be compared.
+            var end =
+                    keys.isUnbounded() || run.isBefore(keys.end())
+                            ? run.size()
+                            : run.slot(keys.end());
+            for (; slot < end; slot++) {
+                if (!visitor.visit(run.at(slot))) {
                     return;
                 }
+            }
+            if (end < run.size()) {
+                return;
             }
         }
     }
