@@ -1,10 +1,12 @@
 package io.balsa.server.service.watch;
 
+import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
-import io.balsa.kv.store.model.KeyValue;
 import io.balsa.server.service.watch.WatchEvent.EventEncoder;
 
-import java.util.IdentityHashMap;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 
 /// Caches recently encoded events, so that owners that send the same change at about the same time
 /// share its bytes.
@@ -15,9 +17,23 @@ final class EncodingCache implements EventEncoder {
     private static final int ENTRY_BYTES = 256;
 
     private final EventEncoder encoder;
-    private IdentityHashMap<KeyValue, byte[]> plain = new IdentityHashMap<>();
-    private IdentityHashMap<KeyValue, byte[]> withPrevious = new IdentityHashMap<>();
+    private Map<EventId, byte[]> cached = new HashMap<>();
     private long bytes;
+
+    /// Each owner that loads a change has its own copy of it.
+    private record EventId(long revision, Bytes key, boolean hasPrevious)
+            implements Comparable<EventId> {
+        private static final Comparator<EventId> ORDER =
+                Comparator.comparingLong(EventId::revision)
+                        .thenComparing(EventId::key)
+                        .thenComparing(EventId::hasPrevious);
+
+        /// Keeps the map fast if a client chooses keys whose hashes collide.
+        @Override
+        public int compareTo(EventId other) {
+            return ORDER.compare(this, other);
+        }
+    }
 
     EncodingCache(EventEncoder encoder) {
         this.encoder = encoder;
@@ -25,13 +41,14 @@ final class EncodingCache implements EventEncoder {
 
     @Override
     public byte[] encode(KeyChange change, boolean previous) {
-        var encoded = (previous ? withPrevious : plain).get(change.keyValue());
+        var id = new EventId(change.keyValue().modRevision(), change.key(), previous);
+        var encoded = cached.get(id);
         if (encoded == null) {
             if (bytes > BYTES_MAX) {
                 clear();
             }
             encoded = encoder.encode(change, previous);
-            (previous ? withPrevious : plain).put(change.keyValue(), encoded);
+            cached.put(id, encoded);
             bytes += ENTRY_BYTES + encoded.length;
         }
         return encoded;
@@ -39,8 +56,7 @@ final class EncodingCache implements EventEncoder {
 
     void clear() {
         if (bytes > 0) {
-            plain = new IdentityHashMap<>();
-            withPrevious = new IdentityHashMap<>();
+            cached = new HashMap<>();
             bytes = 0;
         }
     }

@@ -82,13 +82,13 @@ public final class WatchEvent {
                 && (!needsPrevious || before == null || before.isLoaded());
     }
 
-    /// Reads its values from the disk, and keeps them.
+    /// Reads its values from the disk, and keeps them. A previous value is not worth caching.
     void load() {
         var before = change.previous();
         change =
                 new KeyChange(
                         change.keyValue().loaded(),
-                        needsPrevious && before != null ? before.loaded() : before);
+                        needsPrevious && before != null ? before.holding(before.value()) : before);
     }
 
     void forgetEncodings() {
