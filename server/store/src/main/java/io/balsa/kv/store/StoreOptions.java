@@ -18,7 +18,7 @@ public record StoreOptions(
         int supportedVersion) {
     public static final StoreOptions DEFAULT =
             new StoreOptions(
-                    32 << 20,
+                    16 << 20,
                     64 << 20,
                     16_384,
                     new Limits(SessionLimits.DEFAULT, KvStore.REVOKE_KEYS_MAX),
