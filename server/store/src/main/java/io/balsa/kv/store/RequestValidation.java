@@ -17,8 +17,9 @@ import io.balsa.kv.store.model.SessionSerial;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /// Validates commands and queries up front. An invalid command never enters the log.
 ///
@@ -77,15 +78,22 @@ public record RequestValidation(KvLimits limits) {
                     key(key).or(() -> value == null ? Optional.empty() : value(value));
             case DeleteRange(var keys, _) -> keys(keys);
             case RangeQuery query -> keys(query.keys());
-            case Txn txn ->
-                    Stream.of(
-                                    txn.compares().stream().map(compare -> keys(compare.keys())),
-                                    txn.success().stream().map(this::sizeViolation),
-                                    txn.failure().stream().map(this::sizeViolation))
-                            .flatMap(found -> found)
-                            .flatMap(Optional::stream)
-                            .findFirst();
+            case Txn(var compares, var success, var failure) ->
+                    first(compares, compare -> keys(compare.keys()))
+                            .or(() -> first(success, this::sizeViolation))
+                            .or(() -> first(failure, this::sizeViolation));
         };
+    }
+
+    private static <T> Optional<SizeViolation> first(
+            List<T> parts, Function<T, Optional<SizeViolation>> check) {
+        for (var part : parts) {
+            var violation = check.apply(part);
+            if (violation.isPresent()) {
+                return violation;
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<SizeViolation> keys(KeyRange keys) {

@@ -133,12 +133,22 @@ public record StoreRequests(
             case Operation.Put _ -> 1;
             case Operation.DeleteRange delete -> keys(delete.keys());
             case RangeQuery query -> keys(query.keys());
-            case Operation.Txn(var compares, var success, var failure) ->
-                    1
-                            + compares.stream().mapToInt(compare -> keys(compare.keys())).sum()
-                            + success.stream().mapToInt(StoreRequests::keys).sum()
-                            + failure.stream().mapToInt(StoreRequests::keys).sum();
+            case Operation.Txn txn -> keys(txn);
         };
+    }
+
+    private static int keys(Operation.Txn txn) {
+        var keys = 1;
+        for (var compare : txn.compares()) {
+            keys += keys(compare.keys());
+        }
+        for (var operation : txn.success()) {
+            keys += keys(operation);
+        }
+        for (var operation : txn.failure()) {
+            keys += keys(operation);
+        }
+        return keys;
     }
 
     private static int keys(KeyRange range) {

@@ -36,11 +36,16 @@ public final class CommandRules {
     /// Number of all compares and operations, including those of nested transactions.
     public static long parts(Operation operation) {
         return operation instanceof Txn(var compares, var success, var failure)
-                ? 1
-                        + compares.size()
-                        + success.stream().mapToLong(CommandRules::parts).sum()
-                        + failure.stream().mapToLong(CommandRules::parts).sum()
+                ? 1 + compares.size() + parts(success) + parts(failure)
                 : 1;
+    }
+
+    private static long parts(List<Operation> branch) {
+        var parts = 0L;
+        for (var operation : branch) {
+            parts += parts(operation);
+        }
+        return parts;
     }
 
     /// Why a session name or serial is invalid, or null.

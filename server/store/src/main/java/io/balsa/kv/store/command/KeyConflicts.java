@@ -20,7 +20,9 @@ final class KeyConflicts {
     /// Whether any path through `branch` puts a key twice, or both puts and deletes it. Two deletes
     /// do not conflict, nor do the two branches of one transaction, since only one is executed.
     static boolean conflicts(List<Operation> branch) {
-        return !new KeyConflicts().addAll(branch);
+        var isTrivial =
+                branch.isEmpty() || (branch.size() == 1 && !(branch.getFirst() instanceof Txn));
+        return !isTrivial && !new KeyConflicts().addAll(branch);
     }
 
     /// Returns false if an operation conflicts.

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
-import java.util.stream.Stream;
 
 /// Checks a command against the store's state and its work limits, without changing anything.
 ///
@@ -77,16 +76,22 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
             return budget.problem();
         }
         var path = branch.path();
-        var writes = path.stream().filter(each -> !each.isReadOnly()).toList();
-        var reads = path.stream().filter(Operation::isReadOnly).toList();
-        return Stream.concat(writes.stream(), reads.stream())
-                .flatMap(each -> Stream.ofNullable(problem(each, !writes.isEmpty())))
-                .findFirst()
-                .orElseGet(() -> {
-                    path.forEach(each -> reserve(each, budget));
-                    reserveOwnPuts(path, budget);
-                    return budget.problem();
-                });
+
+        for (var operation : path) {
+            var problem = operation.isReadOnly() ? null : problem(operation, true);
+            if (problem != null) {
+                return problem;
+            }
+        }
+        for (var operation : path) {
+            var problem = operation.isReadOnly() ? problem(operation, true) : null;
+            if (problem != null) {
+                return problem;
+            }
+        }
+        path.forEach(each -> reserve(each, budget));
+        reserveOwnPuts(path, budget);
+        return budget.problem();
     }
 
     /// Charges for key-values that the transaction itself puts and then reads.
@@ -110,10 +115,10 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
 
     /// Why the state rejects an operation, or null.
     ///
-    /// @param writes whether the operation is part of a transaction that writes
-    private @Nullable Problem problem(Operation operation, boolean writes) {
+    /// @param isInTxn whether the operation is part of a transaction
+    private @Nullable Problem problem(Operation operation, boolean isInTxn) {
         return switch (operation) {
-            case Put put when writes -> firstOf(keyProblem(put), leaseProblem(put));
+            case Put put when isInTxn -> firstOf(keyProblem(put), leaseProblem(put));
             case Put put -> firstOf(leaseProblem(put), keyProblem(put));
             case RangeQuery query -> view.problemInTxn(query);
 
