@@ -181,7 +181,7 @@ class WatchesOnDiskTest {
 
     private void putAndEvict(String... keys) {
         List.of(keys).forEach(changes::put);
-        changes.put("filler", 100);
+        changes.put("filler", 1_000);
     }
 
     private RecordingClient watchWithPrevious(String key) {
