@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 /// Cleaning cannot go beyond the latest checkpoint, so this requests one when compactions have
 /// removed enough to pay for writing the index.
 ///
-/// Each run reads one step, about 20 MB/s, plus a multiple of what clients have written since the
+/// Each run frees one step, about 20 MB/s, plus a multiple of what clients have written since the
 /// last run. The multiple grows with the dead share of the files, so cleaning overtakes any writer
 /// before half of the files is dead.
 final class CleaningSchedule {
@@ -27,8 +27,8 @@ final class CleaningSchedule {
 
     private static final int STEPS_PER_FILE = 64;
 
-    /// Freeing a byte takes reading `1 / share` bytes, which `5 * share` exceeds from 45% on.
-    private static final int READS_PER_WRITE = 5;
+    /// At this dead share of the files, cleaning frees as much as clients write.
+    private static final double BALANCED_SHARE = 0.45;
 
     /// A checkpoint is worthwhile if it frees this fraction of the files, and of one full file.
     private static final int WORTHWHILE_DIVISOR = 8;
@@ -83,7 +83,7 @@ final class CleaningSchedule {
         var written = Math.max(0, liveBytes - lastLiveBytes);
         lastLiveBytes = Math.max(0, liveBytes);
         var deadShare = (double) statistics.deadBytes() / Math.max(1, statistics.bytes());
-        return Math.min((long) (READS_PER_WRITE * deadShare * written), files.fileBytes());
+        return Math.min((long) (written * deadShare / BALANCED_SHARE), files.fileBytes());
     }
 
     private void considerCheckpoint(Statistics statistics, boolean isDiskShort, long now) {

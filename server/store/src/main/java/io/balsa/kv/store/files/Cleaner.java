@@ -184,7 +184,7 @@ final class Cleaner {
         merges.add(new Merge(inputs, new FileName(first, inputs.getLast().last, compacted)));
     }
 
-    /// Cleans until it has passed about `bytesMax` bytes or finished a file. Returns false if
+    /// Cleans until it has dropped about `bytesMax` bytes or finished a file. Returns false if
     /// nothing was left to do.
     ///
     /// @throws IOException if a file is damaged or the disk is full. The next plan tries again
@@ -255,10 +255,12 @@ final class Cleaner {
             return nextBlock < table.blocks();
         }
 
-        /// Returns the block's size.
-        int copyNextBlock(RevisionWriter writer) throws IOException {
+        /// Returns the bytes that it has dropped. Copying counts a little too, so that a step is
+        /// short even if everything survives.
+        long copyNextBlock(RevisionWriter writer) throws IOException {
             var block = nextBlock++;
             var bytes = table.blockBytes(block);
+            var before = writer.table().end();
             if (block >= firstUncompacted || survivors.hasAnyIn(block)) {
                 buffer = bytes <= buffer.capacity() ? buffer : ByteBuffer.allocate(bytes);
                 for (var records = input.file.verifiedBlock(table, block, buffer);
@@ -268,7 +270,7 @@ final class Cleaner {
                     }
                 }
             }
-            return bytes;
+            return Math.max(bytes - (writer.table().end() - before), bytes / DEAD_DIVISOR);
         }
 
         private boolean survives(ChangeReader record) {
@@ -342,7 +344,7 @@ final class Cleaner {
             return true;
         }
 
-        /// Returns the bytes that it has passed.
+        /// Returns its progress in bytes.
         private long copyNextBlock(Input input, RevisionWriter writer) throws IOException {
             if (copy == null) {
                 copy = new Copy(input, name.cleanedAt());

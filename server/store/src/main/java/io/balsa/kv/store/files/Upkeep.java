@@ -102,8 +102,8 @@ public final class Upkeep implements Closeable {
         files.sync();
     }
 
-    /// Frees disk space: reads about `bytesMax` bytes of files that compactions have thinned out.
-    /// Returns false if nothing was left to do.
+    /// Frees disk space: drops about `bytesMax` dead bytes from the files, and reads at most three
+    /// times that. Returns false if nothing was left to do.
     ///
     /// @throws IOException if a file is damaged or the disk is full. Nothing is lost, and the next
     ///   checkpoint tries again
