@@ -3,6 +3,7 @@ package io.balsa.simulator.property;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -11,8 +12,12 @@ import java.util.Map;
 
 /// Once all clients have left, no member holds anything on their behalf.
 public record BudgetsReturnToZero(SimulatedCluster cluster) implements Property {
-    /// Requests of clients that have left may first have to time out.
-    private static final long TIMEOUT_NANOS = SECONDS.toNanos(30);
+    /// Requests of clients that have left may first have to time out. The longest timeout is that
+    /// of a file transfer to a member that has gone, which holds a pin.
+    private static final long TIMEOUT_NANOS =
+            SECONDS.toNanos(30)
+                    + SnapshotTransferLimits.DEFAULT.attemptsMax()
+                            * SnapshotTransferLimits.DEFAULT.chunkTimeoutNanos();
 
     private static final long STEP_NANOS = MILLISECONDS.toNanos(7);
 
