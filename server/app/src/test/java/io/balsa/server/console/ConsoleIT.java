@@ -15,6 +15,7 @@ import io.balsa.wire.etcd.TxnRequest;
 
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,6 +28,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
 
@@ -370,18 +372,29 @@ class ConsoleIT {
 
     @Test
     @Order(Integer.MAX_VALUE) // Its keys would slow down the other tests, above all the backup.
+    void navigatesManyKeys() throws Exception {
+        navigate(100_000, "9949");
+    }
+
+    @Test
+    @Tag("nightly")
     void navigatesAMillionKeys() throws Exception {
-        putMany("many/%06d"::formatted, 1_000_000);
+        navigate(1_000_000, "99499");
+    }
+
+    /// @param search occurs in twenty of the keys
+    private void navigate(int keys, String search) throws Exception {
+        putMany("many/%06d"::formatted, keys);
         putMany("some/%02d/x"::formatted, 30);
 
         var page = open("keys");
-        page.awaitText("1,000,000 keys");
+        page.awaitText(String.format(Locale.ROOT, "%,d keys", keys));
         page.awaitText("30 keys");
         page.press("many/");
         page.awaitText("000199");
         page.press("More");
         page.awaitText("000399");
-        page.fill("Search", "99499");
+        page.fill("Search", search);
         page.press("Search");
         page.awaitText("20 keys found.");
         page.press("All keys");
