@@ -47,7 +47,7 @@ class StorageBugsTest {
                 inStore(
                         "a value is returned unverified",
                         "files/ChangeReader",
-                        new Change("verifyValue();\n        return Bytes", "return Bytes")),
+                        new Change("verifyValue();\n        target.put", "target.put")),
                 NoDamageIsServed.class);
     }
 
