@@ -17,6 +17,9 @@ final class OwnLogTrust {
     private long unprovenId;
     private boolean isIsolated;
 
+    /// The term in which this process was last readmitted; 0 if never.
+    private long readmittedInTerm;
+
     OwnLogTrust(CoreState state) {
         this.state = state;
         unprovenId = state.freshNumber();
@@ -44,9 +47,12 @@ final class OwnLogTrust {
 
     /// A leader has detected that this member lost acknowledged entries. The member picks a new
     /// `unprovenId`, because a leader that has proven it under the old one would not do so again.
-    /// Returns false if the message is from another term and is ignored.
+    ///
+    /// Returns false if the message is obsolete: it is from another term, or its leader has since
+    /// readmitted and proven this member, which cannot have lost entries again without a restart.
     boolean onIsolate(Message.Isolate message) {
-        if (message.term() != state.term()) {
+        var isSettled = message.term() == readmittedInTerm && !state.ballot().unproven();
+        if (message.term() != state.term() || isSettled) {
             return false;
         }
         if (!isIsolated) {
@@ -59,8 +65,9 @@ final class OwnLogTrust {
 
     /// An operator has readmitted this member through the leader.
     void onReadmit(Message.Readmit message) {
-        if (message.term() == state.term()) {
+        if (message.term() == state.term() && isIsolated) {
             isIsolated = false;
+            readmittedInTerm = message.term();
         }
     }
 

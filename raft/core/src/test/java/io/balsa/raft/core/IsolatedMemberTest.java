@@ -58,8 +58,43 @@ class IsolatedMemberTest {
         assertThat(member.sent(THREE, Vote.class).unproven()).isTrue();
     }
 
-    /// The leader's message may arrive late, when the member is proven already. The leader must
-    /// notice that it has to prove it again.
+    /// Only the leader that readmitted it could undo that, so a change of leader would leave a
+    /// healthy member isolated.
+    @Test
+    void isNotIsolatedByALateMessageOnceItIsReadmittedAndProven() {
+        member.receive(TWO, new Proven(2, unprovenIdAfterIsolation(5)));
+        member.forget();
+
+        member.receive(TWO, new Isolate(2));
+        member.receive(THREE, new Heartbeat(3, 0, 7));
+
+        assertThat(member.sentTo(THREE)).containsExactly(new HeartbeatResponse(3, 0, 7));
+    }
+
+    @Test
+    void isIsolatedByALaterLeaderAlthoughItWasReadmittedAndProven() {
+        member.receive(TWO, new Proven(2, unprovenIdAfterIsolation(5)));
+        member.receive(THREE, new Heartbeat(3, 0, 7));
+        member.forget();
+
+        member.receive(THREE, new Isolate(3));
+
+        assertThat(member.raft().leader()).isNull();
+    }
+
+    /// It was meant for an earlier process, which has lost its disk again.
+    @Test
+    void isIsolatedAfterALateReadmission() {
+        member.receive(TWO, new Readmit(2));
+        member.receive(TWO, new Heartbeat(2, 0, 7));
+
+        member.receive(TWO, new Isolate(2));
+
+        assertThat(member.raft().leader()).isNull();
+    }
+
+    /// The leader's message may arrive late, when it has already sent its proof. The leader must
+    /// notice that it has to prove the member again.
     @Test
     void isUnprovenUnderAnotherIdAfterAnotherIsolation() {
         assertThat(unprovenIdAfterIsolation(5)).isNotEqualTo(unprovenIdAfterIsolation(6));
