@@ -20,7 +20,6 @@ import io.balsa.server.service.request.RequestFailure;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.function.ToLongFunction;
 
 /// The result of a request that the store has executed.
 ///
@@ -60,7 +59,7 @@ public record StoreResult(EntryId at, KvResult result, @Nullable Pin pin) {
     }
 
     private static boolean isLarge(KvResult result) {
-        return cost(result) > ValueLoading.LOADED_BYTES_MAX && sum(result, _ -> 1) > 1;
+        return cost(result) > ValueLoading.LOADED_BYTES_MAX && ValueLoading.sum(result, _ -> 1) > 1;
     }
 
     public boolean isWrite() {
@@ -69,8 +68,8 @@ public record StoreResult(EntryId at, KvResult result, @Nullable Pin pin) {
 
     /// About how much memory it holds.
     public long heapBytes() {
-        var values = sum(result, KeyValue::valueSize);
-        return sum(result, _ -> REFERENCE_BYTES)
+        var values = ValueLoading.sum(result, KeyValue::valueSize);
+        return ValueLoading.sum(result, _ -> REFERENCE_BYTES)
                 + (values > ValueLoading.LOADED_BYTES_MAX ? 0 : values);
     }
 
@@ -89,30 +88,12 @@ public record StoreResult(EntryId at, KvResult result, @Nullable Pin pin) {
 
     /// Hands `taken` to a large result whose values are not in memory, and otherwise closes it.
     StoreResult keepingIfLarge(Pin taken) {
-        if (isLarge() && sum(result, KeyValue::valueSize) > ValueLoading.LOADED_BYTES_MAX) {
+        if (isLarge()
+                && ValueLoading.sum(result, KeyValue::valueSize) > ValueLoading.LOADED_BYTES_MAX) {
             return new StoreResult(at, result, taken);
         }
         taken.close();
         return this;
-    }
-
-    /// A sum over all key-values of a result.
-    private static long sum(KvResult result, ToLongFunction<KeyValue> term) {
-        return switch (result) {
-            case RangeResult range -> sum(range.keyValues(), term);
-            case DeleteResult delete -> sum(delete.previous(), term);
-            case TxnResult txn -> sum(txn.results(), each -> sum(each, term));
-            case PutResult(_, var previous) when previous != null -> term.applyAsLong(previous);
-            default -> 0;
-        };
-    }
-
-    private static <T> long sum(List<T> items, ToLongFunction<T> term) {
-        var sum = 0L;
-        for (var item : items) {
-            sum += term.applyAsLong(item);
-        }
-        return sum;
     }
 
     private static long cost(KvResult result) {

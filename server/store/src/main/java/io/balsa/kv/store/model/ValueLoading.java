@@ -52,19 +52,24 @@ public final class ValueLoading {
     }
 
     private static long valueBytes(KvResult result) {
+        return sum(result, KeyValue::valueSize);
+    }
+
+    /// A sum over all key-values of a result.
+    public static long sum(KvResult result, ToLongFunction<KeyValue> term) {
         return switch (result) {
-            case PutResult(_, var previous) -> previous == null ? 0 : previous.valueSize();
-            case DeleteResult delete -> sum(delete.previous(), KeyValue::valueSize);
-            case RangeResult range -> sum(range.keyValues(), KeyValue::valueSize);
-            case TxnResult txn -> sum(txn.results(), ValueLoading::valueBytes);
+            case PutResult(_, var previous) -> previous == null ? 0 : term.applyAsLong(previous);
+            case DeleteResult delete -> sum(delete.previous(), term);
+            case RangeResult range -> sum(range.keyValues(), term);
+            case TxnResult txn -> sum(txn.results(), each -> sum(each, term));
             case AuthResult _, CompactResult _, LeaseResult _, SettingResult _, Rejected _ -> 0;
         };
     }
 
-    private static <T> long sum(List<T> items, ToLongFunction<T> bytes) {
+    private static <T> long sum(List<T> items, ToLongFunction<T> term) {
         var sum = 0L;
         for (var i = 0; i < items.size(); i++) {
-            sum += bytes.applyAsLong(items.get(i));
+            sum += term.applyAsLong(items.get(i));
         }
         return sum;
     }
