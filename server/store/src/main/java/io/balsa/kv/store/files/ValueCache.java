@@ -48,12 +48,6 @@ public final class ValueCache implements ValueSource {
         this.capacity = (long) chunks.length * chunkBytes;
     }
 
-    /// The index entry for a key-value that is being written. It holds its value until
-    /// [#onWritten].
-    public KeyValue entryFor(KeyValue written) {
-        return written.toBeStoredIn(this);
-    }
-
     /// The values of these changes are in the files.
     public void onWritten(List<KeyChange> changes) {
         for (var change : changes) {

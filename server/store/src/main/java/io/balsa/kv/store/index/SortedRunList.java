@@ -81,7 +81,9 @@ abstract class SortedRunList implements LatestKeyValues {
     public void scan(KeyRange keys, Visitor visitor) {
         if (keys.isSingle()) {
             var keyValue = get(keys.key());
-            var _ = keyValue != null && visitor.visit(keyValue);
+            if (keyValue != null) {
+                var _ = visitor.visit(keyValue);
+            }
             return;
         }
         if (keys.isEmpty() || runs.isEmpty()) {

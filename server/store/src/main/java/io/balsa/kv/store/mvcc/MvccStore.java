@@ -118,7 +118,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     }
 
     private void put(KeyValue written, @Nullable KeyValue old) {
-        var entry = cache.entryFor(written);
+        var entry = written.toBeStoredIn(cache);
         latest.put(entry);
         keyBytes += old == null ? entry.key().size() : 0;
         add(entry, old);

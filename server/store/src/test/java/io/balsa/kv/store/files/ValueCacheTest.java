@@ -35,8 +35,8 @@ class ValueCacheTest {
     private KeyValue write(int size) {
         revision++;
         var entry =
-                cache.entryFor(
-                        KeyValue.created(Bytes.of("key"), value(revision, size), revision, 0, 0));
+                KeyValue.created(Bytes.of("key"), value(revision, size), revision, 0, 0)
+                        .toBeStoredIn(cache);
         cache.onWritten(List.of(new KeyChange(entry, null)));
         return entry;
     }
@@ -95,8 +95,8 @@ class ValueCacheTest {
                         () -> {
                             var value = values.get(index);
                             var entry =
-                                    source.entryFor(
-                                            KeyValue.created(Bytes.of("key"), value, index, 0, 0));
+                                    KeyValue.created(Bytes.of("key"), value, index, 0, 0)
+                                            .toBeStoredIn(source);
                             source.onWritten(List.of(new KeyChange(entry, null)));
                             for (var i = 0; i < 2_000; i++) {
                                 assertThat(entry.loaded().value().equals(value)).isTrue();
