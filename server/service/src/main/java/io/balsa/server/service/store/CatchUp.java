@@ -17,10 +17,11 @@ import java.util.function.Supplier;
 /// long-obsolete states, such as the one before authentication was enabled. No client may be served
 /// from those.
 final class CatchUp {
-    /// The last log index at startup; 0 if the log may have been incomplete.
-    private final long lastIndexAtStart;
-
     private final Supplier<CompletableFuture<?>> linearizableRead;
+
+    /// The last index of the log when that was first known to be complete; 0 until then.
+    private volatile long requiredIndex;
+
     private volatile boolean wasCurrent;
 
     // Guarded by this.
@@ -28,9 +29,9 @@ final class CatchUp {
     private @Nullable CompletableFuture<@Nullable Void> next;
 
     CatchUp(RaftState atStart, Supplier<CompletableFuture<?>> linearizableRead) {
-        this.lastIndexAtStart =
-                atStart.logTrust() == LogTrust.PROVEN ? atStart.lastEntry().index() : 0;
+
         this.linearizableRead = linearizableRead;
+        noteCompleteLog(atStart);
     }
 
     /// Whether the member has served a linearizable read, or applied a log that is known to be
@@ -38,13 +39,21 @@ final class CatchUp {
     boolean isDone(Supplier<RaftState> state) {
         if (!wasCurrent) {
             var now = state.get();
-            // A leader marks a log as proven only after sending all committed entries.
-            var needed = lastIndexAtStart > 0 ? lastIndexAtStart : now.commitIndex();
+            noteCompleteLog(now);
+            var needed = requiredIndex;
             if (now.logTrust() == LogTrust.PROVEN && needed > 0 && now.appliedIndex() >= needed) {
                 wasCurrent = true;
             }
         }
         return wasCurrent;
+    }
+
+    /// A leader marks a log as proven only after sending all committed entries. The member's commit
+    /// index may still be far behind them.
+    private void noteCompleteLog(RaftState state) {
+        if (requiredIndex == 0 && state.logTrust() == LogTrust.PROVEN) {
+            requiredIndex = state.lastEntry().index();
+        }
     }
 
     /// A linearizable read was served.

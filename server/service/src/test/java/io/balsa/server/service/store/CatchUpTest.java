@@ -1,0 +1,64 @@
+package io.balsa.server.service.store;
+
+import static io.balsa.raft.core.LogTrust.PROVEN;
+import static io.balsa.raft.core.LogTrust.UNPROVEN;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.raft.core.DiskState;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.core.MembershipStatus;
+import io.balsa.raft.core.Role;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.RaftState.LogState;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+class CatchUpTest {
+    private static final MemberId LEADER = MemberId.of(1);
+    private static final MembershipEntry MEMBERSHIP =
+            new MembershipEntry(EntryId.NONE, Membership.NONE);
+
+    @Test
+    void aRestartedMemberMustApplyTheLogThatItStartedWith() {
+        var catchUp = new CatchUp(state(PROVEN, 3, 10), CompletableFuture::new);
+
+        assertThat(catchUp.isDone(() -> state(PROVEN, 9, 12))).isFalse();
+        assertThat(catchUp.isDone(() -> state(PROVEN, 10, 14))).isTrue();
+    }
+
+    /// A follower can have all committed entries before it learns that they are committed.
+    @Test
+    void aWipedMemberMustApplyItsWholeLogOnceThatIsProven() {
+        var catchUp = new CatchUp(state(UNPROVEN, 0, 0), CompletableFuture::new);
+
+        assertThat(catchUp.isDone(() -> state(UNPROVEN, 4, 4))).isFalse();
+        assertThat(catchUp.isDone(() -> state(PROVEN, 4, 10))).isFalse();
+        assertThat(catchUp.isDone(() -> state(PROVEN, 10, 14))).isTrue();
+    }
+
+    /// A follower that has applied all that it knows to be committed.
+    private static RaftState state(LogTrust trust, long commitIndex, int lastIndex) {
+        var last = lastIndex == 0 ? EntryId.NONE : new EntryId(1, lastIndex);
+        return new RaftState(
+                MemberId.of(2),
+                MembershipStatus.VOTER,
+                trust,
+                DiskState.WRITABLE,
+                new Role.Follower(LEADER),
+                1,
+                LEADER,
+                new LogState(EntryId.NONE, EntryId.NONE, commitIndex, commitIndex, lastIndex, last),
+                MEMBERSHIP,
+                MEMBERSHIP,
+                new TreeMap<>(),
+                0);
+    }
+}
