@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command;
-import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.service.compaction.CompactionPolicy.KeyStats;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
@@ -24,16 +23,16 @@ public final class AutomaticCompaction {
     // Confined to the scheduler thread.
     private boolean isBusy;
     private long measuredAt = -1;
-    private KeyStats keyStats = new KeyStats(0, 0, false);
+    private KeyStats keyStats = new KeyStats(0, 0);
 
     /// The size of the history.
     ///
     /// @param isMore whether more memory must be freed before the size is meaningful
     private record Measured(KeyStats keyStats, boolean isMore) {
         /// Frees and measures in one step, so that no compaction can intervene.
-        static Measured of(KvStore store, Quota quota) {
+        static Measured of(KvStore store) {
             var isMore = store.freeSome();
-            return new Measured(KeyStats.of(store, quota), isMore);
+            return new Measured(new KeyStats(store.revision(), store.compactedRevision()), isMore);
         }
     }
 
@@ -61,9 +60,7 @@ public final class AutomaticCompaction {
         }
         isBusy = true;
         var _ =
-                store.queryAsCluster(
-                                replica -> Measured.of(replica, store.effectiveQuota()),
-                                Consistency.LOCAL)
+                store.queryAsCluster(Measured::of, Consistency.LOCAL)
                         .whenCompleteAsync((measured, _) -> onMeasured(measured, applied), clock);
     }
 

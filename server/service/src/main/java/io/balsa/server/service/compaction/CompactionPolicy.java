@@ -1,7 +1,6 @@
 package io.balsa.server.service.compaction;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.model.Quota;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,26 +18,17 @@ public final class CompactionPolicy {
 
     private final Retention retention;
     private final AgedRevision expired;
-    private final AgedRevision expendable;
 
     /// The history retention limits. `Long.MAX_VALUE` means unlimited.
     ///
     /// @param nanos the minimum time that revisions are kept
     /// @param revisions the minimum number of revisions that are kept
-    /// @param nearQuotaNanos like `nanos`, while the store is above three quarters of its quota
-    public record Retention(long nanos, long revisions, long nearQuotaNanos) {}
+    public record Retention(long nanos, long revisions) {}
 
     /// The extent of the history.
     ///
     /// @param compacted the first revision that can be read
-    record KeyStats(long revision, long compacted, boolean isNearQuota) {
-        static KeyStats of(KvStore store, Quota quota) {
-            var isNearQuota =
-                    store.space().sizeBytes() > quota.bytes() / 4 * 3
-                            || store.space().indexBytes() > quota.indexBytes() / 4 * 3;
-            return new KeyStats(store.revision(), store.compactedRevision(), isNearQuota);
-        }
-
+    record KeyStats(long revision, long compacted) {
         private long first() {
             return Math.max(compacted, KvStore.FIRST_REVISION);
         }
@@ -47,15 +37,12 @@ public final class CompactionPolicy {
     CompactionPolicy(Retention retention) {
         this.retention = retention;
         this.expired = new AgedRevision(retention.nanos());
-        this.expendable = new AgedRevision(retention.nearQuotaNanos());
     }
 
     /// The revision to compact at. The store may already be compacted that far.
     long target(KeyStats keyStats, long now, boolean isLeader) {
         var byTime = expired.at(now, keyStats.revision());
-        var nearQuota = expendable.at(now, keyStats.revision());
-        var target = Math.max(byTime, keyStats.isNearQuota() ? nearQuota : 0);
-        return isLeader ? Math.max(target, byRevisions(keyStats)) : 0;
+        return isLeader ? Math.max(byTime, byRevisions(keyStats)) : 0;
     }
 
     private long byRevisions(KeyStats keyStats) {

@@ -12,20 +12,20 @@ class CompactionPolicyTest {
 
     @Test
     void theLeaderRetainsTheConfiguredRevisions() {
-        var policy = new CompactionPolicy(new Retention(EVER, 100, EVER));
+        var policy = new CompactionPolicy(new Retention(EVER, 100));
 
-        assertThat(policy.target(new KeyStats(111, -1, false), 0, true)).isZero();
-        assertThat(policy.target(new KeyStats(112, -1, false), 0, true)).isEqualTo(12);
-        assertThat(policy.target(new KeyStats(112, 12, false), 0, true)).isZero();
-        assertThat(policy.target(new KeyStats(500, 12, false), 0, false)).isZero();
+        assertThat(policy.target(new KeyStats(111, -1), 0, true)).isZero();
+        assertThat(policy.target(new KeyStats(112, -1), 0, true)).isEqualTo(12);
+        assertThat(policy.target(new KeyStats(112, 12), 0, true)).isZero();
+        assertThat(policy.target(new KeyStats(500, 12), 0, false)).isZero();
     }
 
     @Test
     void theLeaderRetainsRevisionsForTheConfiguredTime() {
-        var policy = new CompactionPolicy(new Retention(100, EVER, EVER));
+        var policy = new CompactionPolicy(new Retention(100, EVER));
         var compactedAt = 0L;
         for (var now = 0L; now < 1_000; now++) {
-            var target = policy.target(new KeyStats(now, -1, false), now, true);
+            var target = policy.target(new KeyStats(now, -1), now, true);
             if (target > 0) {
                 assertThat(now - target).isBetween(100L, 110L);
                 compactedAt = now;
@@ -35,13 +35,12 @@ class CompactionPolicyTest {
     }
 
     @Test
-    void nearTheQuotaANewLeaderRetainsLessButNeverRecentRevisions() {
-        var policy = new CompactionPolicy(new Retention(EVER, EVER, 100));
+    void aNewLeaderKnowsTheAgeOfRevisions() {
+        var policy = new CompactionPolicy(new Retention(100, EVER));
         for (var now = 0L; now < 1_000; now++) {
-            assertThat(policy.target(new KeyStats(now, -1, true), now, false)).isZero();
+            assertThat(policy.target(new KeyStats(now, -1), now, false)).isZero();
         }
 
-        assertThat(policy.target(new KeyStats(1_000, -1, false), 1_000, true)).isZero();
-        assertThat(policy.target(new KeyStats(1_001, -1, true), 1_001, true)).isEqualTo(900);
+        assertThat(policy.target(new KeyStats(1_001, -1), 1_001, true)).isEqualTo(900);
     }
 }
