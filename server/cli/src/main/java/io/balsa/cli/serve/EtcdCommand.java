@@ -29,12 +29,14 @@ public final class EtcdCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ProcessShutdown.onOutOfMemory();
-        var settings = EtcdSettings.of(EtcdFlags.of(arguments, System.getenv()));
+        var flags = EtcdFlags.of(arguments, System.getenv());
+        var settings = EtcdSettings.of(flags);
         var overrides = Overrides.none().variables(System.getenv());
         settings.values().forEach(overrides::set);
         var member = new ForegroundMember(null, overrides, spec.commandLine().getErr());
         return member.run(() -> {
             var log = LoggerFactory.getLogger(EtcdCommand.class);
+            flags.warnings().forEach(log::warn);
             settings.notes().forEach(log::info);
             // Tools that launch etcd wait for this exact line.
             log.info("ready to serve client requests");

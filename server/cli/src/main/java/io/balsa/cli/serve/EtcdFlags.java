@@ -1,158 +1,180 @@
 package io.balsa.cli.serve;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-
+import io.balsa.cli.serve.EtcdFlag.Renamed;
 import io.balsa.cli.terminal.CommandLineFailure;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.File;
-import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/// etcd's settings from its command line, environment and configuration file, keyed by flag name.
+/// The values of etcd's flags, read from the command line, the environment or a configuration file
+/// by etcd's rules.
+///
+/// The translation takes each value out, so that none can be overlooked: what remains is reported.
 final class EtcdFlags {
-    private static final String VARIABLE_PREFIX = "ETCD_";
     private static final String FILE = "config-file";
 
-    /// Flags that need no value.
-    private static final Set<String> SWITCHES =
-            Set.of(
-                    "auto-tls",
-                    "client-cert-auth",
-                    "enable-grpc-gateway",
-                    "enable-pprof",
-                    "enable-v2",
-                    "force-new-cluster",
-                    "peer-auto-tls",
-                    "peer-client-cert-auth",
-                    "pre-vote",
-                    "socket-reuse-address",
-                    "socket-reuse-port",
-                    "strict-reconfig-check",
-                    "unsafe-no-fsync");
+    /// The value of a flag.
+    ///
+    /// @param value normalized by the flag's type
+    /// @param place the flag, variable or key as the user wrote it
+    record Given(EtcdFlag flag, String value, String place) {
+        boolean isOff() {
+            return flag.type().isOff(value);
+        }
 
-    private final Map<String, String> values = new TreeMap<>();
+        boolean isOnCommandLine() {
+            return place.startsWith("--");
+        }
+    }
 
-    /// Reads the command line and the environment. As in etcd, a configuration file overrides both
+    private final Map<String, Given> values = new TreeMap<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    private EtcdFlags() {}
+
+    /// Reads the command line and the environment. As in etcd, a configuration file replaces both
     /// entirely.
+    ///
+    /// @throws CommandLineFailure if etcd would reject them
     static EtcdFlags of(List<String> arguments, Map<String, String> environment) {
         var flags = new EtcdFlags();
-        environment.forEach((name, value) -> {
-            if (name.startsWith(VARIABLE_PREFIX) && !value.isEmpty()) {
-                var flag = name.substring(VARIABLE_PREFIX.length());
-                flags.values.put(flag.toLowerCase(Locale.ROOT).replace('_', '-'), value);
-            }
-        });
-        flags.read(arguments);
-        var file = flags.values.remove(FILE);
-        if (file != null) {
-            flags.values.clear();
-            flags.read(new File(file));
+        flags.readArguments(new ArrayDeque<>(arguments));
+        var file = flags.take(FILE, "");
+        file = file.isEmpty() ? environment.getOrDefault("ETCD_CONFIG_FILE", "") : file;
+        if (file.isEmpty()) {
+            flags.readVariables(environment);
+        } else {
+            flags.readFile(new File(file));
         }
         return flags;
     }
 
-    private void read(List<String> arguments) {
-        for (var rest = arguments.listIterator(); rest.hasNext(); ) {
-            var argument = rest.next();
-            var flag = argument.replaceFirst("^--?", "");
-            if (flag.equals(argument) || flag.isEmpty()) {
+    private void readArguments(Deque<String> arguments) {
+        while (!arguments.isEmpty()) {
+            var argument = arguments.removeFirst();
+            if (argument.equals("--") && arguments.isEmpty()) {
+                return;
+            }
+            if (!argument.matches("(?s)--?[^-=].*")) {
                 throw CommandLineFailure.usage(
-                        "'%s' is not a flag: etcd's flags start with --".formatted(argument));
+                        "'%s' is not a flag: write --name=value, also for true and false"
+                                .formatted(argument));
             }
-            var equals = flag.indexOf('=');
-            if (equals >= 0) {
-                values.put(flag.substring(0, equals), flag.substring(equals + 1));
-            } else if (SWITCHES.contains(flag)) {
-                values.put(flag, "true");
-            } else if (rest.hasNext() && !isFlag(arguments.get(rest.nextIndex()))) {
-                values.put(flag, rest.next());
-            } else if (flag.startsWith("experimental-")) {
-                values.put(flag, "true");
+            var flag = EtcdFlagTable.find(name(argument));
+            if (flag == null) {
+                throw CommandLineFailure.usage(
+                        "--%s is not a flag of etcd. 'balsa etcd --help' lists them all"
+                                .formatted(name(argument)));
+            }
+            var equals = argument.indexOf('=');
+            var value = equals >= 0 ? argument.substring(equals + 1) : nextValue(flag, arguments);
+            put(flag, value, "--" + flag.name());
+        }
+    }
+
+    private static String name(String argument) {
+        return argument.replaceFirst("(?s)^--?([^=]*).*", "$1");
+    }
+
+    /// etcd would take even a flag as the value, and so drop what may be `--client-cert-auth`.
+    private static String nextValue(EtcdFlag flag, Deque<String> arguments) {
+        if (!flag.type().needsValue()) {
+            return "true";
+        }
+        var next = arguments.pollFirst();
+        if (next == null || (next.startsWith("-") && EtcdFlagTable.find(name(next)) != null)) {
+            throw CommandLineFailure.usage("--%s needs a value".formatted(flag.name()));
+        }
+        return next;
+    }
+
+    private void readVariables(Map<String, String> environment) {
+        var unknown = new TreeMap<>(environment);
+        unknown.keySet().removeIf(name -> !name.startsWith(EtcdFlag.VARIABLE_PREFIX));
+        for (var flag : EtcdFlagTable.ALL) {
+            // Images and scripts use ETCD_VERSION for the version that they install.
+            var value = flag.name().equals("version") ? null : unknown.remove(flag.variable());
+            if (value == null || value.isEmpty()) {
+                continue;
+            }
+            var other = values.get(flag.name());
+            if (other != null && other.place.equals("--" + flag.name())) {
+                throw CommandLineFailure.usage(
+                        "%s conflicts with --%s: unset the variable or remove the flag"
+                                .formatted(flag.variable(), flag.name()));
+            }
+            put(flag, value, flag.variable());
+        }
+        // Without their values, which may be passwords.
+        unknown.keySet().forEach(name -> warnings.add("unrecognized environment variable " + name));
+    }
+
+    private void readFile(File file) {
+        if (!values.isEmpty()) {
+            var places = values.values().stream().map(Given::place).toList();
+            warnings.add("the configuration file replaces " + String.join(", ", places));
+            values.clear();
+        }
+        for (var entry : EtcdConfigFile.read(file)) {
+            var place = "%s in %s".formatted(entry.key(), file);
+            var flag = entry.flag();
+            if (flag == null) {
+                warnings.add("unrecognized key " + place);
             } else {
-                throw CommandLineFailure.usage("--%s needs a value".formatted(flag));
+                put(flag, entry.value(), place);
             }
         }
     }
 
-    /// A flag is never the value of the preceding one, which may be an unknown boolean flag.
-    private static boolean isFlag(String argument) {
-        return argument.matches("(?s)--?[a-zA-Z].*");
-    }
-
-    private void read(File file) {
+    private void put(EtcdFlag flag, String value, String place) {
+        var current =
+                flag.treatment() instanceof Renamed(var name) ? EtcdFlagTable.find(name) : null;
+        if (current != null) {
+            put(current, value, place);
+            return;
+        }
         try {
-            var content = new YAMLMapper().readTree(file);
-            for (var entry : content.properties()) {
-                switch (entry.getKey()) {
-                    case "client-transport-security" -> putSection("", entry.getValue());
-                    case "peer-transport-security" -> putSection("peer-", entry.getValue());
-                    default -> put(entry.getKey(), entry.getValue());
-                }
-            }
-        } catch (IOException failure) {
+            values.put(flag.name(), new Given(flag, flag.type().normalize(value), place));
+        } catch (IllegalArgumentException invalid) {
             throw CommandLineFailure.usage(
-                    "cannot read etcd's configuration file: " + failure.getMessage());
+                    "%s %s, not '%s'".formatted(place, invalid.getMessage(), value));
         }
-    }
-
-    private void putSection(String prefix, JsonNode security) {
-        if (!security.isObject() && !security.isNull()) {
-            throw CommandLineFailure.usage(
-                    "a transport-security section has keys such as cert-file, not " + security);
-        }
-        security.properties().forEach(entry -> put(prefix + entry.getKey(), entry.getValue()));
-    }
-
-    /// Only empty values are left out: a list may be a restriction, such as `cipher-suites`.
-    private void put(String flag, JsonNode value) {
-        var text = text(value);
-        if (!text.isEmpty()) {
-            values.put(flag, text);
-        }
-    }
-
-    private static String text(JsonNode value) {
-        if (value.isContainerNode()) {
-            var parts = new StringJoiner(",");
-            value.forEach(part -> parts.add(text(part)));
-            return parts.toString();
-        }
-        return value.isNull() ? "" : value.asText();
     }
 
     /// Removes and returns a flag's value; null if it is not set.
     @Nullable String take(String flag) {
-        return values.remove(flag);
+        if (EtcdFlagTable.find(flag) == null) {
+            throw new IllegalArgumentException("etcd has no flag --" + flag);
+        }
+        var given = values.remove(flag);
+        return given == null ? null : given.value;
     }
 
     /// Removes and returns a flag's value, or the default.
     String take(String flag, String defaultValue) {
-        var value = values.remove(flag);
+        var value = take(flag);
         return value == null ? defaultValue : value;
     }
 
-    /// Removes a boolean flag and parses its value like Go's `ParseBool`.
+    /// Removes and returns a switch's value, or the default.
     boolean takeSwitch(String flag, boolean byDefault) {
-        var value = take(flag, String.valueOf(byDefault));
-        return switch (value) {
-            case "1", "t", "T", "true", "True", "TRUE" -> true;
-            case "0", "f", "F", "false", "False", "FALSE" -> false;
-            default ->
-                    throw CommandLineFailure.usage(
-                            "--%s must be true or false, not '%s'".formatted(flag, value));
-        };
+        return Boolean.parseBoolean(take(flag, String.valueOf(byDefault)));
     }
 
-    /// The flags that have not been consumed.
-    Set<String> rest() {
-        return values.keySet();
+    /// The values that have not been taken.
+    List<Given> rest() {
+        return List.copyOf(values.values());
+    }
+
+    /// What was given but is not used, such as unknown variables.
+    List<String> warnings() {
+        return warnings;
     }
 }

@@ -13,40 +13,15 @@ import java.util.stream.Stream;
 ///
 /// In etcd the URL scheme enables TLS, and in Balsa a certificate does, so the two must agree.
 final class EtcdSecurity {
-    private static final String NO_CRL =
-            "revocation lists are not checked. Replace the CA to revoke a certificate";
-
-    private static final String NO_NAMES =
-            "every certificate from a trusted CA is accepted. Use a CA that"
-                    + " signs certificates only for permitted clients";
-
     private static final String VERSIONS = "TLS 1.2 and 1.3 are always both accepted";
 
     /// A flag for which Balsa has no setting.
     ///
     /// @param isMet whether Balsa is at least as strict as the given value
-    private record Fixed(String flag, Predicate<String> isMet, String reason) {
-        static Fixed unsupported(String flag, String reason) {
-            return new Fixed(flag, _ -> false, reason);
-        }
-    }
+    private record Fixed(String flag, Predicate<String> isMet, String reason) {}
 
     private static final List<Fixed> FIXED =
             List.of(
-                    Fixed.unsupported("client-crl-file", NO_CRL),
-                    Fixed.unsupported("peer-crl-file", NO_CRL),
-                    Fixed.unsupported("client-cert-allowed-hostname", NO_NAMES),
-                    Fixed.unsupported("peer-cert-allowed-cn", NO_NAMES),
-                    Fixed.unsupported("peer-cert-allowed-hostname", NO_NAMES),
-                    // Their names in the configuration file.
-                    Fixed.unsupported("allowed-cn", NO_NAMES),
-                    Fixed.unsupported("allowed-hostname", NO_NAMES),
-                    Fixed.unsupported("peer-allowed-cn", NO_NAMES),
-                    Fixed.unsupported("peer-allowed-hostname", NO_NAMES),
-                    Fixed.unsupported(
-                            "cipher-suites",
-                            "the cipher suites are fixed: AES-GCM and ChaCha20-Poly1305, with"
-                                    + " forward secrecy"),
                     new Fixed("tls-min-version", "TLS1.2"::equals, VERSIONS),
                     new Fixed("tls-max-version", "TLS1.3"::equals, VERSIONS),
                     new Fixed(
@@ -60,8 +35,7 @@ final class EtcdSecurity {
                     new Fixed(
                             "bcrypt-cost",
                             cost -> cost.matches("\\d|10"),
-                            "passwords are hashed with Argon2id at a fixed cost"),
-                    new Fixed("proxy", "off"::equals, "this would be a member, not a proxy"));
+                            "passwords are hashed with Argon2id at a fixed cost"));
 
     private final EtcdFlags flags;
     private final Map<String, String> settings;
@@ -87,7 +61,6 @@ final class EtcdSecurity {
             }
             notes.add("--%s has no effect: %s".formatted(fixed.flag, fixed.reason));
         }
-        copy("cors", "http.cors_origins");
         if (!flags.takeSwitch("enable-grpc-gateway", true)) {
             settings.put("http.enabled", "false");
             notes.add(

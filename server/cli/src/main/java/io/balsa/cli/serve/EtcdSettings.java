@@ -1,7 +1,13 @@
 package io.balsa.cli.serve;
 
+import io.balsa.cli.serve.EtcdFlag.Copied;
+import io.balsa.cli.serve.EtcdFlag.Ignored;
+import io.balsa.cli.serve.EtcdFlag.Refused;
+import io.balsa.cli.serve.EtcdFlag.Removed;
+import io.balsa.cli.serve.EtcdFlag.Renamed;
+import io.balsa.cli.serve.EtcdFlag.Translated;
+import io.balsa.cli.serve.EtcdFlags.Given;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
@@ -14,32 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /// Translates etcd's flags to the settings of a Balsa member.
 ///
 /// The members of a new cluster derive their ids from the sort order of their names, which all of
 /// them know.
 final class EtcdSettings {
-    /// Flags with the same meaning here.
-    private static final Map<String, String> SAME =
-            Map.ofEntries(
-                    Map.entry("election-timeout", "raft.election_timeout_ms"),
-                    Map.entry("heartbeat-interval", "raft.heartbeat_interval_ms"),
-                    Map.entry("initial-cluster-token", "cluster.name"),
-                    Map.entry("max-concurrent-streams", "limits.calls_per_connection_max"),
-                    Map.entry("max-request-bytes", "limits.request_bytes_max"),
-                    Map.entry("max-txn-ops", "limits.txn_operations_max"),
-                    Map.entry("quota-backend-bytes", "limits.store_bytes_max"),
-                    Map.entry("snapshot-count", "snapshot.entries_max"));
-
-    /// Flags that are safe to ignore. Security flags are handled by [EtcdSecurity].
-    private static final Pattern IGNORED =
-            Pattern.compile(
-                    "backend-.*|enable-pprof|enable-v2|experimental-.*|feature-gates"
-                            + "|grpc-keepalive-.*|log-.*|logger|max-snapshots|max-wals|pre-vote"
-                            + "|socket-reuse-.*|strict-reconfig-check|unsafe-no-fsync|wal-dir");
-
     private static final String PEER_URL = "http://localhost:2380";
 
     private final Map<String, String> settings = new LinkedHashMap<>();
@@ -70,6 +56,7 @@ final class EtcdSettings {
     }
 
     private void translate() {
+        flags.rest().forEach(this::applyTable);
         var name = flags.take("name", "default");
         var directory = flags.take("data-dir", name + ".etcd");
         settings.put("node.data_dir", directory);
@@ -83,23 +70,45 @@ final class EtcdSettings {
         security.peers(listenForPeers(own), advertised);
         listenForMetrics();
         security.clients(listenForClients(), Path.of(directory));
-        SAME.forEach((flag, key) -> put(key, flags.take(flag)));
         put("logging.level", level(flags.take("log-level")));
-        var interval = flags.take("watch-progress-notify-interval");
-        put("limits.watch_progress_interval_ms", interval == null ? null : "" + millis(interval));
         compaction();
-        var unknown = new ArrayList<String>();
-        var ignored = new ArrayList<String>();
-        flags.rest()
-                .forEach(flag ->
-                        (IGNORED.matcher(flag).matches() ? ignored : unknown).add("--" + flag));
-        if (!unknown.isEmpty()) {
-            throw CommandLineFailure.usage(
-                    "%s: not supported. 'balsa config example' lists all settings of 'balsa serve'"
-                            .formatted(String.join(", ", unknown)));
+        flags.rest().forEach(given -> notes.add(given.place() + " has no effect with these flags"));
+    }
+
+    /// Takes the value, unless the table leaves it to the code.
+    private void applyTable(Given given) {
+        switch (given.flag().treatment()) {
+            case Translated _, Renamed _ -> {
+                return;
+            }
+            case Copied(var key) -> copy(given, key);
+            case Ignored(var reason) -> notes.add(given.place() + " has no effect: " + reason);
+            case Refused(var alternative) -> refuse(given, alternative);
+            case Removed(var alternative) when given.isOnCommandLine() ->
+                    refuse(given, alternative);
+            case Removed(var alternative) -> {
+                if (!given.isOff()) {
+                    flags.warnings().add(given.place() + " has no effect: " + alternative);
+                }
+            }
         }
-        if (!ignored.isEmpty()) {
-            notes.add("ignored flags: " + String.join(", ", ignored));
+        var _ = flags.take(given.flag().name());
+    }
+
+    private void copy(Given given, String key) {
+        switch (given.flag().type()) {
+            case SWITCH, TEXT, LIST, OBSOLETE -> put(key, given.value());
+            case NUMBER, SIGNED -> put(key, given.isOff() ? null : given.value());
+            case DURATION -> {
+                var millis = Math.ceilDiv(Long.parseLong(given.value()), 1_000_000);
+                put(key, millis > 0 ? String.valueOf(millis) : null);
+            }
+        }
+    }
+
+    private static void refuse(Given given, String alternative) {
+        if (!given.isOff()) {
+            throw CommandLineFailure.usage(given.place() + ": not supported: " + alternative);
         }
     }
 
@@ -228,6 +237,6 @@ final class EtcdSettings {
     /// Without a unit, etcd assumes hours.
     private static long millis(String duration) {
         var text = duration.matches("\\d+") ? duration + "h" : duration;
-        return new DurationConverter().convert(text).toMillis();
+        return EtcdValueType.parseDuration(text).toMillis();
     }
 }

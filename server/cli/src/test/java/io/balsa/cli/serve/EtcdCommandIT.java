@@ -60,7 +60,9 @@ class EtcdCommandIT {
                 .containsEntry("cluster.bootstrap", "false")
                 .containsEntry("raft.election_timeout_ms", "2000");
         assertThat(settings.notes())
-                .containsExactly("ignored flags: --experimental-initial-corrupt-check");
+                .singleElement()
+                .asString()
+                .startsWith("--experimental-initial-corrupt-check has no effect");
         assertThat(settings("--name", "m1", THREE).values())
                 .containsEntry("cluster.bootstrap", "true");
         var config = ConfigReader.read(null, Overrides.of(settings.values())).config();

@@ -1,0 +1,275 @@
+package io.balsa.cli.serve;
+
+import static io.balsa.cli.serve.EtcdFlag.copied;
+import static io.balsa.cli.serve.EtcdFlag.graduated;
+import static io.balsa.cli.serve.EtcdFlag.ignored;
+import static io.balsa.cli.serve.EtcdFlag.refused;
+import static io.balsa.cli.serve.EtcdFlag.removed;
+import static io.balsa.cli.serve.EtcdFlag.renamed;
+import static io.balsa.cli.serve.EtcdFlag.translated;
+import static io.balsa.cli.serve.EtcdValueType.DURATION;
+import static io.balsa.cli.serve.EtcdValueType.LIST;
+import static io.balsa.cli.serve.EtcdValueType.NUMBER;
+import static io.balsa.cli.serve.EtcdValueType.OBSOLETE;
+import static io.balsa.cli.serve.EtcdValueType.SIGNED;
+import static io.balsa.cli.serve.EtcdValueType.SWITCH;
+import static io.balsa.cli.serve.EtcdValueType.TEXT;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Every flag of etcd 3.4 to 3.7, and what `balsa etcd` does with it. The environment variables and
+/// the keys of the configuration file are derived from these names.
+///
+/// A flag that restricts access is never `ignored`, unless Balsa is at least as strict anyway.
+final class EtcdFlagTable {
+    private static final String NOT_YET = "Balsa does not implement it yet";
+    private static final String NO_BBOLT = "Balsa does not store its data in bbolt";
+    private static final String PURGED = "files are deleted once a snapshot replaces them";
+    private static final String SCRUBBED = "data is always checksummed and scrubbed";
+    private static final String LEASES = "a new leader does not renew leases in full";
+    private static final String COMPACTION = "compaction paces itself";
+    private static final String LATENCY = "latencies are reported as metrics";
+    private static final String PEER_TIMEOUT = "peer connections have their own timeouts";
+    private static final String NO_DEFRAG = "the store needs no defragmentation";
+    private static final String STATIC = "use --initial-cluster or --discovery-srv";
+    private static final String NO_DISCOVERY = "no discovery service is used";
+    private static final String NO_V2 = "Balsa serves only the v3 API";
+    private static final String NO_PROXY = "this is a member, not a v2 proxy";
+    private static final String ANCIENT = "etcd ignores it too";
+
+    static final List<EtcdFlag> ALL =
+            Stream.of(
+                            member(),
+                            listeners(),
+                            storage(),
+                            clustering(),
+                            discovery(),
+                            security(),
+                            observability(),
+                            experimental(),
+                            version2())
+                    .flatMap(List::stream)
+                    .toList();
+
+    private EtcdFlagTable() {}
+
+    /// The flag with this name, or null if etcd has none.
+    static @Nullable EtcdFlag find(String name) {
+        return ALL.stream().filter(flag -> flag.name().equals(name)).findFirst().orElse(null);
+    }
+
+    private static List<EtcdFlag> member() {
+        return List.of(
+                translated("config-file", TEXT),
+                translated("version", SWITCH),
+                translated("name", TEXT),
+                translated("data-dir", TEXT),
+                copied("heartbeat-interval", NUMBER, "raft.heartbeat_interval_ms"),
+                copied("election-timeout", NUMBER, "raft.election_timeout_ms"),
+                ignored("initial-election-tick-advance", SWITCH, "elections do not count ticks"),
+                ignored("pre-vote", SWITCH, "pre-vote is always on"),
+                copied("max-txn-ops", NUMBER, "limits.txn_operations_max"),
+                copied("max-request-bytes", NUMBER, "limits.request_bytes_max"),
+                copied("max-concurrent-streams", NUMBER, "limits.calls_per_connection_max"),
+                copied(
+                        "watch-progress-notify-interval",
+                        DURATION,
+                        "limits.watch_progress_interval_ms"),
+                ignored("feature-gates", LIST, "Balsa has no feature gates"),
+                ignored("downgrade-check-time", DURATION, "Balsa has no downgrade API"));
+    }
+
+    private static List<EtcdFlag> listeners() {
+        return List.of(
+                translated("listen-peer-urls", LIST),
+                translated("listen-client-urls", LIST),
+                refused("listen-client-http-urls", LIST, NOT_YET),
+                translated("listen-metrics-urls", LIST),
+                translated("enable-grpc-gateway", SWITCH),
+                ignored("socket-reuse-port", SWITCH, "a port belongs to one member"),
+                ignored("socket-reuse-address", SWITCH, "a port can always be bound again at once"),
+                ignored("grpc-keepalive-min-time", DURATION, NOT_YET),
+                ignored("grpc-keepalive-interval", DURATION, NOT_YET),
+                ignored("grpc-keepalive-timeout", DURATION, NOT_YET),
+                ignored("raft-read-timeout", DURATION, PEER_TIMEOUT),
+                ignored("raft-write-timeout", DURATION, PEER_TIMEOUT));
+    }
+
+    private static List<EtcdFlag> storage() {
+        return List.of(
+                ignored("wal-dir", TEXT, "the log is kept in the data directory"),
+                copied("snapshot-count", NUMBER, "snapshot.entries_max"),
+                copied("snapshot-catchup-entries", NUMBER, "raft.log_retention_entries"),
+                ignored("max-snapshots", NUMBER, PURGED),
+                ignored("max-wals", NUMBER, PURGED),
+                copied("quota-backend-bytes", SIGNED, "limits.store_bytes_max"),
+                translated("auto-compaction-mode", TEXT),
+                translated("auto-compaction-retention", TEXT),
+                ignored("compaction-batch-limit", SIGNED, COMPACTION),
+                ignored("compaction-sleep-interval", DURATION, COMPACTION),
+                ignored("corrupt-check-time", DURATION, SCRUBBED),
+                ignored("compact-hash-check-time", DURATION, SCRUBBED),
+                ignored("backend-batch-interval", DURATION, NO_BBOLT),
+                ignored("backend-batch-limit", SIGNED, NO_BBOLT),
+                ignored("backend-bbolt-freelist-type", TEXT, NO_BBOLT),
+                ignored("memory-mlock", SWITCH, NO_BBOLT),
+                ignored("bootstrap-defrag-threshold-megabytes", NUMBER, NO_DEFRAG),
+                ignored("unsafe-no-fsync", SWITCH, "acknowledged writes are always durable"));
+    }
+
+    private static List<EtcdFlag> clustering() {
+        return List.of(
+                translated("initial-advertise-peer-urls", LIST),
+                translated("advertise-client-urls", LIST),
+                translated("initial-cluster", TEXT),
+                translated("initial-cluster-state", TEXT),
+                copied("initial-cluster-token", TEXT, "cluster.name"),
+                ignored("strict-reconfig-check", SWITCH, NOT_YET),
+                ignored("max-learners", SIGNED, "the number of learners is not limited"),
+                refused("discovery-srv", TEXT, NOT_YET),
+                refused("discovery-srv-name", TEXT, NOT_YET),
+                // For disaster recovery.
+                refused("force-new-cluster", SWITCH, NOT_YET));
+    }
+
+    /// Without its discovery service, each member would found a cluster of its own.
+    private static List<EtcdFlag> discovery() {
+        return List.of(
+                refused("discovery", TEXT, STATIC),
+                refused("discovery-endpoints", LIST, STATIC),
+                refused("discovery-token", TEXT, STATIC),
+                ignored("discovery-fallback", TEXT, NO_DISCOVERY),
+                ignored("discovery-proxy", TEXT, NO_DISCOVERY),
+                ignored("discovery-dial-timeout", DURATION, NO_DISCOVERY),
+                ignored("discovery-request-timeout", DURATION, NO_DISCOVERY),
+                ignored("discovery-keepalive-time", DURATION, NO_DISCOVERY),
+                ignored("discovery-keepalive-timeout", DURATION, NO_DISCOVERY),
+                ignored("discovery-insecure-transport", SWITCH, NO_DISCOVERY),
+                ignored("discovery-insecure-skip-tls-verify", SWITCH, NO_DISCOVERY),
+                ignored("discovery-cert", TEXT, NO_DISCOVERY),
+                ignored("discovery-key", TEXT, NO_DISCOVERY),
+                ignored("discovery-cacert", TEXT, NO_DISCOVERY),
+                ignored("discovery-user", TEXT, NO_DISCOVERY),
+                ignored("discovery-password", TEXT, NO_DISCOVERY));
+    }
+
+    private static List<EtcdFlag> security() {
+        return List.of(
+                translated("cert-file", TEXT),
+                translated("key-file", TEXT),
+                translated("trusted-ca-file", TEXT),
+                translated("client-cert-auth", SWITCH),
+                translated("auto-tls", SWITCH),
+                refused("client-cert-file", TEXT, NOT_YET),
+                refused("client-key-file", TEXT, NOT_YET),
+                refused("client-crl-file", TEXT, NOT_YET),
+                refused("client-cert-allowed-hostname", LIST, NOT_YET),
+                // etcd has it only in its configuration file.
+                refused("client-cert-allowed-cn", LIST, NOT_YET),
+                translated("peer-cert-file", TEXT),
+                translated("peer-key-file", TEXT),
+                translated("peer-trusted-ca-file", TEXT),
+                translated("peer-client-cert-auth", SWITCH),
+                translated("peer-auto-tls", SWITCH),
+                refused("peer-client-cert-file", TEXT, NOT_YET),
+                refused("peer-client-key-file", TEXT, NOT_YET),
+                refused("peer-crl-file", TEXT, NOT_YET),
+                refused("peer-cert-allowed-cn", LIST, NOT_YET),
+                refused("peer-cert-allowed-hostname", LIST, NOT_YET),
+                ignored("peer-skip-client-san-verification", SWITCH, NOT_YET),
+                ignored("self-signed-cert-validity", NUMBER, NOT_YET),
+                refused("cipher-suites", LIST, NOT_YET),
+                translated("tls-min-version", TEXT),
+                translated("tls-max-version", TEXT),
+                // HTTP.
+                copied("cors", LIST, "http.cors_origins"),
+                copied("host-whitelist", LIST, "http.allowed_hosts"),
+                // Authentication.
+                translated("auth-token", TEXT),
+                translated("auth-token-ttl", NUMBER),
+                // Passwords.
+                translated("bcrypt-cost", NUMBER));
+    }
+
+    private static List<EtcdFlag> observability() {
+        return List.of(
+                ignored("metrics", TEXT, NOT_YET),
+                ignored("enable-pprof", SWITCH, "profile the JVM with Java Flight Recorder"),
+                ignored("logger", TEXT, "there is one logger"),
+                translated("log-level", TEXT),
+                ignored("debug", SWITCH, NOT_YET),
+                ignored("log-package-levels", TEXT, "Balsa does not have etcd's packages"),
+                ignored("log-format", TEXT, NOT_YET),
+                ignored("log-outputs", LIST, NOT_YET),
+                renamed("log-output", LIST, "log-outputs"),
+                ignored("enable-log-rotation", SWITCH, NOT_YET),
+                ignored("log-rotation-config-json", TEXT, NOT_YET),
+                ignored("warning-apply-duration", DURATION, LATENCY),
+                ignored("warning-unary-request-duration", DURATION, LATENCY),
+                ignored("enable-distributed-tracing", SWITCH, NOT_YET),
+                ignored("distributed-tracing-address", TEXT, NOT_YET),
+                ignored("distributed-tracing-service-name", TEXT, NOT_YET),
+                ignored("distributed-tracing-instance-id", TEXT, NOT_YET),
+                ignored("distributed-tracing-sampling-rate", SIGNED, NOT_YET));
+    }
+
+    private static List<EtcdFlag> experimental() {
+        return List.of(
+                graduated("experimental-backend-bbolt-freelist-type", TEXT),
+                graduated("experimental-bootstrap-defrag-threshold-megabytes", NUMBER),
+                graduated("experimental-compact-hash-check-time", DURATION),
+                graduated("experimental-compaction-batch-limit", SIGNED),
+                graduated("experimental-compaction-sleep-interval", DURATION),
+                graduated("experimental-corrupt-check-time", DURATION),
+                graduated("experimental-distributed-tracing-address", TEXT),
+                graduated("experimental-distributed-tracing-instance-id", TEXT),
+                graduated("experimental-distributed-tracing-sampling-rate", SIGNED),
+                graduated("experimental-distributed-tracing-service-name", TEXT),
+                graduated("experimental-downgrade-check-time", DURATION),
+                graduated("experimental-enable-distributed-tracing", SWITCH),
+                graduated("experimental-memory-mlock", SWITCH),
+                graduated("experimental-peer-skip-client-san-verification", SWITCH),
+                graduated("experimental-snapshot-catchup-entries", NUMBER),
+                graduated("experimental-warning-apply-duration", DURATION),
+                graduated("experimental-warning-unary-request-duration", DURATION),
+                graduated("experimental-watch-progress-notify-interval", DURATION),
+                ignored("experimental-compact-hash-check-enabled", SWITCH, SCRUBBED),
+                ignored("experimental-initial-corrupt-check", SWITCH, SCRUBBED),
+                ignored("experimental-enable-lease-checkpoint", SWITCH, LEASES),
+                ignored("experimental-enable-lease-checkpoint-persist", SWITCH, LEASES),
+                ignored("experimental-stop-grpc-service-on-defrag", SWITCH, NO_DEFRAG),
+                ignored("experimental-txn-mode-write-with-shared-buffer", SWITCH, NO_BBOLT));
+    }
+
+    /// The v2 API and its proxy, and what is left of even earlier versions.
+    private static List<EtcdFlag> version2() {
+        return List.of(
+                removed("enable-v2", SWITCH, NO_V2),
+                removed("experimental-enable-v2v3", TEXT, NO_V2),
+                ignored("v2-deprecation", TEXT, NO_V2),
+                refused("proxy", TEXT, "point clients at the members, or at a load balancer"),
+                ignored("proxy-failure-wait", NUMBER, NO_PROXY),
+                ignored("proxy-refresh-interval", NUMBER, NO_PROXY),
+                ignored("proxy-dial-timeout", NUMBER, NO_PROXY),
+                ignored("proxy-write-timeout", NUMBER, NO_PROXY),
+                ignored("proxy-read-timeout", NUMBER, NO_PROXY),
+                ignored("cluster-active-size", OBSOLETE, ANCIENT),
+                ignored("cluster-remove-delay", OBSOLETE, ANCIENT),
+                ignored("cluster-sync-interval", OBSOLETE, ANCIENT),
+                ignored("config", OBSOLETE, ANCIENT),
+                ignored("force", OBSOLETE, ANCIENT),
+                ignored("max-result-buffer", OBSOLETE, ANCIENT),
+                ignored("max-retry-attempts", OBSOLETE, ANCIENT),
+                ignored("peer-election-timeout", OBSOLETE, ANCIENT),
+                ignored("peer-heartbeat-interval", OBSOLETE, ANCIENT),
+                ignored("retry-interval", OBSOLETE, ANCIENT),
+                ignored("snapshot", OBSOLETE, ANCIENT),
+                ignored("test.coverprofile", OBSOLETE, ANCIENT),
+                ignored("test.outputdir", OBSOLETE, ANCIENT),
+                ignored("v", OBSOLETE, ANCIENT),
+                ignored("vv", OBSOLETE, ANCIENT));
+    }
+}
