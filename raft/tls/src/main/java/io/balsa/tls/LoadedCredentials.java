@@ -16,6 +16,7 @@ import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -118,36 +119,11 @@ record LoadedCredentials(
     }
 
     private static PrivateKey key(TlsFileContents files) throws TlsException {
-        var file = files.file(Part.KEY);
-        var bytes = files.bytes(Part.KEY);
-        var remedy = ": convert it with openssl pkcs8 -topk8 -nocrypt -in %s".formatted(file);
-        var text = new String(bytes, US_ASCII);
-        if (text.contains("-----BEGIN ENCRYPTED PRIVATE KEY-----")) {
-            throw new TlsException(
-                    Part.KEY,
-                    "%s is encrypted, but an unencrypted key is required%s".formatted(file, remedy),
-                    null);
-        } else if (text.matches("(?s).*-----BEGIN (RSA|EC|DSA) PRIVATE KEY-----.*")) {
-            throw new TlsException(
-                    Part.KEY,
-                    "%s is in the traditional OpenSSL format, but PKCS #8 is required%s"
-                            .formatted(file, remedy),
-                    null);
-        } else if (!text.contains("-----BEGIN PRIVATE KEY-----")) {
-            throw new TlsException(
-                    Part.KEY,
-                    ("%s contains no PEM private key: it should begin with -----BEGIN"
-                                    + " PRIVATE KEY-----")
-                            .formatted(file),
-                    null);
-        }
         try {
-            return Pem.key(bytes);
-        } catch (GeneralSecurityException broken) {
+            return Pem.privateKey(files.bytes(Part.KEY));
+        } catch (InvalidKeySpecException unusable) {
             throw new TlsException(
-                    Part.KEY,
-                    "%s is not an RSA or EC key, or is corrupt: generate a new one".formatted(file),
-                    broken);
+                    Part.KEY, files.file(Part.KEY) + " " + unusable.getMessage(), unusable);
         }
     }
 
@@ -165,7 +141,12 @@ record LoadedCredentials(
     }
 
     private static boolean matches(PublicKey presented, PrivateKey key) {
-        var algorithm = key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA";
+        var algorithm =
+                switch (key.getAlgorithm()) {
+                    case "EC" -> "SHA256withECDSA";
+                    case "RSA" -> "SHA256withRSA";
+                    default -> key.getAlgorithm();
+                };
         try {
             var signature = Signature.getInstance(algorithm);
             signature.initSign(key);

@@ -5,58 +5,151 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Reads certificates and keys in PEM form (RFC 7468).
-final class Pem {
-    private static final Pattern KEY =
-            Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END PRIVATE KEY-----");
+/// Reads certificates and keys in PEM form (RFC 7468). Text and blocks of other kinds are skipped,
+/// so one file may hold a key, its `EC PARAMETERS` and its certificates.
+///
+/// Keys may be RSA, EC or Ed25519. An exception's message is written to follow the file's name.
+public final class Pem {
+    private static final Pattern BLOCK =
+            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*+(?:-[^-]++)*+)-----END \\1-----");
 
-    private static final List<String> ALGORITHMS = List.of("EC", "RSA");
+    private static final String CERTIFICATE = "CERTIFICATE";
+    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "Ed25519");
 
     private Pem() {}
 
-    /// All certificates in `bytes`, in order.
-    static List<X509Certificate> certificates(byte[] bytes) throws CertificateException {
-        return CertificateFactory.getInstance("X.509")
-                .generateCertificates(new ByteArrayInputStream(bytes))
-                .stream()
-                .map(X509Certificate.class::cast)
+    private record Block(String label, String text) {
+        /// @throws IllegalArgumentException if the text is not Base64
+        byte[] der() {
+            return Base64.getMimeDecoder().decode(text);
+        }
+
+        boolean isEncrypted() {
+            return label.startsWith("ENCRYPTED") || text.contains("Proc-Type: 4,ENCRYPTED");
+        }
+    }
+
+    private interface KeyDecoder<K> {
+        K decode(KeyFactory factory) throws InvalidKeySpecException;
+    }
+
+    /// All certificates in `pem`, in order.
+    ///
+    /// @throws CertificateException if one is corrupt
+    public static List<X509Certificate> certificates(byte[] pem) throws CertificateException {
+        var certificates = new ArrayList<X509Certificate>();
+        for (var block : blocks(pem, CERTIFICATE)) {
+            certificates.add(certificate(block));
+        }
+        return List.copyOf(certificates);
+    }
+
+    /// The first private key in `pem`, in PKCS #8, PKCS #1 or SEC 1.
+    ///
+    /// @throws InvalidKeySpecException if there is none, or it is encrypted or corrupt
+    public static PrivateKey privateKey(byte[] pem) throws InvalidKeySpecException {
+        var block = first(blocks(pem, ".*PRIVATE KEY"), "private key", "PRIVATE KEY");
+        if (block.isEncrypted()) {
+            throw new InvalidKeySpecException(
+                    "is encrypted, but an unencrypted key is required: decrypt it with"
+                            + " openssl pkey");
+        }
+        try {
+            return privateKey(block);
+        } catch (IllegalArgumentException corrupt) {
+            throw unusable(corrupt);
+        }
+    }
+
+    /// Like Go, this goes by the content and not by the label, which some tools get wrong.
+    private static PrivateKey privateKey(Block block) throws InvalidKeySpecException {
+        try {
+            return fromPkcs8(block.der());
+        } catch (InvalidKeySpecException other) {
+            return fromPkcs8(TraditionalKeys.toPkcs8(block.der()));
+        }
+    }
+
+    private static PrivateKey fromPkcs8(byte[] der) throws InvalidKeySpecException {
+        return decode(factory -> factory.generatePrivate(new PKCS8EncodedKeySpec(der)));
+    }
+
+    /// The first public key in `pem`: in X.509's format, in PKCS #1, or in a certificate.
+    ///
+    /// @throws InvalidKeySpecException if there is none, or it is corrupt
+    public static PublicKey publicKey(byte[] pem) throws InvalidKeySpecException {
+        var block = first(blocks(pem, ".*PUBLIC KEY|" + CERTIFICATE), "public key", "PUBLIC KEY");
+        try {
+            return switch (block.label) {
+                case CERTIFICATE -> certificate(block).getPublicKey();
+                case "RSA PUBLIC KEY" -> fromX509(TraditionalKeys.toX509(block.der()));
+                default -> fromX509(block.der());
+            };
+        } catch (CertificateException | IllegalArgumentException corrupt) {
+            throw unusable(corrupt);
+        }
+    }
+
+    private static PublicKey fromX509(byte[] der) throws InvalidKeySpecException {
+        return decode(factory -> factory.generatePublic(new X509EncodedKeySpec(der)));
+    }
+
+    private static X509Certificate certificate(Block block) throws CertificateException {
+        try {
+            return (X509Certificate)
+                    CertificateFactory.getInstance("X.509")
+                            .generateCertificate(new ByteArrayInputStream(block.der()));
+        } catch (IllegalArgumentException corrupt) {
+            throw new CertificateException(corrupt);
+        }
+    }
+
+    private static List<Block> blocks(byte[] pem, String labels) {
+        return BLOCK.matcher(new String(pem, US_ASCII))
+                .results()
+                .map(found -> new Block(found.group(1), found.group(2)))
+                .filter(block -> block.label.matches(labels))
                 .toList();
     }
 
-    /// The first key in `bytes`. It must be PKCS #8 (RFC 7468 §10), for RSA or an elliptic curve.
-    ///
-    /// @throws InvalidKeySpecException when there is none
-    static PrivateKey key(byte[] bytes) throws GeneralSecurityException {
-        var found = KEY.matcher(new String(bytes, US_ASCII));
-        if (!found.find()) {
-            throw new InvalidKeySpecException("no complete PRIVATE KEY block");
+    private static Block first(List<Block> blocks, String what, String label)
+            throws InvalidKeySpecException {
+        if (blocks.isEmpty()) {
+            throw new InvalidKeySpecException(
+                    "contains no PEM %s: it should have a line such as -----BEGIN %s-----"
+                            .formatted(what, label));
         }
-        var spec = new PKCS8EncodedKeySpec(decoded(found.group(1)));
-        for (var algorithm : ALGORITHMS) {
-            try {
-                return KeyFactory.getInstance(algorithm).generatePrivate(spec);
-            } catch (InvalidKeySpecException other) {
-                // Try the next algorithm.
-            }
-        }
-        throw new InvalidKeySpecException("none of " + ALGORITHMS);
+        return blocks.get(0);
     }
 
-    private static byte[] decoded(String lines) throws InvalidKeySpecException {
-        try {
-            return Base64.getMimeDecoder().decode(lines);
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidKeySpecException(invalid);
+    private static <K> K decode(KeyDecoder<K> decoder) throws InvalidKeySpecException {
+        var failures = new GeneralSecurityException("none of " + ALGORITHMS);
+        for (var algorithm : ALGORITHMS) {
+            try {
+                return decoder.decode(KeyFactory.getInstance(algorithm));
+            } catch (InvalidKeySpecException | NoSuchAlgorithmException other) {
+                failures.addSuppressed(other);
+            }
         }
+        throw unusable(failures);
+    }
+
+    private static InvalidKeySpecException unusable(Exception cause) {
+        return new InvalidKeySpecException(
+                "is not an RSA, EC or Ed25519 key, or is corrupt: generate a new one", cause);
     }
 }

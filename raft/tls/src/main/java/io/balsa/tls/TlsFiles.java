@@ -26,7 +26,8 @@ public record TlsFiles(
     /// A certificate and its key.
     ///
     /// @param certificate the certificate, followed by its chain
-    /// @param key its private key, PKCS #8, not encrypted
+    /// @param key its private key, not encrypted: PKCS #8, PKCS #1 or SEC 1. It may be the same
+    ///   file
     public record CertificateAndKey(Path certificate, Path key) {}
 
     /// Checks whether the files can be used now. Logs nothing, because it is called before logging

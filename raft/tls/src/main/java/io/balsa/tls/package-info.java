@@ -5,7 +5,7 @@
 /// The peer transports, the client port and the Java client all use it. [TlsFailures] explains why
 /// a handshake failed.
 ///
-/// This package needs only the JDK. TLS for Netty is in [io.balsa.tls.netty].
+/// [Pem] reads keys for other purposes. TLS for Netty is in [io.balsa.tls.netty].
 @NullMarked
 package io.balsa.tls;
 

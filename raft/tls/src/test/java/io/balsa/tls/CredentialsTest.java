@@ -43,6 +43,20 @@ class CredentialsTest {
     }
 
     @Test
+    void acceptsKeyAndCertificateInOneFile() throws Exception {
+        var issued = authority.issue("member");
+        var both =
+                Files.writeString(
+                        directory.resolve("both.pem"), issued.key() + issued.certificate());
+
+        var credentials =
+                Credentials.loadOnce(
+                        new TlsFiles(new TlsFiles.CertificateAndKey(both, both), null));
+
+        assertThat(credentials.expiry()).isPresent();
+    }
+
+    @Test
     void namesTheFileThatIsMissing() throws Exception {
         Files.delete(directory.resolve("member-key.pem"));
 
@@ -74,9 +88,11 @@ class CredentialsTest {
 
         Files.writeString(
                 key, "-----BEGIN EC PRIVATE KEY-----\nMHc=\n-----END EC PRIVATE KEY-----");
-        expect(Part.KEY, "openssl pkcs8 -topk8 -nocrypt -in");
+        expect(Part.KEY, "is corrupt");
 
-        Files.writeString(key, "-----BEGIN ENCRYPTED PRIVATE KEY-----\nMHc=\n");
+        Files.writeString(
+                key,
+                "-----BEGIN ENCRYPTED PRIVATE KEY-----\nMHc=\n-----END ENCRYPTED PRIVATE KEY-----");
         expect(Part.KEY, "is encrypted");
 
         Files.writeString(key, "-----BEGIN PRIVATE KEY-----\nMHc=\n-----END PRIVATE KEY-----");

@@ -50,6 +50,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "org.slf4j..",
                                     "javax.net.ssl",
                                     "javax.security.auth.x500",
+                                    "org.bouncycastle.asn1..",
                                     "io.netty..")),
                     module(
                             "raft/transport",
