@@ -93,7 +93,7 @@ scenario() {
   stream /v3beta/watch '{"create_request":{"key":"Zm9w","watch_id":"7"}}'
   # Members.
   send /v3/cluster/member/list '{}' | sed -E 's/"(name|peerURLs|clientURLs)":("[^"]*"|\[[^]]*\])/"\1":…/g'
-  send /v3/maintenance/status '{}' | sed -E 's/"(version|leader|raft[A-Za-z]*|dbSize[A-Za-z]*)":"[^"]*"/"\1":…/g'
+  send /v3/maintenance/status '{}' | sed -E 's/"(version|storageVersion|leader|raft[A-Za-z]*|dbSize[A-Za-z]*)":"[^"]*"/"\1":…/g'
   send /v3/maintenance/alarm '{}'
   # Methods and paths.
   send /v3/nothing '{}'
@@ -106,9 +106,11 @@ scenario() {
   send '/health?exclude=NOSPACE' ''
 }
 
+# Recent versions of etcd put random spaces between fields, and no longer repeat the message as "error".
+layout='s/([,:]) +(["{[])/\1\2/g; s/^\{"error":"([^"\\]|\\.)*",/{/; s/^\{("code":[0-9]+),(.*)\}$/{\2,\1}/'
 ids='s/"(cluster_id|member_id|raft_term|ID|leader)":"[0-9]+",?//g'
 for each in "etcd $1" "balsa $2"; do
-  scenario "${each#* }" 2>/dev/null | sed -E "$ids" >"$work/${each%% *}"
+  scenario "${each#* }" 2>/dev/null | sed -E -e "$layout" -e "$ids" >"$work/${each%% *}"
 done
 if diff -U1 "$work/etcd" "$work/balsa"; then
   echo "$(grep -c '^== ' "$work/etcd") identical responses"

@@ -73,6 +73,7 @@ import io.grpc.StatusException;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Base64;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// etcd's auth service. The pipeline admits its requests only once this member has caught up, so
@@ -145,16 +146,22 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
                                 throw NOT_ENABLED.asException();
                             }
                             return login.logIn(
-                                    call.networkRequester(),
-                                    request.getName(),
-                                    request.getPassword());
+                                            call.networkRequester(),
+                                            request.getName(),
+                                            request.getPassword())
+                                    .thenCombine(
+                                            headers.latest(requests.store(), call),
+                                            LoginResult::new);
                         })
                 .loggedAs(AuditEvent.change("log in as", Bytes.of(request.getName())))
-                .map(token ->
+                .map(result ->
                         AuthenticateResponse.newBuilder()
-                                .setToken(token.orElseThrow(FAILED::asException))
+                                .setHeader(result.header)
+                                .setToken(result.token.orElseThrow(FAILED::asException))
                                 .build());
     }
+
+    private record LoginResult(Optional<String> token, ResponseHeader header) {}
 
     private Request<AuthUserAddResponse> userAdd(AuthUserAddRequest request)
             throws StatusException {

@@ -18,6 +18,10 @@ final class EtcdErrors {
     static final Status VALUE_PROVIDED = invalid("value is provided");
     static final Status LEASE_PROVIDED = invalid("lease is provided");
     static final Status EMPTY_OPERATION = invalid("key not found");
+    static final Status STREAM_ORDER =
+            Status.UNIMPLEMENTED.withDescription("RangeStream does not support custom sort orders");
+    static final Status STREAM_FILTER =
+            Status.UNIMPLEMENTED.withDescription("RangeStream does not support revision filters");
 
     static final Status NO_LEADER = etcd(Status.UNAVAILABLE, "no leader");
     static final Status SERVER_STOPPED = etcd(Status.UNAVAILABLE, "server stopped");

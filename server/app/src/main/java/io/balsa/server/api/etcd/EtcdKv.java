@@ -59,16 +59,7 @@ public record EtcdKv(StoreRequests requests, ResponseHeaders headers, long timeo
         return requests.read(query, consistency)
                 .withCost(WorkClass.WAITING, 1)
                 .withAction(call -> {
-                    var stream =
-                            new RangeStream(
-                                    (chunk, how) ->
-                                            call.run(
-                                                    requests.read(chunk, how)
-                                                            .map(RangeStream::loadChunk)),
-                                    call.runtime().background(),
-                                    headers,
-                                    query,
-                                    client);
+                    var stream = new RangeStream(requests, call, headers, query, client);
                     stream.start(consistency);
                     return completedFuture(stream);
                 });

@@ -12,6 +12,7 @@ import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.backup.BackupRequests;
 import io.balsa.server.service.membership.ClusterChange;
+import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
@@ -25,6 +26,7 @@ import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
 import io.balsa.wire.etcd.AlarmResponse;
 import io.balsa.wire.etcd.AlarmType;
 import io.balsa.wire.etcd.DefragmentResponse;
+import io.balsa.wire.etcd.DowngradeInfo;
 import io.balsa.wire.etcd.DowngradeRequest;
 import io.balsa.wire.etcd.DowngradeRequest.DowngradeAction;
 import io.balsa.wire.etcd.DowngradeResponse;
@@ -42,6 +44,7 @@ import io.grpc.StatusException;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -51,6 +54,13 @@ public final class EtcdMaintenance {
     /// The etcd version whose API this implements. Clients use it for feature detection: Kubernetes
     /// requests watch progress from 3.5.13 on.
     public static final String VERSION = "3.5.21";
+
+    /// [#VERSION] without its patch number, as etcd reports the versions of a cluster and of its
+    /// storage format.
+    public static final String MINOR_VERSION = VERSION.replaceFirst("\\d+$", "0");
+
+    /// The size of etcd's empty database. Clients divide by the size, and JSON would omit a zero.
+    private static final long DB_BYTES_MIN = 20_480;
 
     private static final long UNKNOWN = 0;
     private static final Pattern VERSION_FORMAT = Pattern.compile("\\d+\\.\\d+(\\.\\d+)?");
@@ -94,12 +104,7 @@ public final class EtcdMaintenance {
     private Request<AlarmResponse> alarm(AlarmRequest request) {
         var type = request.getAlarm();
         if (request.getAction() == AlarmAction.GET) {
-            return Request.immediate(() ->
-                    builder(
-                            alarms().stream()
-                                    .filter(alarm ->
-                                            type == AlarmType.NONE || type == alarm.getAlarm())
-                                    .toList()));
+            return Request.of(call -> alarmResponse(call, alarms(type)));
         }
         var isRaising = request.getAction() == AlarmAction.ACTIVATE;
         var command = new RejectPuts(isRaising);
@@ -122,17 +127,22 @@ public final class EtcdMaintenance {
                                     Consistency.LINEARIZABLE)
                             .thenCompose(rejects ->
                                     rejects == isRaising || type == AlarmType.CORRUPT
-                                            ? completedFuture(builder(raised))
+                                            ? alarmResponse(call, raised)
                                             : store.execute(call, command)
-                                                    .thenApply(_ -> builder(raised)));
+                                                    .thenCompose(_ -> alarmResponse(call, raised)));
                 });
     }
 
-    private AlarmResponse builder(List<AlarmMember> alarms) {
-        return AlarmResponse.newBuilder()
-                .setHeader(headers.of(store.state().term()))
-                .addAllAlarms(alarms)
-                .build();
+    private CompletableFuture<AlarmResponse> alarmResponse(Call call, List<AlarmMember> alarms) {
+        return headers.latest(store, call)
+                .thenApply(header ->
+                        AlarmResponse.newBuilder().setHeader(header).addAllAlarms(alarms).build());
+    }
+
+    private List<AlarmMember> alarms(AlarmType type) {
+        return alarms().stream()
+                .filter(alarm -> type == AlarmType.NONE || type == alarm.getAlarm())
+                .toList();
     }
 
     /// A manual `NOSPACE` alarm belongs to no member, and is attributed to the leader.
@@ -161,8 +171,13 @@ public final class EtcdMaintenance {
     ///   is also the size in use, because there is nothing to defragment
     private record Size(long revision, long bytes) {
         static Size of(KvStore store) {
-            return new Size(store.revision(), store.space().sizeBytes());
+            return new Size(store.revision(), dbSize(store.space().sizeBytes()));
         }
+    }
+
+    /// What etcd's clients are told as the size of a store of this logical size.
+    public static long dbSize(long sizeBytes) {
+        return Math.max(DB_BYTES_MIN, sizeBytes);
     }
 
     private StatusResponse status(Size size) {
@@ -172,6 +187,8 @@ public final class EtcdMaintenance {
                 StatusResponse.newBuilder()
                         .setHeader(headers.of(state.term(), size.revision))
                         .setVersion(VERSION)
+                        .setStorageVersion(MINOR_VERSION)
+                        .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
                         .setDbSize(size.bytes)
                         .setDbSizeInUse(size.bytes)
                         .setDbSizeQuota(store.effectiveQuota().bytes())
@@ -225,11 +242,8 @@ public final class EtcdMaintenance {
         return Request.invalid(rejection.asException());
     }
 
-    private Request<DefragmentResponse> defragment() {
-        return Request.immediate(() ->
-                DefragmentResponse.newBuilder()
-                        .setHeader(headers.of(store.state().term()))
-                        .build());
+    private static Request<DefragmentResponse> defragment() {
+        return Request.immediate(DefragmentResponse::getDefaultInstance);
     }
 
     private Request<MoveLeaderResponse> moveLeader(MoveLeaderRequest request)
@@ -252,14 +266,11 @@ public final class EtcdMaintenance {
                                     ? completedFuture(state.effective())
                                     : transfer.action().execute(call);
                         })
-                .map(_ ->
-                        MoveLeaderResponse.newBuilder()
-                                .setHeader(headers.of(store.state().term()))
-                                .build());
+                .map(_ -> MoveLeaderResponse.getDefaultInstance());
     }
 
     private Request<Boolean> snapshot(ServerStream<SnapshotResponse> client) {
-        return backups.download(new SnapshotStream(client, () -> headers.of(store.state().term())));
+        return backups.download(new SnapshotStream(client));
     }
 
     private static StatusException exception(Throwable failure) {

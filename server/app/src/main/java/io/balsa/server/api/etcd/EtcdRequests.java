@@ -50,17 +50,18 @@ final class EtcdRequests {
                 projection(request));
     }
 
-    /// A range that is streamed in chunks, and therefore in key order.
+    /// A range that is streamed in chunks. Like etcd, accepts any sort target if no order is given.
     static RangeQuery stream(RangeRequest request) throws StatusException {
         var query = range(request);
-        if (query.sort().by() != SortBy.KEY
-                || query.sort().order() == Order.DESCENDING
-                || !query.filter().equals(RevisionFilter.NONE)) {
-            throw EtcdErrors.unsupported(
-                            "RangeStream does not support sorting or filters; use Range")
-                    .asException();
+        var sort = query.sort();
+        if (sort.order() != Order.NONE && !sort.equals(new Sort(SortBy.KEY, Order.ASCENDING))) {
+            throw EtcdErrors.STREAM_ORDER.asException();
         }
-        return query;
+        if (!query.filter().equals(RevisionFilter.NONE)) {
+            throw EtcdErrors.STREAM_FILTER.asException();
+        }
+        // Without an order, each chunk would be cut before it is sorted.
+        return query.sorted(sort.by(), Order.ASCENDING);
     }
 
     static Consistency consistency(RangeRequest request) {

@@ -5,8 +5,11 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.RangeQuery.SortBy;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.binding.ServerStream;
+import io.balsa.server.service.pipeline.Call;
+import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.etcd.RangeResponse;
 import io.balsa.wire.etcd.RangeStreamResponse;
@@ -17,39 +20,43 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 
 /// Streams a range in chunks, all at one revision. Each chunk is read when the client is ready for
 /// it, so neither side holds more than one in memory.
+///
+/// In key order, a chunk is read from behind the last key. In any other order there is no such
+/// position, so the range is sorted again, and the keys that were sent are skipped.
 final class RangeStream {
     private static final int FIRST_KEYS = 10;
 
     /// The target chunk size, to which the number of keys per chunk adapts.
     private static final long CHUNK_BYTES = 1 << 20;
 
-    private final BiFunction<RangeQuery, Consistency, CompletableFuture<StoreResult>> reads;
-    private final Executor background;
+    private final StoreRequests requests;
+    private final Call call;
     private final ResponseHeaders headers;
     private final ServerStream<RangeStreamResponse> client;
 
     // Guarded by this: the client may become ready, or disconnect, while a chunk is being read.
     private RangeQuery rest;
+
+    /// How many keys at the start of `rest` were sent.
+    private int sentKeys;
+
     private long chunkKeys = FIRST_KEYS;
     private @Nullable StoreResult first;
     private boolean isReading;
     private boolean isDone;
 
-    /// @param query in key order, without a filter
+    /// @param query in ascending order, without a filter
     RangeStream(
-            BiFunction<RangeQuery, Consistency, CompletableFuture<StoreResult>> reads,
-            Executor background,
+            StoreRequests requests,
+            Call call,
             ResponseHeaders headers,
             RangeQuery query,
             ServerStream<RangeStreamResponse> client) {
-        this.reads = reads;
-        this.background = background;
+        this.requests = requests;
+        this.call = call;
         this.headers = headers;
         this.rest = query;
         this.client = client;
@@ -69,37 +76,43 @@ final class RangeStream {
     /// locally.
     private void readNext(Consistency consistency) {
         RangeQuery next;
+        int skipped;
         synchronized (this) {
             if (isDone || isReading || (first != null && !client.isReady())) {
                 return;
             }
             isReading = true;
-            next = rest.limited(rest.limit() > 0 ? Math.min(rest.limit(), chunkKeys) : chunkKeys);
+            skipped = sentKeys;
+            var end = skipped + chunkKeys;
+            next = rest.limited(rest.limit() > 0 ? Math.min(rest.limit(), end) : end);
         }
         var _ =
-                reads.apply(next, consistency)
+                call.run(requests.read(next, consistency).map(reply -> loadChunk(reply, skipped)))
                         .whenComplete((reply, failure) ->
-                                background.execute(() -> {
-                                    if (failure == null) {
-                                        send(reply);
-                                        readNext(Consistency.LOCAL);
-                                    } else {
-                                        fail(failure);
-                                    }
-                                }));
+                                call.runtime()
+                                        .background()
+                                        .execute(() -> {
+                                            if (failure == null) {
+                                                send(reply);
+                                                readNext(Consistency.LOCAL);
+                                            } else {
+                                                fail(failure);
+                                            }
+                                        }));
     }
 
     /// Loads the values of a chunk. If they have turned out much larger than before, the rest is
     /// left for the next chunk.
-    static StoreResult loadChunk(StoreResult reply) {
+    private static StoreResult loadChunk(StoreResult reply, int skipped) {
         var all = (RangeResult) reply.result();
+        var unsent = all.keyValues().subList(skipped, all.keyValues().size());
         var chunk = new ArrayList<KeyValue>();
         var bytes = 0L;
-        while (chunk.size() < all.keyValues().size() && bytes <= 2 * CHUNK_BYTES) {
-            chunk.add(all.keyValues().get(chunk.size()).loaded());
+        while (chunk.size() < unsent.size() && bytes <= 2 * CHUNK_BYTES) {
+            chunk.add(unsent.get(chunk.size()).loaded());
             bytes += chunk.getLast().bytes();
         }
-        var more = all.more() || chunk.size() < all.keyValues().size();
+        var more = all.more() || chunk.size() < unsent.size();
         return new StoreResult(
                 reply.at(), new RangeResult(all.revision(), chunk, more, all.count()));
     }
@@ -120,7 +133,7 @@ final class RangeStream {
         if (first == null) {
             first = reply;
         }
-        isDone = !chunk.more() || chunk.keyValues().size() == rest.limit();
+        isDone = !chunk.more() || sentKeys + chunk.keyValues().size() == rest.limit();
         client.send(
                 RangeStreamResponse.newBuilder()
                         .setRangeResponse(isDone ? last(first, chunk) : keyValues(chunk))
@@ -149,22 +162,29 @@ final class RangeStream {
     }
 
     private void continueAfter(List<KeyValue> chunk, long revision) {
-        var last = chunk.getLast().key();
-        var next = Bytes.owning(Arrays.copyOf(last.array(), last.size() + 1));
-        var limit = rest.limit() > 0 ? rest.limit() - chunk.size() : 0;
-        rest =
-                new RangeQuery(
-                        new KeyRange(next, rest.keys().end()),
-                        rest.revision() > 0 ? rest.revision() : revision,
-                        rest.filter(),
-                        rest.sort(),
-                        limit,
-                        rest.projection());
+        rest = rest.at(rest.revision() > 0 ? rest.revision() : revision);
+        if (rest.sort().by() == SortBy.KEY) {
+            rest = restAfter(chunk);
+        } else {
+            sentKeys += chunk.size();
+        }
         var bytes = chunk.stream().mapToLong(KeyValue::bytes).sum();
         if (bytes < CHUNK_BYTES / 2) {
             chunkKeys *= 2;
         } else if (bytes > 2 * CHUNK_BYTES) {
             chunkKeys = Math.max(1, chunk.size() / 2);
         }
+    }
+
+    private RangeQuery restAfter(List<KeyValue> chunk) {
+        var last = chunk.getLast().key();
+        var next = Bytes.owning(Arrays.copyOf(last.array(), last.size() + 1));
+        return new RangeQuery(
+                new KeyRange(next, rest.keys().end()),
+                rest.revision(),
+                rest.filter(),
+                rest.sort(),
+                rest.limit() > 0 ? rest.limit() - chunk.size() : 0,
+                rest.projection());
     }
 }

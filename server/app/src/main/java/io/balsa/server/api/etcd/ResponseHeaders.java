@@ -1,8 +1,14 @@
 package io.balsa.server.api.etcd;
 
+import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.MemberId;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.request.CallerContext;
+import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.StoreResult;
 import io.balsa.wire.etcd.ResponseHeader;
+
+import java.util.concurrent.CompletableFuture;
 
 /// Creates the header of every response.
 ///
@@ -21,6 +27,12 @@ public record ResponseHeaders(long cluster, MemberId member) {
                 .setRevision(revision)
                 .setRaftTerm(term)
                 .build();
+    }
+
+    /// The header of a response that does not depend on the store: it has this member's revision.
+    CompletableFuture<ResponseHeader> latest(ReplicatedStore store, CallerContext caller) {
+        return store.query(caller, (_, _) -> null, KvStore::revision, Consistency.LOCAL)
+                .thenApply(revision -> of(store.state().term(), revision));
     }
 
     /// The header of a response without a revision.

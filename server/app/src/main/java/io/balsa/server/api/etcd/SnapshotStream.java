@@ -8,7 +8,6 @@ import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.backup.BackupRequests;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import io.balsa.server.service.runtime.ServiceRuntime;
-import io.balsa.wire.etcd.ResponseHeader;
 import io.balsa.wire.etcd.SnapshotResponse;
 import io.grpc.Status;
 
@@ -16,7 +15,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /// Streams a snapshot as fast as its client reads, however slowly. A client that stops reading is
 /// cut off, because the snapshot keeps disk space from being freed.
@@ -26,15 +24,13 @@ final class SnapshotStream extends OutputStream implements BackupRequests.Downlo
     private static final long STALL_MINUTES_MAX = 5;
 
     private final ServerStream<SnapshotResponse> client;
-    private final Supplier<ResponseHeader> header;
     private final ServiceRuntime runtime;
     private volatile CompletableFuture<Boolean> wakeUp = new CompletableFuture<>();
     private long leftBytes;
 
-    SnapshotStream(ServerStream<SnapshotResponse> client, Supplier<ResponseHeader> header) {
+    SnapshotStream(ServerStream<SnapshotResponse> client) {
         this.runtime = client.runtime();
         this.client = client;
-        this.header = header;
         client.onReady(this::wake);
         client.onCancel(this::wake);
     }
@@ -87,10 +83,9 @@ final class SnapshotStream extends OutputStream implements BackupRequests.Downlo
         leftBytes -= count;
         client.send(
                 SnapshotResponse.newBuilder()
-                        .setHeader(header.get())
                         .setRemainingBytes(leftBytes)
                         .setBlob(ByteString.copyFrom(bytes, offset, count))
-                        .setVersion(EtcdMaintenance.VERSION)
+                        .setVersion(EtcdMaintenance.MINOR_VERSION)
                         .build());
     }
 

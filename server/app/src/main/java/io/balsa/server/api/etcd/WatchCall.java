@@ -345,7 +345,7 @@ final class WatchCall implements WatchClient {
         private void onFailure(Throwable failure) {
             var problem = RequestFailure.problem(failure);
             if (isCreating && problem != null) {
-                stream.reject("etcdserver: " + problem.message());
+                stream.reject(problem);
             } else {
                 // Clients resume their watches after UNAVAILABLE, but give up after other errors.
                 var status = EtcdErrors.exception(failure).getStatus();

@@ -34,7 +34,8 @@ public final class Gateway {
                     200,
                     body ->
                             body.put("etcdserver", EtcdMaintenance.VERSION)
-                                    .put("etcdcluster", EtcdMaintenance.VERSION));
+                                    .put("etcdcluster", EtcdMaintenance.MINOR_VERSION)
+                                    .put("storage", EtcdMaintenance.MINOR_VERSION));
 
     /// The full name of the method for each path below the version.
     private final Map<String, String> names = GatewayPaths.methods();

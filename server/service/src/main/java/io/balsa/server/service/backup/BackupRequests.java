@@ -17,6 +17,8 @@ import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
 
 import java.io.IOException;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,10 +30,15 @@ import java.util.concurrent.atomic.AtomicReference;
 /// space of compacted values from being freed. So each runs on a background thread instead of a
 /// worker, and only one of a kind at a time.
 public final class BackupRequests {
+    private static final int REPORTED_MAX = 10;
+
     private final BackupFactory factory;
     private final AtomicBoolean isDownloading = new AtomicBoolean();
     private final AtomicReference<CompletableFuture<?>> lastChecksum =
             new AtomicReference<>(completedFuture(null));
+
+    /// The checksums that were last requested by revision. Only one request at a time uses it.
+    private final NavigableMap<Long, Checksum> reported = new TreeMap<>();
 
     public BackupRequests(BackupFactory factory) {
         this.factory = factory;
@@ -62,7 +69,11 @@ public final class BackupRequests {
     /// The checksum of the key-values up to `revision`, which members can compare.
     ///
     /// @param storeRevision the latest revision
-    public record Checksum(int value, long revision, long compactedRevision, long storeRevision) {}
+    public record Checksum(int value, long revision, long compactedRevision, long storeRevision) {
+        private Checksum at(long laterStoreRevision) {
+            return new Checksum(value, revision, compactedRevision, laterStoreRevision);
+        }
+    }
 
     /// Sends a backup. The request completes, and is audited, when the download begins.
     public Request<Boolean> download(Download download) {
@@ -130,10 +141,29 @@ public final class BackupRequests {
     private Checksum checksum(Call call, long revision) {
         try (var _ = factory.pins().get()) {
             var content = call.await(content(call, Consistency.LOCAL));
-            return checksum(
-                    content,
-                    revision,
-                    new PacedScan("the store for HashKV", call.runtime(), call::isCancelled));
+            var before = reported.get(revision);
+            if (before != null && revision == content.compactedRevision()) {
+                return before.at(content.revision());
+            }
+            var checksum =
+                    checksum(
+                            content,
+                            revision,
+                            new PacedScan(
+                                    "the store for HashKV", call.runtime(), call::isCancelled));
+            if (revision > 0) {
+                remember(checksum);
+            }
+            return checksum;
+        }
+    }
+
+    /// In etcd, compacting to a revision does not change its checksum, because each compaction
+    /// hashes the whole store first. Keeping what was reported shows the same without that cost.
+    private void remember(Checksum checksum) {
+        reported.put(checksum.revision(), checksum);
+        if (reported.size() > REPORTED_MAX) {
+            reported.pollFirstEntry();
         }
     }
 

@@ -75,8 +75,8 @@ public final class WatchStream {
     }
 
     /// Rejects a create request, in order with the other responses.
-    public void reject(String reason) {
-        request(() -> client.onRejected(reason, hub.revision()));
+    public void reject(Problem denial) {
+        request(() -> client.onRejected(reason(denial), hub.revision()));
     }
 
     /// Cancels a watch. Does nothing if no watch has this id.
@@ -191,7 +191,19 @@ public final class WatchStream {
     /// Why the client may not read some keys, or null.
     private @Nullable String denial(KeyRange keys) {
         var problem = accessCheck.apply(keys);
-        return problem == null ? null : "etcdserver: " + problem.message();
+        return problem == null ? null : reason(problem);
+    }
+
+    /// etcd prints the whole gRPC error of a denial, and clients compare that text to find out that
+    /// they must log in again.
+    private static String reason(Problem denial) {
+        var code =
+                switch (denial) {
+                    case INVALID_AUTH_TOKEN -> "Unauthenticated";
+                    case USER_EMPTY -> "InvalidArgument";
+                    default -> "PermissionDenied";
+                };
+        return "rpc error: code = %s desc = etcdserver: %s".formatted(code, denial.message());
     }
 
     /// Whether the client may still read the keys of a watch. If not, the watch is cancelled.

@@ -268,12 +268,12 @@ class WatchHubTest {
     @Test
     void rejectsInOrderWithOtherRequests() {
         stream.create(watch("a", 0), 0);
-        stream.reject("no");
+        stream.reject(Problem.PERMISSION_DENIED);
         stream.cancel(0);
         settle();
 
         assertThat(client.configured)
-                .containsExactly("0 created at 1", "rejected: no", "0 cancelled");
+                .containsExactly("0 created at 1", "rejected: rpc error: code = PermissionDenied desc = etcdserver: permission denied", "0 cancelled");
         assertThat(client.requestsDone).isEqualTo(3);
     }
 

@@ -180,8 +180,9 @@ class EtcdAuthTest {
         addUsers(other);
         var ann = WatchClient.open(members, asAnn(watched, WatchGrpc.newStub(channel(watched))));
         var root = asRoot(other, kv(other));
+        var denied = "rpc error: code = PermissionDenied desc = etcdserver: permission denied";
         assertThat(ann.create(watch("a")).getCanceled()).isFalse();
-        assertThat(ann.create(watch("b")).getCancelReason()).contains("permission denied");
+        assertThat(ann.create(watch("b")).getCancelReason()).isEqualTo(denied);
         root.put(put("a", "x").build());
         assertThat(ann.next().getEvents(0).getKv().getValue()).isEqualTo(copyFromUtf8("x"));
 
@@ -196,7 +197,7 @@ class EtcdAuthTest {
 
         var end = ann.next();
         assertThat(end.getCanceled()).isTrue();
-        assertThat(end.getCancelReason()).contains("permission denied");
+        assertThat(end.getCancelReason()).isEqualTo(denied);
         assertThat(end.getEventsList()).isEmpty();
         assertThat(ann.isSilentFor(Duration.ofSeconds(10))).isTrue();
     }
@@ -357,7 +358,9 @@ class EtcdAuthTest {
     private <S extends AbstractStub<S>> S as(
             SimulatedServer server, String user, String password, S stub) {
         var request = AuthenticateRequest.newBuilder().setName(user).setPassword(password).build();
-        var token = auth(server).authenticate(request).getToken();
+        var response = auth(server).authenticate(request);
+        assertThat(response.getHeader().getRevision()).isPositive();
+        var token = response.getToken();
         return with(token, stub);
     }
 

@@ -239,6 +239,30 @@ class EtcdKvTest {
     }
 
     @Test
+    void streamsARangeThatIsSortedByAnyTarget() {
+        for (var i = 0; i < 150; i++) {
+            kv.put(put("k%02d".formatted(i * 37 % 100), "v" + i * 11 % 50).build());
+        }
+        for (var target :
+                List.of(SortTarget.CREATE, SortTarget.MOD, SortTarget.VERSION, SortTarget.VALUE)) {
+            for (var limit : List.of(0, 30, 37)) {
+                var request =
+                        range("k")
+                                .setRangeEnd(copyFromUtf8("l"))
+                                .setSortTarget(target)
+                                .setLimit(limit);
+                var whole = RangeResponse.newBuilder();
+
+                kv.rangeStream(request.build())
+                        .forEachRemaining(chunk -> whole.mergeFrom(chunk.getRangeResponse()));
+
+                assertThat(whole.build())
+                        .isEqualTo(kv.range(request.setSortOrder(SortOrder.ASCEND).build()));
+            }
+        }
+    }
+
+    @Test
     void rejectsWithEtcdsErrors() {
         var empty = RequestOp.getDefaultInstance();
         rejects(
@@ -298,8 +322,10 @@ class EtcdKvTest {
                 "INVALID_ARGUMENT: etcdserver: key not found",
                 () -> kv.put(put("new", "1").setIgnoreLease(true).build()));
         rejects(
-                "UNIMPLEMENTED: balsa: RangeStream does not support sorting or filters",
-                () -> kv.rangeStream(range("a").setSortOrder(SortOrder.DESCEND).build()).next(),
+                "UNIMPLEMENTED: RangeStream does not support custom sort orders",
+                () -> kv.rangeStream(range("a").setSortOrder(SortOrder.DESCEND).build()).next());
+        rejects(
+                "UNIMPLEMENTED: RangeStream does not support revision filters",
                 () -> kv.rangeStream(range("a").setMinModRevision(2).build()).next());
     }
 

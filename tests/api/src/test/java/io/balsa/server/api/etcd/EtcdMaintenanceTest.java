@@ -14,6 +14,7 @@ import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
 import io.balsa.wire.etcd.AlarmType;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.CompactionRequest;
+import io.balsa.wire.etcd.DefragmentRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.DowngradeRequest;
 import io.balsa.wire.etcd.DowngradeRequest.DowngradeAction;
@@ -27,10 +28,12 @@ import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.balsa.wire.etcd.MemberRemoveRequest;
+import io.balsa.wire.etcd.MoveLeaderRequest;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.SnapshotRequest;
+import io.balsa.wire.etcd.SnapshotResponse;
 import io.balsa.wire.etcd.StatusRequest;
 import io.balsa.wire.etcd.StatusResponse;
 import io.balsa.wire.etcd.TxnRequest;
@@ -97,6 +100,48 @@ class EtcdMaintenanceTest {
         assertThatThrownBy(() -> maintenance.alarm(raise))
                 .isInstanceOf(StatusRuntimeException.class)
                 .hasMessageStartingWith("UNIMPLEMENTED");
+    }
+
+    /// etcdctl divides by the size.
+    @Test
+    void anEmptyStoreHasASizeAndAStorageVersion() {
+        var status = status(maintenance(members.alone()));
+
+        assertThat(status.getDbSize()).isPositive().isEqualTo(status.getDbSizeInUse());
+        assertThat(status.getStorageVersion()).matches("3\\.\\d+\\.0");
+        assertThat(status.hasDowngradeInfo()).isTrue();
+    }
+
+    @Test
+    void sendsHeadersWhereEtcdDoes() {
+        var maintenance = maintenance(members.alone());
+        var toItself = MoveLeaderRequest.newBuilder().setTargetID(1).build();
+
+        assertThat(maintenance.alarm(AlarmRequest.getDefaultInstance()).getHeader().getRevision())
+                .isEqualTo(1);
+        assertThat(maintenance.defragment(DefragmentRequest.getDefaultInstance()).hasHeader())
+                .isFalse();
+        assertThat(maintenance.moveLeader(toItself).hasHeader()).isFalse();
+        assertThat(maintenance.snapshot(SnapshotRequest.getDefaultInstance()))
+                .toIterable()
+                .isNotEmpty()
+                .noneMatch(SnapshotResponse::hasHeader);
+    }
+
+    @Test
+    void aCompactionDoesNotChangeTheHashThatWasReportedForItsRevision() {
+        var server = members.alone();
+        var kv = KVGrpc.newBlockingStub(members.channel(server));
+        var maintenance = maintenance(server);
+        for (var value : List.of("1", "2", "3")) {
+            var _ = kv.put(put("a", value));
+        }
+        var before = hash(maintenance, 3);
+
+        compact(kv, 3);
+
+        assertThat(hash(maintenance, 3)).isEqualTo(before);
+        assertThat(hash(maintenance, 4).getCompactRevision()).isEqualTo(3);
     }
 
     @Test

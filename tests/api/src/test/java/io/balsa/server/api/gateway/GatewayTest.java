@@ -164,7 +164,9 @@ class GatewayTest {
         var number = postJson(server, "maintenance/status", "").get("version").textValue();
         assertThat(number).matches("3\\.[0-9]+\\.[0-9]+");
         assertThat(version.get("etcdserver").textValue()).isEqualTo(number);
-        assertThat(version.get("etcdcluster").textValue()).isEqualTo(number);
+        var minor = number.substring(0, number.lastIndexOf('.')) + ".0";
+        assertThat(version.get("etcdcluster").textValue()).isEqualTo(minor);
+        assertThat(version.get("storage").textValue()).isEqualTo(minor);
     }
 
     private JsonNode postJson(SimulatedServer server, String path, String body) {

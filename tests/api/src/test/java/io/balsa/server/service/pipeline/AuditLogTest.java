@@ -180,7 +180,9 @@ class AuditLogTest {
                 .hasMessageContaining("authentication failed");
         assertThatThrownBy(() -> put(server, "a")).hasMessageContaining("user name");
         assertThatThrownBy(() -> get(server, "b")).hasMessageContaining("user name");
-        assertThat(watch(server, "c").getCancelReason()).contains("user name");
+        assertThat(watch(server, "c").getCancelReason())
+                .isEqualTo(
+                        "rpc error: code = InvalidArgument desc = etcdserver: user name is empty");
 
         assertThat(lines())
                 .anyMatch(line -> line.matches("anonymous" + CLIENT + "AddUser root: allowed"))

@@ -205,7 +205,8 @@ class BypassTest {
         }
 
         stream.send(create);
-        assertThat(stream.next().getCancelReason()).contains(INVALID_TOKEN);
+        assertThat(stream.next().getCancelReason())
+                .isEqualTo("rpc error: code = Unauthenticated desc = etcdserver: " + INVALID_TOKEN);
         assertThat(accounts.post(root, "/kv/own", "hidden")).startsWith("200 ");
         var ofOpenWatch = stream.next();
         assertThat(ofOpenWatch.getEventsList()).isEmpty();
