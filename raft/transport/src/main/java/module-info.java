@@ -10,6 +10,7 @@ module io.balsa.raft.transport {
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.transport.classes.epoll;
+    requires io.netty.transport.unix.common;
     requires transitive org.slf4j;
 
     exports io.balsa.raft.transport;

@@ -1,5 +1,6 @@
 package io.balsa.raft.grpc;
 
+import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.protocol.ConnectionPreface;
 import io.balsa.raft.transport.protocol.InboundStreams;
 import io.balsa.raft.transport.protocol.SocketSettings;
@@ -62,17 +63,19 @@ public final class GrpcProtocol implements TransportProtocol {
             InetSocketAddress address, SocketSettings sockets, InboundStreams inboundStreams)
             throws IOException {
         var eventLoop = sockets.eventLoop();
-        var connectionFilter = inboundStreams.connectionFilter(ConnectionPreface.GRPC);
+        var connectionFilter = inboundStreams.connectionFilter(ConnectionPreface.GRPC, sockets);
+        var family = sockets.family();
         var server =
-                NettyServerBuilder.forAddress(address)
+                NettyServerBuilder.forAddress(family.socketOf(address))
                         .bossEventLoopGroup(eventLoop.group())
                         .workerEventLoopGroup(eventLoop.group())
                         .channelFactory(() -> {
-                            var socket = eventLoop.serverSocket().get();
+                            var socket = family.newServerChannel();
                             socket.pipeline().addLast(connectionFilter);
                             return socket;
                         })
-                        .withChildOption(ChannelOption.TCP_NODELAY, true)
+                        .withChildOption(ChannelOption.TCP_NODELAY, family.tcpOption())
+                        .withChildOption(ChannelOption.SO_KEEPALIVE, family.tcpOption())
                         .directExecutor()
                         .decompressorRegistry(DecompressorRegistry.emptyInstance())
                         .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
@@ -104,17 +107,22 @@ public final class GrpcProtocol implements TransportProtocol {
         var eventLoop = sockets.eventLoop();
         var connectMillis = TimeUnit.NANOSECONDS.toMillis(sockets.timing().connectNanos());
         var tls = sockets.tls();
-        var builder = NettyChannelBuilder.forAddress(address);
+        var family = sockets.family();
+        var socket = family.socketOf(address);
+        var builder = NettyChannelBuilder.forAddress(socket);
         var secured =
                 tls == null ? builder.usePlaintext() : builder.sslContext(tls.client().context());
         return secured.proxyDetector(_ -> null)
                 .eventLoopGroup(eventLoop.group())
-                .channelType(eventLoop.socket())
+                .channelType(family.channelType(), socket.getClass())
+                .overrideAuthority(
+                        new PeerAddress(address.getHostString(), address.getPort()).toString())
                 .directExecutor()
                 .disableRetry()
                 .maxTraceEvents(0)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) connectMillis)
-                .withOption(ChannelOption.TCP_NODELAY, true)
+                .withOption(ChannelOption.TCP_NODELAY, family.tcpOption())
+                .withOption(ChannelOption.SO_KEEPALIVE, family.tcpOption())
                 .flowControlWindow(WINDOW_BYTES)
                 .maxInboundMessageSize(RESPONSE_BYTES_MAX)
                 .build();

@@ -39,8 +39,8 @@ public final class HttpProtocol implements TransportProtocol {
         var bytesMax = sockets.limits().frameBytesMax();
         return ListeningSocket.open(
                 address,
-                sockets.eventLoop(),
-                inboundStreams.connectionFilter(new HttpDetector()),
+                sockets,
+                inboundStreams.connectionFilter(new HttpDetector(), sockets),
                 accepted ->
                         accepted.pipeline()
                                 .addLast(new RequestDecoder(HEAD_BYTES_MAX))

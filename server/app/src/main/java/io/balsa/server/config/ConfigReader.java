@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,9 +42,11 @@ public final class ConfigReader {
     private static final Address CLIENT_PORT = new Address("127.0.0.1", 2379);
 
     private final Settings settings;
+    private final ListenerConfigReader listeners;
 
     private ConfigReader(Settings settings) {
         this.settings = settings;
+        this.listeners = new ListenerConfigReader(settings);
     }
 
     /// A configuration, and the source of each of its values.
@@ -113,10 +114,13 @@ public final class ConfigReader {
         var cluster = cluster(node);
         var snapshots = new SnapshotConfigReader(settings);
         var storage = new StorageConfigReader(settings).storage();
+        var metrics = new Metrics(settings.flag("metrics.enabled", true));
+        var security = new SecurityConfigReader(settings).security();
         var config =
                 new ServerConfig(
                         node,
                         http,
+                        listeners.listeners(node, http, security, metrics.enabled()),
                         console,
                         raft,
                         cluster,
@@ -125,8 +129,8 @@ public final class ConfigReader {
                         new BackupConfigReader(settings).schedule(),
                         new LimitConfigReader(settings).limits(),
                         logging(),
-                        metrics(),
-                        new SecurityConfigReader(settings).security(),
+                        metrics,
+                        security,
                         new TracingConfigReader(settings).tracing(),
                         storage);
         return new Reading(config, settings.finish());
@@ -135,7 +139,8 @@ public final class ConfigReader {
     private Node node() {
         var idBounds = new Bounds(1, Long.MAX_VALUE, "node_id must be greater than 0");
         var id = settings.number("node.node_id", 1, idBounds);
-        var listen = settings.address("node.listen_addr", PEER_PORT, "listen_addr cannot be empty");
+        var simple = settings.address("node.listen_addr", PEER_PORT, "listen_addr cannot be empty");
+        var listen = listeners.peerAddress(simple);
         var advertised =
                 settings.address("node.advertise_addr", listen, "advertise_addr cannot be empty");
         return new Node(MemberId.of(id), listen, advertised, dataDirectory(id));
@@ -159,38 +164,14 @@ public final class ConfigReader {
 
     private Http http(Node node) {
         var enabled = settings.flag("http.enabled", true);
-        var listen = clientAddress(enabled);
+        var listen = listeners.clientAddress(clientAddress(enabled));
         if (listen.port() != 0 && listen.equals(node.listen())) {
             settings.addError(
                     "http.listen_addr",
                     "http.listen_addr must differ from node.listen_addr: clients and"
                             + " peers use separate ports");
         }
-        return new Http(
-                enabled, listen, corsOrigins(), additionalAddresses(listen), allowedHosts());
-    }
-
-    private List<Address> additionalAddresses(Address listen) {
-        var key = "http.additional_listen_hosts";
-        var addresses = new ArrayList<Address>();
-        for (var host : settings.text(key, "").split(",", -1)) {
-            try {
-                if (!host.isBlank()) {
-                    addresses.add(Address.parse(host.strip() + ":" + listen.port()));
-                }
-            } catch (IllegalArgumentException _) {
-                settings.addError(
-                        key,
-                        ("%s must list hosts without a port, such as 127.0.0.1 or [::1],"
-                                        + " not \"%s\"")
-                                .formatted(key, host.strip()));
-            }
-        }
-        if (!addresses.isEmpty() && (listen.port() == 0 || listen.isWildcard())) {
-            settings.addError(
-                    key, key + " requires a specific host and a fixed port in http.listen_addr");
-        }
-        return List.copyOf(addresses);
+        return new Http(enabled, listen, corsOrigins(), allowedHosts());
     }
 
     private Set<String> allowedHosts() {
@@ -294,11 +275,5 @@ public final class ConfigReader {
                 settings.choice("logging.level", Level.INFO),
                 settings.choice("logging.format", Format.TEXT),
                 settings.choice("logging.audit", Audit.OFF));
-    }
-
-    private Metrics metrics() {
-        return new Metrics(
-                settings.flag("metrics.enabled", true),
-                settings.addressIfAny("metrics.listen_addr"));
     }
 }

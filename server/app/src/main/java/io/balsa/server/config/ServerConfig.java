@@ -21,18 +21,18 @@ import io.balsa.tls.TlsFiles;
 
 import org.jspecify.annotations.Nullable;
 
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// The validated configuration of a member.
 ///
+/// @param listeners all sockets to listen on; at least one for peers, and one for clients
 /// @param backups the backup schedule; null for none
 public record ServerConfig(
         Node node,
         Http http,
+        List<Listener> listeners,
         ConsoleMode console,
         Raft raft,
         Cluster cluster,
@@ -45,6 +45,27 @@ public record ServerConfig(
         Security security,
         TracingOptions tracing,
         Storage storage) {
+
+    /// The URLs to listen on for `purpose`.
+    public List<ListenUrl> listenUrls(Listener.Purpose purpose) {
+        return listeners.stream()
+                .filter(each -> each.purpose() == purpose)
+                .map(Listener::url)
+                .toList();
+    }
+
+    /// How members connect to each other.
+    public ListenUrl.Scheme peerScheme() {
+        return listenUrls(Listener.Purpose.PEERS).getFirst().scheme();
+    }
+
+    /// Whether the first TCP listener for clients has TLS.
+    public boolean hasClientTls() {
+        return listenUrls(Listener.Purpose.CLIENTS).stream()
+                .filter(url -> !url.isUnix())
+                .limit(1)
+                .anyMatch(ListenUrl::isTls);
+    }
 
     /// Heartbeats and election timeouts.
     public Timing timing() {
@@ -67,7 +88,7 @@ public record ServerConfig(
 
     /// The member itself.
     ///
-    /// @param listen the peer listen address
+    /// @param listen the address of the first listener for peers
     /// @param advertised the address that peers connect to
     /// @param dataDirectory holds all its data, and must not be shared with another member
     public record Node(MemberId id, Address listen, Address advertised, Path dataDirectory) {}
@@ -75,25 +96,11 @@ public record ServerConfig(
     /// The client port.
     ///
     /// @param enabled whether to serve HTTP/1.1 in addition to gRPC
+    /// @param listen the address of the first TCP listener for clients
     /// @param corsOrigins the web origins that may call it; `*` for all
-    /// @param additional more listen addresses, with the port of `listen`
     /// @param allowedHosts more host names under which plaintext HTTP is served
     public record Http(
-            boolean enabled,
-            Address listen,
-            Set<String> corsOrigins,
-            List<Address> additional,
-            Set<String> allowedHosts) {
-        /// All listen addresses.
-        public List<Address> addresses() {
-            return Stream.concat(Stream.of(listen), additional.stream()).toList();
-        }
-
-        /// All listen addresses, resolved and without duplicates.
-        public List<InetSocketAddress> socketAddresses() {
-            return addresses().stream().map(Address::socketAddress).distinct().toList();
-        }
-    }
+            boolean enabled, Address listen, Set<String> corsOrigins, Set<String> allowedHosts) {}
 
     /// Raft settings.
     ///
@@ -196,18 +203,10 @@ public record ServerConfig(
         JSON
     }
 
-    /// Where to serve metrics.
+    /// Prometheus metrics.
     ///
-    /// @param enabled whether to serve them on the client port
-    /// @param listen the address of a separate metrics port; null for none
-    public record Metrics(boolean enabled, @Nullable Address listen) {
-        /// The address of the separate metrics port; null if there is none.
-        ///
-        /// @param clients the address of the client port
-        public @Nullable Address ownPort(Address clients) {
-            return enabled && !clients.equals(listen) ? listen : null;
-        }
-    }
+    /// @param enabled whether to serve them
+    public record Metrics(boolean enabled) {}
 
     /// How connections are protected.
     ///

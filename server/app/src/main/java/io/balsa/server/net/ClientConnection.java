@@ -12,6 +12,8 @@ import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Tracks the owner of a connection of either protocol, and applies that owner's limits.
 ///
@@ -23,21 +25,37 @@ import java.net.InetSocketAddress;
 /// Confined to the connection's event loop.
 final class ClientConnection {
     /// What all connections of a port share.
+    ///
+    /// @param sockets counts the open connections, including those that are being rejected
     record Shared(
             CallClassifier classifier,
             PortMemory memory,
             ConnectionLimit connections,
-            ReadThrottle.Pauses pauses) {
+            ReadThrottle.Pauses pauses,
+            AtomicInteger sockets) {
         static Shared of(CallClassifier classifier, ClientPortLimits limits) {
             return new Shared(
                     classifier,
                     PortMemory.of(limits.memory()),
                     new ConnectionLimit(limits.connectionsMax()),
-                    new ReadThrottle.Pauses());
+                    new ReadThrottle.Pauses(),
+                    new AtomicInteger());
+        }
+    }
+
+    /// The address of a client of a Unix socket. The system gives all of them the same one, but
+    /// limits per connection need an address that equals no other.
+    private static final class UnixClient extends SocketAddress {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String toString() {
+            return "unix";
         }
     }
 
     private final Shared port;
+    private final SocketAddress remote;
     private final ReadThrottle throttle;
     private final ConnectionLimit.@Nullable Slot slot;
     private Classification owner;
@@ -46,8 +64,12 @@ final class ClientConnection {
 
     /// Admits a new connection, which may displace another.
     ClientConnection(Channel channel, Shared port) {
-        Object address =
+        this.remote =
                 channel.remoteAddress() instanceof InetSocketAddress socket
+                        ? socket
+                        : new UnixClient();
+        Object address =
+                remote instanceof InetSocketAddress socket
                         ? socket.getAddress()
                         : "unknown address";
         this.port = port;
@@ -65,6 +87,11 @@ final class ClientConnection {
     /// Whether the connection is within the connection limit.
     boolean isAdmitted() {
         return slot != null;
+    }
+
+    /// The client's address, which no other open connection has.
+    SocketAddress address() {
+        return remote;
     }
 
     PortMemory memory() {

@@ -3,6 +3,7 @@ package io.balsa.server.net;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.tls.netty.NettyTls;
@@ -17,12 +18,14 @@ import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// The client port: gRPC services and an [HttpHandler] on one listening port.
+/// The client port: listening sockets that each serve gRPC services and an [HttpHandler]. All of
+/// them share the event loops and the limits.
 ///
 /// With TLS, clients that offer both HTTP/1.1 and HTTP/2 in ALPN get HTTP/1.1. gRPC clients offer
 /// only HTTP/2.
@@ -51,29 +54,35 @@ public final class ClientPort implements AutoCloseable {
     /// How long to wait for connections to close after a forced shutdown.
     private static final long FORCED_CLOSE_NANOS = SECONDS.toNanos(1);
 
-    private final Server server;
-    private final InetSocketAddress address;
-    private final EventLoops loops;
+    private final List<Server> servers = new CopyOnWriteArrayList<>();
+    private final EventLoops loops = EventLoops.start(threads());
     private final ClientPortLimits limits;
+    private final ClientConnection.Shared shared;
     private final CompletableFuture<Throwable> failure;
-    private final CallCounts calls;
+    private final CallCounts calls = new CallCounts();
     private final AtomicBoolean isClosing = new AtomicBoolean();
 
-    /// What a port serves.
+    /// What a listener serves.
     public record Handlers(List<? extends BindableService> grpc, HttpHandler http) {}
 
-    private ClientPort(
-            Server server,
-            EventLoops loops,
-            ClientPortLimits limits,
-            PortMemory memory,
-            CallCounts calls) {
-        this.server = server;
-        this.address = (InetSocketAddress) server.getListenSockets().getFirst();
-        this.loops = loops;
+    /// A socket to listen on.
+    ///
+    /// @param address of a TCP port, where 0 selects a free one, or a [SocketFamily#socketFile]
+    /// @param tls null for plaintext
+    /// @param isTlsOptional whether to serve plaintext as well as TLS
+    public record Listener(
+            SocketAddress address,
+            Handlers handlers,
+            @Nullable NettyTls tls,
+            boolean isTlsOptional) {}
+
+    /// Starts the event loops of a port that has no listeners yet.
+    ///
+    /// @param classifier decides whose share of the limits a request uses
+    public ClientPort(ClientPortLimits limits, CallClassifier classifier) {
         this.limits = limits;
-        this.failure = memory.exhaustion();
-        this.calls = calls;
+        this.shared = ClientConnection.Shared.of(classifier, limits);
+        this.failure = shared.memory().exhaustion();
         var _ = loops.end().thenAccept(_ -> onEventLoopTerminated());
     }
 
@@ -84,84 +93,42 @@ public final class ClientPort implements AutoCloseable {
         }
     }
 
-    /// Starts listening in plaintext, with one owner per IP address.
+    /// Starts listening on one more socket.
     ///
-    /// @param address port 0 selects a free port
     /// @throws IOException if the address cannot be bound, for example because it is in use
-    public static ClientPort open(
-            InetSocketAddress address,
-            List<? extends BindableService> services,
-            HttpHandler handler,
-            ClientPortLimits limits)
-            throws IOException {
-        return open(
-                List.of(address),
-                new Handlers(services, handler),
-                limits,
-                CallClassifier.BY_ADDRESS,
-                null);
-    }
-
-    /// Starts listening.
-    ///
-    /// @param addresses all with the same port; with a single address, port 0 selects a free port
-    /// @param classifier decides whose share of the limits a request uses
-    /// @param tls applies to all connections; null for plaintext
-    /// @throws IOException if an address cannot be bound, for example because it is in use
-    public static ClientPort open(
-            List<InetSocketAddress> addresses,
-            Handlers handlers,
-            ClientPortLimits limits,
-            CallClassifier classifier,
-            @Nullable NettyTls tls)
-            throws IOException {
-        var address = addresses.getFirst();
-        var loops = EventLoops.start(threads());
-        var shared = ClientConnection.Shared.of(classifier, limits);
-        var memory = shared.memory();
-        var calls = new CallCounts();
-        var choice = new ProtocolChoice(handlers.http(), limits, shared, calls, tls);
+    public void listen(Listener listener) throws IOException {
+        var family = SocketFamily.of(listener.address());
+        var choice = new ProtocolChoice(listener, limits, shared, calls);
         var builder =
                 NettyServerBuilder.forAddress(
-                                address, InternalNettyServerCredentials.create(choice))
-                        .channelType(loops.listener())
+                                listener.address(), InternalNettyServerCredentials.create(choice))
+                        .channelFactory(family::newServerChannel)
                         .bossEventLoopGroup(loops.group())
                         .workerEventLoopGroup(loops.group())
                         .withOption(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG_MAX)
                         .withOption(
                                 ChannelOption.RECVBUF_ALLOCATOR,
                                 new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
+                        .withChildOption(ChannelOption.SO_KEEPALIVE, family.tcpOption())
                         .directExecutor()
                         .addStreamTracerFactory(
-                                CallMemory.factory(memory, limits.grpcMessageBytesMax()))
+                                CallMemory.factory(shared.memory(), limits.grpcMessageBytesMax()))
                         .addStreamTracerFactory(calls)
                         .intercept(new CallMemoryInterceptor());
-        addresses.stream().skip(1).forEach(builder::addListenAddress);
         limit(builder, limits);
-        handlers.grpc().forEach(service -> builder.addService(definition(service)));
-        try {
-            return new ClientPort(builder.build().start(), loops, limits, memory, calls);
-        } catch (IOException failure) {
-            loops.stop();
-            throw cannotListen(address, failure);
-        }
+        listener.handlers().grpc().forEach(service -> builder.addService(definition(service)));
+        servers.add(builder.build().start());
+    }
+
+    /// The bound addresses, in the order of the calls to [#listen].
+    public List<SocketAddress> addresses() {
+        return servers.stream()
+                .<SocketAddress>map(each -> each.getListenSockets().getFirst())
+                .toList();
     }
 
     private static ServerServiceDefinition definition(BindableService service) {
         return LargeUnaryMethods.redeclared(CallErrorInterceptor.around(service));
-    }
-
-    private static IOException cannotListen(InetSocketAddress address, IOException failure) {
-        return new IOException(
-                ("cannot listen for clients on %s: check that the port is free and"
-                                + " the address is local")
-                        .formatted(address),
-                failure);
-    }
-
-    /// The address of the port.
-    public InetSocketAddress address() {
-        return address;
     }
 
     /// The gRPC calls of clients.
@@ -181,17 +148,27 @@ public final class ClientPort implements AutoCloseable {
     @Override
     public void close() {
         isClosing.set(true);
-        server.shutdown();
+        servers.forEach(Server::shutdown);
         try {
-            if (!server.awaitTermination(limits.timeouts().drainTimeoutNanos(), NANOSECONDS)) {
-                server.shutdownNow();
-                server.awaitTermination(FORCED_CLOSE_NANOS, NANOSECONDS);
+            if (!awaitTermination(limits.timeouts().drainTimeoutNanos())) {
+                servers.forEach(Server::shutdownNow);
+                awaitTermination(FORCED_CLOSE_NANOS);
             }
         } catch (InterruptedException _) {
-            server.shutdownNow();
+            servers.forEach(Server::shutdownNow);
             Thread.currentThread().interrupt();
         }
         loops.stop();
+    }
+
+    private boolean awaitTermination(long timeoutNanos) throws InterruptedException {
+        var deadline = System.nanoTime() + timeoutNanos;
+        for (var server : servers) {
+            if (!server.awaitTermination(deadline - System.nanoTime(), NANOSECONDS)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Sets gRPC's own limits.

@@ -4,12 +4,9 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocal;
 
@@ -22,9 +19,7 @@ import java.util.concurrent.Executor;
 ///
 /// With NIO, a client that has pipelined its next request can disconnect unnoticed while it waits
 /// for a response, because reading is paused then.
-///
-/// @param listener the server channel class for these event loops
-public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> listener) {
+public record EventLoops(EventLoopGroup group) {
     private static final String THREAD_NAME = "client-port";
 
     private static final FastThreadLocal<Executor> CURRENT = new FastThreadLocal<>();
@@ -42,15 +37,8 @@ public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> li
 
     private static EventLoops create(int threads) {
         var factory = new DefaultThreadFactory(THREAD_NAME, true);
-        return Epoll.isAvailable()
-                ? new EventLoops(
-                        new MultiThreadIoEventLoopGroup(
-                                threads, factory, EpollIoHandler.newFactory()),
-                        EpollServerSocketChannel.class)
-                : new EventLoops(
-                        new MultiThreadIoEventLoopGroup(
-                                threads, factory, NioIoHandler.newFactory()),
-                        NioServerSocketChannel.class);
+        var io = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        return new EventLoops(new MultiThreadIoEventLoopGroup(threads, factory, io));
     }
 
     /// Completes when any of the threads has terminated, for whatever reason.

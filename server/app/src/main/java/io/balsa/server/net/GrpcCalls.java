@@ -12,6 +12,7 @@ import io.grpc.ServerCall;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.SocketAddress;
 import java.util.concurrent.Executor;
 
 /// What a gRPC call says about its client and its connection.
@@ -37,7 +38,15 @@ public final class GrpcCalls {
         return Credentials.ofHeader(
                 token == null ? headers.get(AUTHORIZATION) : token,
                 attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION),
-                attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+                address(attributes));
+    }
+
+    /// The client's address, which identifies its connection; null for an in-process client.
+    public static @Nullable SocketAddress address(Attributes attributes) {
+        var connection = attributes.get(GrpcConnection.KEY);
+        return connection == null
+                ? attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
+                : connection.client().address();
     }
 
     /// The event loop that is serving a call; null for an in-process client.

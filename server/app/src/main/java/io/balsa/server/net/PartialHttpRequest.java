@@ -23,6 +23,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 
+import java.net.SocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -44,6 +45,7 @@ final class PartialHttpRequest {
     private final HttpTarget target;
     private final ClientPortLimits limits;
     private final PortMemory memory;
+    private final SocketAddress remote;
     private final Map<String, String> headers;
     private final Classification owner;
     private final Reservation memoryReservation;
@@ -67,6 +69,7 @@ final class PartialHttpRequest {
             throws HttpRejection {
         this.limits = limits;
         this.memory = client.memory();
+        this.remote = client.address();
         checkReadable(head);
         checkSupported(head);
         this.head = head;
@@ -81,7 +84,7 @@ final class PartialHttpRequest {
         }
         this.headers = headers(head);
         var session = TlsPipeline.session(context.pipeline());
-        var credentials = Credentials.of(headers, session, context.channel().remoteAddress());
+        var credentials = Credentials.of(headers, session, remote);
         this.owner = client.classify(method + " " + target.path(), credentials);
         this.memoryReservation = memory.requests(owner).reservation();
         this.openCallReservation = memory.openCalls(owner).reservation();
@@ -193,7 +196,7 @@ final class PartialHttpRequest {
         var connection =
                 new HttpConnection(
                         context.executor(),
-                        context.channel().remoteAddress(),
+                        remote,
                         TlsPipeline.session(context.pipeline()),
                         lost,
                         this::stayOpen,

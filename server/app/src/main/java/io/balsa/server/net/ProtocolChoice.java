@@ -6,7 +6,6 @@ import io.balsa.raft.http.RequestDecoder;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.InputMemory;
-import io.balsa.tls.netty.NettyTls;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiationEvent;
 import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
@@ -26,7 +25,6 @@ import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /// Decides which handler serves a new connection: gRPC's own, or ours for HTTP/1.1.
 ///
@@ -45,27 +43,24 @@ final class ProtocolChoice implements ProtocolNegotiator {
     private static final int ENDING_STREAMS_MAX = 8;
 
     private final ProtocolNegotiator plaintext = InternalProtocolNegotiators.serverPlaintext();
-    private final AtomicInteger connections = new AtomicInteger();
     private final HttpHandler handler;
     private final ClientPortLimits limits;
     private final ClientConnection.Shared shared;
     private final PortMemory memory;
     private final CallCounts calls;
-    private final @Nullable NettyTls tls;
+    private final ClientPort.Listener listener;
 
-    /// @param tls applies to all connections; null for plaintext
     ProtocolChoice(
-            HttpHandler handler,
+            ClientPort.Listener listener,
             ClientPortLimits limits,
             ClientConnection.Shared shared,
-            CallCounts calls,
-            @Nullable NettyTls tls) {
-        this.handler = handler;
+            CallCounts calls) {
+        this.handler = listener.handlers().http();
         this.limits = limits;
         this.shared = shared;
         this.memory = shared.memory();
         this.calls = calls;
-        this.tls = tls;
+        this.listener = listener;
     }
 
     @Override
@@ -99,6 +94,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
+            var connections = shared.sockets();
             var count = connections.incrementAndGet();
             context.channel().closeFuture().addListener(_ -> connections.decrementAndGet());
             if (count > limits.connectionsMax() + REJECTED_WITH_MESSAGE_MAX) {
@@ -107,6 +103,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
             }
             client = new ClientConnection(context.channel(), shared);
             tooMany = !client.isAdmitted();
+            var tls = listener.tls();
             if (tls != null) {
                 var gate = new TlsDetector(tls, limits.timeouts().handshakeTimeoutNanos());
                 context.pipeline().addBefore(context.name(), null, gate);
@@ -132,7 +129,7 @@ final class ProtocolChoice implements ProtocolNegotiator {
                 return;
             }
             var first = DetectedProtocol.of(in);
-            if (isPlaintext) {
+            if (isPlaintext && !listener.isTlsOptional()) {
                 reject(context, in, "this port requires TLS: use https://");
                 return;
             }

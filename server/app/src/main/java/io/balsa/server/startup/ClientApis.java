@@ -11,8 +11,11 @@ import io.balsa.server.api.admin.V1Errors;
 import io.balsa.server.api.admin.audit.AuditRoute;
 import io.balsa.server.api.admin.audit.RecentAuditLines;
 import io.balsa.server.api.admin.health.GrpcHealth;
+import io.balsa.server.api.admin.health.HealthRoutes;
+import io.balsa.server.api.admin.metrics.MetricsRoute;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.api.compat.openraft.OpenraftMetrics;
 import io.balsa.server.api.etcd.EtcdAuth;
 import io.balsa.server.api.etcd.EtcdCluster;
 import io.balsa.server.api.etcd.EtcdElection;
@@ -23,6 +26,7 @@ import io.balsa.server.api.etcd.EtcdMaintenance;
 import io.balsa.server.api.etcd.EtcdWatch;
 import io.balsa.server.api.etcd.LeaderRequirement;
 import io.balsa.server.api.etcd.ResponseHeaders;
+import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.console.ConsoleRoutes;
 import io.balsa.server.net.http.AllowedHosts;
@@ -134,7 +138,7 @@ public final class ClientApis implements AutoCloseable {
     }
 
     private EtcdCluster.Urls memberUrls() {
-        var peerScheme = config.security().peers() == null ? "http://" : "https://";
+        var peerScheme = config.peerScheme() + "://";
         return new EtcdCluster.Urls(address -> peerScheme + address, urls::of);
     }
 
@@ -172,6 +176,22 @@ public final class ClientApis implements AutoCloseable {
                                 Endpoints.isProbe(
                                         request.method() + " " + request.target().path()));
         return new RequestIds(tracing == null ? hosts : tracing.traced(hosts));
+    }
+
+    /// The routes of a metrics listener, which lets monitoring work without access to the data.
+    HttpHandler monitoring(ServerMetrics metrics) {
+        var routes = new HttpRoutes(metrics.http());
+        var json = new OpenraftMetrics(member.store()::state);
+        var api = new HttpApi(routes, member.pipeline());
+        api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, json));
+        HealthRoutes.addProbes(api, member);
+        return routes;
+    }
+
+    /// Responds to HTTP requests on a listener that serves only gRPC.
+    static HttpHandler referTo(List<ListenUrl> httpOnly) {
+        var why = "this address serves only gRPC: send HTTP requests to " + httpOnly.getFirst();
+        return _ -> CompletableFuture.completedStage(HttpResponse.error(404, why));
     }
 
     /// Ends the streams that the APIs serve themselves, so that the port can drain.

@@ -1,11 +1,17 @@
 package io.balsa.server.startup;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.transport.protocol.SocketFamily;
+import io.balsa.server.config.ListenUrl;
+import io.balsa.server.config.Listener;
+import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.ClientPort;
+import io.balsa.server.net.ClientPort.Handlers;
 import io.balsa.server.net.ClientPortLimits;
 import io.balsa.server.net.http.Json;
-import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.tls.netty.NettyTls;
@@ -16,15 +22,21 @@ import io.balsa.wire.v1.AdminServiceGrpc;
 import io.netty.handler.ssl.ClientAuth;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// Opens the client port.
+/// Opens the listeners for clients and metrics.
 ///
 /// @param failure completed when the port can no longer serve
 record ClientPortOpener(
         ServerConfig config, OpenResources parts, CompletableFuture<Throwable> failure) {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientPortOpener.class);
+
     /// Preloads client-only classes while the rest of the member starts. Wait for it before
     /// [#open]: two threads that initialize the same classes can deadlock.
     static CompletableFuture<Void> loadLibraries() {
@@ -39,22 +51,51 @@ record ClientPortOpener(
                 Thread.ofPlatform().daemon().name("load-libraries")::start);
     }
 
-    /// Returns the address of the port, with the bound port number.
-    Address open(ClientPort.Handlers handlers, CallClassifier classifier, ServerMetrics metrics)
+    /// Opens the listeners whose purpose has handlers. Returns the number of the first TCP port for
+    /// clients; 0 if there is none.
+    int open(Map<Purpose, Handlers> handlers, CallClassifier classifier, ServerMetrics metrics)
             throws StartException {
-        var listen = config.http().listen();
-        try {
-            var addresses = config.http().socketAddresses();
-            var port =
-                    parts.add(
-                            ClientPort.open(
-                                    addresses, handlers, limits(), classifier, tls(metrics)));
-            metrics.bindCalls(port.calls());
-            var _ = port.failure().thenAccept(failure::complete);
-            return listen.withPort(port.address().getPort());
-        } catch (IOException problem) {
-            throw StartExceptions.port("clients", listen, "http.listen_addr", problem);
+        var listeners =
+                config.listeners().stream()
+                        .filter(each -> handlers.containsKey(each.purpose()))
+                        .toList();
+        if (listeners.isEmpty()) {
+            return 0;
         }
+        var tls = tls(metrics);
+        var port = parts.add(new ClientPort(limits(), classifier));
+        metrics.bindCalls(port.calls());
+        var _ = port.failure().thenAccept(failure::complete);
+        var clientPort = 0;
+        for (var listener : listeners) {
+            var url = listen(port, listener, requireNonNull(handlers.get(listener.purpose())), tls);
+            LOG.info("listening for {} at {}", listener.purpose(), url);
+            if (clientPort == 0 && listener.purpose() == Purpose.CLIENTS && !url.isUnix()) {
+                clientPort = url.address().port();
+            }
+        }
+        return clientPort;
+    }
+
+    /// Returns the URL with the bound port.
+    private static ListenUrl listen(
+            ClientPort port, Listener listener, Handlers handlers, @Nullable NettyTls tls)
+            throws StartException {
+        var url = listener.url();
+        var address =
+                url.isUnix()
+                        ? SocketFamily.socketFile(url.location())
+                        : url.address().socketAddress();
+        try {
+            port.listen(
+                    new ClientPort.Listener(
+                            address, handlers, url.isTls() ? tls : null, listener.isTlsOptional()));
+        } catch (IOException problem) {
+            throw StartExceptions.port(listener, problem);
+        }
+        return port.addresses().getLast() instanceof InetSocketAddress bound
+                ? ListenUrl.of(url.address().withPort(bound.getPort()), url.isTls())
+                : url;
     }
 
     private @Nullable NettyTls tls(ServerMetrics metrics) throws StartException {

@@ -3,6 +3,7 @@ package io.balsa.server.startup;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.transport.PeerAddress;
+import io.balsa.server.config.Listener;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.membership.Address;
 
@@ -32,7 +33,7 @@ public record ClientUrls(
     }
 
     private String scheme() {
-        return config.security().clients() == null ? "http://" : "https://";
+        return config.hasClientTls() ? "https://" : "http://";
     }
 
     /// The address of a member.
@@ -66,7 +67,10 @@ public record ClientUrls(
     /// The host names that this member listens on, and those that the members know each other by.
     Set<String> hosts(Membership membership) {
         var hosts = new TreeSet<String>();
-        config.http().addresses().forEach(address -> hosts.add(address.host()));
+        config.listeners().stream()
+                .map(Listener::url)
+                .filter(url -> !url.isUnix())
+                .forEach(url -> hosts.add(url.address().host()));
         hosts.add(config.node().advertised().host());
         address(config.node().id()).ifPresent(address -> hosts.add(address.host()));
         for (var member : membership.members()) {

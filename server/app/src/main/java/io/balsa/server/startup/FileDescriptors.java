@@ -79,11 +79,6 @@ record FileDescriptors(long max, int classes) {
         return share(wanted, 2);
     }
 
-    /// How many connections the metrics port may accept.
-    int metrics(int wanted) {
-        return share(wanted, 1);
-    }
-
     private int share(int wanted, int eighths) {
         return (int) Math.min(wanted, left() / 8 * eighths);
     }

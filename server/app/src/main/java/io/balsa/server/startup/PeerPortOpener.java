@@ -7,11 +7,13 @@ import io.balsa.raft.http.HttpProtocol;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.transport.PeerListener;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.TransportTiming;
 import io.balsa.raft.transport.protocol.TransportProtocol;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.raft.transport.tcp.TcpProtocol;
+import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.tls.Credentials;
@@ -32,7 +34,12 @@ public final class PeerPortOpener {
             long cluster,
             OpenPorts ports)
             throws StartException {
-        var listen = config.node().listen();
+        var listeners =
+                config.listenUrls(Purpose.PEERS).stream()
+                        .map(url ->
+                                new PeerListener(
+                                        url.address().peerAddress(), url.isUnix(), url.isTls()))
+                        .toList();
         var others = new HashMap<MemberId, PeerAddress>();
         config.cluster().peers().stream()
                 .filter(peer -> !peer.address().equals(config.node().advertised()))
@@ -49,15 +56,11 @@ public final class PeerPortOpener {
             var transport =
                     resources.add(
                             SocketTransport.open(
-                                    protocol(config, ports),
-                                    identity,
-                                    listen.peerAddress(),
-                                    others,
-                                    options));
+                                    protocol(config, ports), identity, listeners, others, options));
             advertise(transport, config, ports);
             return transport;
         } catch (IOException failure) {
-            throw StartExceptions.port("peers", listen, "node.listen_addr", failure);
+            throw new StartException(String.valueOf(failure.getMessage()), failure);
         }
     }
 

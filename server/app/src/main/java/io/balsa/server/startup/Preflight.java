@@ -4,8 +4,9 @@ import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.server.config.Listener;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.service.membership.Address;
+import io.balsa.server.process.SocketFile;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -13,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -36,15 +38,7 @@ final class Preflight {
         FileDescriptors.ofProcess().check(config);
         var preflight = new Preflight(config, System::nanoTime);
         var directory = preflight.openDataDirectory(parts);
-        preflight.tryPort("peers", config.node().listen(), "node.listen_addr");
-        preflight.tryPort("clients", config.http().listen(), "http.listen_addr");
-        for (var address : config.http().additional()) {
-            preflight.tryPort("clients", address, "http.additional_listen_hosts");
-        }
-        var metrics = config.metrics().ownPort(config.http().listen());
-        if (metrics != null) {
-            preflight.tryPort("metrics", metrics, "metrics.listen_addr");
-        }
+        config.listeners().forEach(preflight::tryPort);
         if (directory == null || !preflight.problems.isEmpty()) {
             throw StartExceptions.all(preflight.problems);
         }
@@ -93,14 +87,18 @@ final class Preflight {
         }
     }
 
-    private void tryPort(String purpose, Address address, String key) {
-        if (address.port() == 0) {
-            return; // An ephemeral port.
-        }
-        try (var socket = new ServerSocket()) {
-            socket.bind(address.socketAddress());
+    private void tryPort(Listener listener) {
+        var url = listener.url();
+        try {
+            if (url.isUnix()) {
+                new SocketFile(Path.of(url.location())).prepare();
+            } else if (url.address().port() != 0) {
+                try (var socket = new ServerSocket()) {
+                    socket.bind(url.address().socketAddress());
+                }
+            }
         } catch (IOException failure) {
-            problems.add(StartExceptions.port(purpose, address, key, failure));
+            problems.add(StartExceptions.port(listener, failure));
         }
     }
 }

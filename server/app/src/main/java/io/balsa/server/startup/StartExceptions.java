@@ -3,7 +3,7 @@ package io.balsa.server.startup;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
-import io.balsa.server.service.membership.Address;
+import io.balsa.server.config.Listener;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -22,11 +22,15 @@ final class StartExceptions {
 
     private StartExceptions() {}
 
-    static StartException port(String purpose, Address address, String key, IOException failure) {
+    static StartException port(Listener listener, IOException failure) {
         return new StartException(
                 ("cannot listen for %s at %s: %s; stop the process that uses the"
                                 + " port, or choose another address with %s")
-                        .formatted(purpose, address, rootCause(failure), key),
+                        .formatted(
+                                listener.purpose(),
+                                listener.url().location(),
+                                rootCause(failure),
+                                listener.key()),
                 failure);
     }
 

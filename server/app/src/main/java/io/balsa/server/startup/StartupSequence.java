@@ -7,8 +7,9 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.transport.socket.SocketTransport;
+import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.net.ClientPort;
+import io.balsa.server.net.ClientPort.Handlers;
 import io.balsa.server.process.AdminToken;
 import io.balsa.server.process.BackupFiles;
 import io.balsa.server.process.ProbeFile;
@@ -27,6 +28,7 @@ import io.grpc.BindableService;
 import org.jspecify.annotations.Nullable;
 
 import java.io.UncheckedIOException;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +62,7 @@ public final class StartupSequence {
     /// A member that is serving clients.
     ///
     /// @param transport connects it to its peers
-    /// @param clientPorts its client port, its metrics port and their APIs
+    /// @param clientPorts its listeners for clients and metrics, and their APIs
     /// @param services its gRPC services for clients
     /// @param clientAddress its client address, with the bound port; 0 for none
     /// @param peerAddress its peer listen address; the port is 0 for none
@@ -154,16 +156,24 @@ public final class StartupSequence {
         var clientPorts = parts.add(new OpenResources());
         var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
         var grpc = apis.grpc();
+        var handlers = new EnumMap<Purpose, Handlers>(Purpose.class);
+        handlers.put(Purpose.METRICS, new Handlers(List.of(), apis.monitoring(metrics)));
         if (ports == OpenPorts.ALL) {
-            var handlers = new ClientPort.Handlers(grpc, apis.http(metrics));
-            var opener = new ClientPortOpener(config, clientPorts, failure);
-            clientAddress.set(opener.open(handlers, member.pipeline().access(), metrics));
-            transport.advertiseToClients(
-                    config.clientAddress(clientAddress.get().port()).peerAddress());
-            clientPorts.release(apis);
-            clientPorts.add(apis); // Its streams must end before the port drains.
+            var http = apis.http(metrics);
+            var httpOnly = config.listenUrls(Purpose.HTTP_CLIENTS);
+            handlers.put(Purpose.HTTP_CLIENTS, new Handlers(List.of(), http));
+            handlers.put(
+                    Purpose.CLIENTS,
+                    new Handlers(grpc, httpOnly.isEmpty() ? http : ClientApis.referTo(httpOnly)));
         }
-        new MetricsPortOpener(config, clientPorts).open(member, metrics);
+        var opener = new ClientPortOpener(config, clientPorts, failure);
+        var port = opener.open(handlers, member.pipeline().access(), metrics);
+        clientAddress.set(listen.withPort(port));
+        if (port != 0) {
+            transport.advertiseToClients(config.clientAddress(port).peerAddress());
+        }
+        clientPorts.release(apis);
+        clientPorts.add(apis); // Its streams must end before the port drains.
         return new OpenedMember(
                 member, transport, clientPorts, grpc, clientAddress.get(), peerAddress);
     }

@@ -3,8 +3,10 @@ package io.balsa.server.startup;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
+import io.balsa.server.config.ListenUrl;
+import io.balsa.server.config.Listener;
+import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +23,13 @@ public final class StartupWarnings {
     /// A cluster may be bootstrapped long after its members have started.
     private static final Duration TIMEOUT = Duration.ofDays(365);
 
+    private static final String OPEN_CLIENTS =
+            "PLAINTEXT: anyone who can reach %s can read and modify all data, and anyone on the"
+                    + " network path can eavesdrop. Set tls.cert_file and tls.key_file, or listen"
+                    + " on 127.0.0.1 (%s)";
+    private static final String TLS_BYPASSED =
+            "PLAINTEXT: anyone who can reach %s needs no certificate, because its URL in %s has no"
+                    + " TLS. Use https:// or unixs:// if that is not intended";
     private static final String OPEN_PEERS =
             "PLAINTEXT: anyone who can reach %s can impersonate a member and"
                     + " modify all data. Set peer_tls.cert_file, peer_tls.key_file and"
@@ -85,30 +94,44 @@ public final class StartupWarnings {
         }
     }
 
-    /// One warning for each port that other machines can reach without TLS.
+    /// One warning for each plaintext listener that other machines can reach, or that lets clients
+    /// bypass the check of their certificates.
     static List<String> plaintext(ServerConfig config) {
         var warnings = new ArrayList<String>();
         var security = config.security();
-        var clients =
-                config.http().addresses().stream().filter(StartupWarnings::isReachable).findFirst();
-        if (security.clients() == null && clients.isPresent()) {
-            warnings.add(
-                    ("PLAINTEXT: anyone who can reach %s can read and modify"
-                                    + " all data, and anyone on the network path can eavesdrop."
-                                    + " Set tls.cert_file and tls.key_file, or listen on"
-                                    + " 127.0.0.1 (http.listen_addr)")
-                            .formatted(clients.get()));
+        var tls = security.clients();
+        for (var listener : plaintext(config, Purpose.CLIENTS, Purpose.HTTP_CLIENTS)) {
+            var place = listener.url().location();
+            if (tls == null && isReachable(listener.url())) {
+                warnings.add(OPEN_CLIENTS.formatted(place, listener.key()));
+            } else if (tls != null && (tls.demandsCertificate() || isReachable(listener.url()))) {
+                warnings.add(TLS_BYPASSED.formatted(place, listener.key()));
+            }
         }
-        var peers = config.node().listen();
-        if (security.peers() == null && isReachable(peers)) {
-            warnings.add(
-                    (security.secret() == null ? OPEN_PEERS : READABLE_PEERS).formatted(peers));
+        for (var listener : plaintext(config, Purpose.PEERS)) {
+            var place = listener.url().location();
+            if (security.peers() != null) {
+                warnings.add(TLS_BYPASSED.formatted(place, listener.key()));
+            } else if (isReachable(listener.url())) {
+                warnings.add(
+                        (security.secret() == null ? OPEN_PEERS : READABLE_PEERS).formatted(place));
+            }
         }
         return warnings;
     }
 
-    private static boolean isReachable(Address listen) {
-        var address = listen.socketAddress().getAddress();
+    private static List<Listener> plaintext(ServerConfig config, Purpose... purposes) {
+        return config.listeners().stream()
+                .filter(each ->
+                        each.servesPlaintext() && List.of(purposes).contains(each.purpose()))
+                .toList();
+    }
+
+    private static boolean isReachable(ListenUrl url) {
+        if (url.isUnix()) {
+            return false;
+        }
+        var address = url.address().socketAddress().getAddress();
         return address == null || !address.isLoopbackAddress();
     }
 

@@ -24,7 +24,6 @@ import io.balsa.server.config.ServerConfig.PeerProtocol;
 import io.balsa.server.config.ServerConfig.Raft;
 import io.balsa.server.config.ServerConfig.Storage;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
-import io.balsa.server.service.membership.Address;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -203,7 +202,8 @@ class EveryFieldTest {
                         """);
 
         assertThat(config.logging()).isEqualTo(new Logging(Level.WARN, Format.JSON, Audit.CHANGES));
-        assertThat(config.metrics()).isEqualTo(new Metrics(false, new Address("0.0.0.0", 9090)));
+        assertThat(config.metrics()).isEqualTo(new Metrics(false));
+        assertThat(config.listenUrls(Listener.Purpose.METRICS)).isEmpty();
     }
 
     @Test
@@ -223,7 +223,7 @@ class EveryFieldTest {
         assertThat(config.snapshots().policy())
                 .isEqualTo(new SnapshotPolicy(100_000, 256 << 20, 3_600 * second));
         assertThat(config.logging()).isEqualTo(new Logging(Level.INFO, Format.TEXT, Audit.OFF));
-        assertThat(config.metrics()).isEqualTo(new Metrics(true, null));
+        assertThat(config.metrics()).isEqualTo(new Metrics(true));
         assertThat(config.storage().log()).isEqualTo(LogKind.SEGMENTED);
         assertThat(config.storage().unusedKeys()).isEmpty();
     }

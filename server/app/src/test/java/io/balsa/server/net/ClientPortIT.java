@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -139,17 +138,5 @@ class ClientPortIT {
             assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
                     .contains("too_many_pings");
         }
-    }
-
-    @Test
-    void saysWhichAddressItCannotListenOn() throws Exception {
-        var port = fixture.port(echo());
-
-        assertThatThrownBy(() ->
-                        ClientPort.open(
-                                port.address(), List.of(), echo(), ClientPortLimits.defaults()))
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining("cannot listen for clients on")
-                .hasMessageContaining(String.valueOf(port.address().getPort()));
     }
 }

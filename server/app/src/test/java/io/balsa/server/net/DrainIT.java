@@ -60,8 +60,10 @@ class DrainIT {
 
             var closing = CompletableFuture.runAsync(port::close);
             assertThat(isClosed(idle)).isTrue();
-            assertThatThrownBy(
-                            () -> new Socket(port.address().getAddress(), port.address().getPort()))
+            assertThatThrownBy(() ->
+                            new Socket(
+                                    PortFixture.address(port).getAddress(),
+                                    PortFixture.address(port).getPort()))
                     .isInstanceOf(ConnectException.class);
             reply.complete(HttpResponse.text(200, "done"));
 

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.service.request.CallClassifier;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
@@ -70,7 +69,7 @@ class MalformedRequestsIT {
     /// Does not use a socket, because that would sometimes join the parts.
     private static String reply(String... parts) {
         var limits = ClientPortLimits.defaults();
-        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits);
         var channel = PortFixture.embedded(PortFixture.echo(), limits, shared);
         for (var part : parts) {
             if (channel.isOpen()) {

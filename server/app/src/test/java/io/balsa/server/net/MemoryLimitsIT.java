@@ -15,7 +15,6 @@ import io.balsa.server.net.ClientPortLimits.Memory;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.limit.SharedBudget;
-import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.grpc.CallOptions;
@@ -152,7 +151,7 @@ class MemoryLimitsIT {
                                 ? first
                                 : completedStage(HttpResponse.text(200, ""));
         var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
-        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits);
         var memory = shared.memory().ordinary();
         var channel = PortFixture.embedded(handler, limits, shared);
         var ahead = "GET /next HTTP/1.1\r\nHost: x\r\n\r\n".repeat(3_000);
@@ -421,7 +420,7 @@ class MemoryLimitsIT {
     @Test
     void alwaysAllowsASmallResponseOnEachConnection() {
         var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, 100 * MIB));
-        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits);
         var memory = shared.memory();
         while (memory.responses(OWNER).reservation().add(1_000)) {
             // They are never read.
@@ -440,7 +439,7 @@ class MemoryLimitsIT {
     @Test
     void reservesNothingForTheResponseToADisconnectedClient() {
         var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
-        var shared = ClientConnection.Shared.of(CallClassifier.BY_ADDRESS, limits);
+        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits);
         var memory = shared.memory();
         var tracer =
                 CallMemory.factory(memory, 1 << 20).newServerStreamTracer("any", new Metadata());

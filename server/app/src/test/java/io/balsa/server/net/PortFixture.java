@@ -9,12 +9,14 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
+import io.balsa.tls.netty.NettyTls;
 import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -43,6 +45,16 @@ final class PortFixture implements AfterEachCallback {
                 return new Classification(token == null ? "" : token, token != null, reserve);
             };
 
+    /// Trusts every client, and treats each IP address as one owner.
+    static final CallClassifier BY_ADDRESS =
+            (_, credentials) ->
+                    new Classification(
+                            credentials.address() instanceof InetSocketAddress socket
+                                    ? socket.getAddress()
+                                    : "unknown address",
+                            true,
+                            Reserve.NONE);
+
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     ClientPort port(HttpHandler handler) throws IOException {
@@ -55,16 +67,27 @@ final class PortFixture implements AfterEachCallback {
 
     ClientPort port(EchoService service, HttpHandler handler, ClientPortLimits limits)
             throws IOException {
-        var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        return keep(ClientPort.open(any, List.of(service), handler, limits));
+        var handlers = new ClientPort.Handlers(List.of(service), handler);
+        return listen(new ClientPort(limits, BY_ADDRESS), handlers, null);
     }
 
     /// A port that takes the owner from the token.
     ClientPort portByToken(BindableService service, HttpHandler handler, ClientPortLimits limits)
             throws IOException {
-        var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var handlers = new ClientPort.Handlers(List.of(service), handler);
-        return keep(ClientPort.open(List.of(any), handlers, limits, BY_TOKEN, null));
+        return listen(new ClientPort(limits, BY_TOKEN), handlers, null);
+    }
+
+    /// Adds a listener on any free port.
+    ClientPort listen(ClientPort port, ClientPort.Handlers handlers, @Nullable NettyTls tls)
+            throws IOException {
+        var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        keep(port).listen(new ClientPort.Listener(any, handlers, tls, false));
+        return port;
+    }
+
+    static InetSocketAddress address(ClientPort port) {
+        return (InetSocketAddress) port.addresses().getFirst();
     }
 
     /// An HTTP/1.1 connection without a socket, with a frozen clock.
@@ -95,7 +118,7 @@ final class PortFixture implements AfterEachCallback {
     }
 
     static URI uri(ClientPort port, String target) {
-        return URI.create("http://127.0.0.1:%d%s".formatted(port.address().getPort(), target));
+        return URI.create("http://127.0.0.1:%d%s".formatted(address(port).getPort(), target));
     }
 
     ManagedChannel grpc(ClientPort port) {
@@ -105,7 +128,7 @@ final class PortFixture implements AfterEachCallback {
     /// @param windowBytes what the client accepts on a stream before it has read it
     ManagedChannel grpc(ClientPort port, int windowBytes) {
         var channel =
-                NettyChannelBuilder.forAddress(port.address())
+                NettyChannelBuilder.forAddress(address(port))
                         .flowControlWindow(windowBytes)
                         .usePlaintext()
                         .build();
@@ -115,7 +138,7 @@ final class PortFixture implements AfterEachCallback {
 
     /// A connection without a client library. Reads fail after a minute.
     Socket socket(ClientPort port) throws IOException {
-        var socket = keep(new Socket(InetAddress.getLoopbackAddress(), port.address().getPort()));
+        var socket = keep(new Socket(InetAddress.getLoopbackAddress(), address(port).getPort()));
         socket.setSoTimeout(SOCKET_MILLIS_MAX);
         return socket;
     }

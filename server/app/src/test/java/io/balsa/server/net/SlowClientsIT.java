@@ -177,7 +177,8 @@ class SlowClientsIT {
         var socket = new Socket();
         socket.setReceiveBufferSize(4_096);
         socket.connect(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port.address().getPort()));
+                new InetSocketAddress(
+                        InetAddress.getLoopbackAddress(), PortFixture.address(port).getPort()));
         return socket;
     }
 

@@ -9,7 +9,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
-import io.balsa.server.service.request.CallClassifier;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsFiles;
 import io.balsa.tls.netty.NettyTls;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -169,7 +167,9 @@ class TlsPortIT {
                 credentials(anonymous)
                         .context()
                         .getSocketFactory()
-                        .createSocket(InetAddress.getLoopbackAddress(), port.address().getPort());
+                        .createSocket(
+                                InetAddress.getLoopbackAddress(),
+                                PortFixture.address(port).getPort());
     }
 
     private TlsFiles.CertificateAndKey own(TestAuthority signer, String name) throws IOException {
@@ -185,15 +185,9 @@ class TlsPortIT {
                     return completedStage(HttpResponse.text(200, text));
                 };
         var tls = NettyTls.forServer(credentials(server), demand, ClientPort.PROTOCOLS);
-        var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var services = List.of(new EchoService());
-        return keep(
-                ClientPort.open(
-                        List.of(any),
-                        new ClientPort.Handlers(services, handler),
-                        ClientPortLimits.defaults(),
-                        CallClassifier.BY_ADDRESS,
-                        tls));
+        var port = new ClientPort(ClientPortLimits.defaults(), PortFixture.BY_ADDRESS);
+        return fixture.listen(port, new ClientPort.Handlers(services, handler), tls);
     }
 
     private String get(ClientPort port, TlsFiles files, HttpClient.Version version)
@@ -201,7 +195,9 @@ class TlsPortIT {
         var context = credentials(files).context();
         try (var http = HttpClient.newBuilder().version(version).sslContext(context).build()) {
             var uri =
-                    URI.create("https://127.0.0.1:%d/healthz".formatted(port.address().getPort()));
+                    URI.create(
+                            "https://127.0.0.1:%d/healthz"
+                                    .formatted(PortFixture.address(port).getPort()));
             var request = java.net.http.HttpRequest.newBuilder(uri).build();
             return http.send(request, BodyHandlers.ofString()).body();
         }
@@ -210,7 +206,7 @@ class TlsPortIT {
     private ManagedChannel grpc(ClientPort port, TlsFiles files) throws Exception {
         var tls = NettyTls.forClient(credentials(files), List.of(NettyTls.HTTP_2));
         var channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", port.address().getPort())
+                NettyChannelBuilder.forAddress("127.0.0.1", PortFixture.address(port).getPort())
                         .sslContext(tls.context())
                         .build();
         open.push(() -> channel.shutdownNow().awaitTermination(5, TimeUnit.SECONDS));

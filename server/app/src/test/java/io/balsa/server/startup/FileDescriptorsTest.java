@@ -16,7 +16,7 @@ class FileDescriptorsTest {
 
         assertThat(clients).isBetween(50, 100);
         assertThat(peers).isBetween(20, 50);
-        assertThat(clients + peers + few.metrics(10_000)).isLessThanOrEqualTo(300 - CLASSES - 96);
+        assertThat(clients + peers).isLessThanOrEqualTo(300 - CLASSES - 96);
     }
 
     @Test

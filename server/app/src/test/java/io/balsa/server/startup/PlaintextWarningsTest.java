@@ -38,7 +38,11 @@ class PlaintextWarningsTest {
 
     @Test
     void warnsOfAnAdditionalHost() throws Exception {
-        assertThat(warnings(Map.of("http.additional_listen_hosts", "[::1], 10.0.0.1")))
+        assertThat(
+                        warnings(
+                                Map.of(
+                                        "http.listen_urls",
+                                        "http://[::1]:2379, http://10.0.0.1:2379,unix://a")))
                 .singleElement()
                 .asString()
                 .contains("10.0.0.1:2379");
@@ -66,6 +70,20 @@ class PlaintextWarningsTest {
         settings.putAll(files.settings("peer_tls", "peers"));
 
         assertThat(warnings(settings)).isEmpty();
+    }
+
+    @Test
+    void warnsOfALocalUrlThatNeedsNoCertificate() throws Exception {
+        var settings = new HashMap<>(new TestCertificates(directory).settings("tls", "clients"));
+        settings.put("http.listen_urls", "https://10.0.0.1:2379,http://127.0.0.1:2379");
+        assertThat(warnings(settings)).isEmpty();
+
+        settings.put("tls.client_cert_auth", "true");
+
+        assertThat(warnings(settings))
+                .singleElement()
+                .asString()
+                .contains("127.0.0.1:2379 needs no certificate");
     }
 
     @Test

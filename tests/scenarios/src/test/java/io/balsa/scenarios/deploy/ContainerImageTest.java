@@ -2,7 +2,8 @@ package io.balsa.scenarios.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.server.service.membership.Address;
+import io.balsa.server.config.ListenUrl;
+import io.balsa.server.config.Listener.Purpose;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +38,8 @@ class ContainerImageTest {
         assertThat(OpenApiRoutes.all()).contains("/health");
         // The probe uses a plaintext port inside the container, even if clients need certificates.
         var member = IMAGE.member(Map.of());
-        assertThat(member.metrics().ownPort(member.http().listen()))
-                .isEqualTo(new Address("127.0.0.1", 2381));
+        assertThat(member.listenUrls(Purpose.METRICS))
+                .containsExactly(ListenUrl.parse("http://127.0.0.1:2381"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 
 import org.junit.jupiter.api.Test;
@@ -117,9 +118,7 @@ class KubernetesIT {
 
     /// The plaintext port for probes.
     private static int probePort(ServerConfig member) {
-        var probes = member.metrics().ownPort(member.http().listen());
-        assertThat(probes).isNotNull();
-        return probes == null ? 0 : probes.port();
+        return member.listenUrls(Purpose.METRICS).getFirst().address().port();
     }
 
     private static int port(String name) {

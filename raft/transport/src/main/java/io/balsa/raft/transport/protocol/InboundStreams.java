@@ -11,5 +11,5 @@ public interface InboundStreams {
 
     /// A handler for the pipeline of a listening socket. It accepts only connections that
     /// `detector` accepts.
-    ChannelHandler connectionFilter(ProtocolDetector detector);
+    ChannelHandler connectionFilter(ProtocolDetector detector, SocketSettings sockets);
 }

@@ -38,17 +38,17 @@ public final class ListeningSocket implements TransportProtocol.Acceptor {
     /// @throws IOException if it cannot listen on `address`
     public static ListeningSocket open(
             InetSocketAddress address,
-            SocketEventLoop eventLoop,
+            SocketSettings sockets,
             ChannelHandler connectionFilter,
             Consumer<Channel> initializer)
             throws IOException {
         var accepted = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
         var bound =
                 new ServerBootstrap()
-                        .group(eventLoop.group())
-                        .channelFactory(() -> eventLoop.serverSocket().get())
+                        .group(sockets.eventLoop().group())
+                        .channelFactory(sockets.family()::newServerChannel)
                         .handler(connectionFilter)
-                        .childOption(ChannelOption.TCP_NODELAY, true)
+                        .childOption(ChannelOption.TCP_NODELAY, sockets.family().tcpOption())
                         .childHandler(
                                 new ChannelInitializer<Channel>() {
                                     @Override
@@ -60,7 +60,7 @@ public final class ListeningSocket implements TransportProtocol.Acceptor {
                                         initializer.accept(connection);
                                     }
                                 })
-                        .bind(address)
+                        .bind(sockets.family().socketOf(address))
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(bound.cause().getMessage(), bound.cause());
@@ -70,7 +70,7 @@ public final class ListeningSocket implements TransportProtocol.Acceptor {
 
     @Override
     public int port() {
-        return ((InetSocketAddress) socket.localAddress()).getPort();
+        return socket.localAddress() instanceof InetSocketAddress bound ? bound.getPort() : -1;
     }
 
     @Override

@@ -62,9 +62,9 @@ public final class OutboundChannel {
         var connectMillis = TimeUnit.NANOSECONDS.toMillis(sockets.timing().connectNanos());
         return new Bootstrap()
                 .group(sockets.eventLoop().group())
-                .channel(sockets.eventLoop().socket())
+                .channel(sockets.family().channelType())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) connectMillis)
-                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.TCP_NODELAY, sockets.family().tcpOption())
                 .handler(
                         new ChannelInitializer<Channel>() {
                             @Override
@@ -76,7 +76,7 @@ public final class OutboundChannel {
                                 dialled.pipeline().addLast(handlers);
                             }
                         })
-                .connect(address);
+                .connect(sockets.family().socketOf(address));
     }
 
     /// The certificate must be valid for the host name.

@@ -31,7 +31,8 @@ public interface TransportProtocol {
 
     /// A listening socket.
     interface Acceptor {
-        /// The port. If port 0 was requested, the one that the operating system chose.
+        /// The port. If port 0 was requested, the one that the operating system chose. -1 for a
+        /// Unix socket.
         int port();
 
         /// Stops listening, and closes open connections after a short grace period.

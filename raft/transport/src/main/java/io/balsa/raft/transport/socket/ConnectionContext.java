@@ -4,6 +4,7 @@ import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.TransportLimits;
 import io.balsa.raft.transport.TransportTiming;
 import io.balsa.raft.transport.protocol.ScratchBuffer;
+import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.protocol.TransportProtocol;
@@ -58,7 +59,10 @@ record ConnectionContext(
         });
     }
 
-    private static @Nullable InetSocketAddress resolve(PeerAddress address, int attempt) {
+    private @Nullable InetSocketAddress resolve(PeerAddress address, int attempt) {
+        if (sockets.family() == SocketFamily.UNIX) {
+            return InetSocketAddress.createUnresolved(address.host(), address.port());
+        }
         try {
             var found = InetAddress.getAllByName(address.host());
             return new InetSocketAddress(found[attempt % found.length], address.port());

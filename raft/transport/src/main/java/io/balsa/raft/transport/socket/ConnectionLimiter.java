@@ -12,7 +12,8 @@ import java.util.Map;
 ///
 /// It evicts connections that have not completed the handshake first, then those of unknown
 /// members, oldest first. Connections of known members are never evicted, so an attacker cannot
-/// lock members out. Runs on the event loop only.
+/// lock members out. Connections to Unix sockets have no addresses of their own, and count as one:
+/// file permissions protect them. Runs on the event loop only.
 final class ConnectionLimiter {
     /// What is known about a connection, in eviction order.
     private enum Caller {

@@ -10,6 +10,7 @@ import io.balsa.raft.transport.protocol.CloseReason;
 import io.balsa.raft.transport.protocol.FrameStream;
 import io.balsa.raft.transport.protocol.InboundStreams;
 import io.balsa.raft.transport.protocol.ProtocolDetector;
+import io.balsa.raft.transport.protocol.SocketSettings;
 import io.netty.channel.ChannelHandler;
 
 import java.util.HashMap;
@@ -45,9 +46,9 @@ final class InboundConnections implements InboundStreams {
     }
 
     @Override
-    public ChannelHandler connectionFilter(ProtocolDetector detector) {
+    public ChannelHandler connectionFilter(ProtocolDetector detector, SocketSettings sockets) {
         return new ConnectionFilter(
-                detector, connections, context.sockets(), context.counters(), rateLimitedLog);
+                detector, connections, sockets, context.counters(), rateLimitedLog);
     }
 
     /// The nonce for a caller's proof. If a proxy may share connections, it is constant for this

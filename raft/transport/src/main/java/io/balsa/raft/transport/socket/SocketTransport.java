@@ -9,6 +9,7 @@ import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.transport.PeerListener;
 import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.TransportStatistics;
@@ -16,6 +17,7 @@ import io.balsa.raft.transport.message.OutboundMessage;
 import io.balsa.raft.transport.protocol.PeerTls;
 import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.protocol.SocketEventLoop;
+import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TransportProtocol;
 
@@ -24,6 +26,8 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -46,7 +50,8 @@ public final class SocketTransport implements Transport {
     private final Receivers receivers = new Receivers();
     private final MemberRoutes routes;
     private final InboundConnections inboundConnections;
-    private final TransportProtocol.Acceptor acceptor;
+    private final List<TransportProtocol.Acceptor> acceptors = new ArrayList<>();
+    private final int port;
     private final AtomicReference<String> advertised = new AtomicReference<>("");
     private final AtomicReference<String> clientAddress = new AtomicReference<>("");
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -54,7 +59,7 @@ public final class SocketTransport implements Transport {
     private SocketTransport(
             TransportProtocol protocol,
             Identity identity,
-            PeerAddress listen,
+            List<PeerListener> listeners,
             SocketSettings sockets,
             TransportOptions options)
             throws IOException {
@@ -72,16 +77,21 @@ public final class SocketTransport implements Transport {
                 new ConnectionContext(
                         handshake,
                         protocol,
-                        sockets,
+                        settingsOf(listeners.getFirst(), sockets),
                         counters,
                         ScratchBuffer.usual(),
                         new FlushScheduler(eventLoop.loop()));
         this.routes = new MemberRoutes(context, receivers, rateLimitedLog);
         this.inboundConnections =
                 new InboundConnections(context, receivers, routes, rateLimitedLog);
-        this.acceptor = listen(protocol, listen, sockets);
-        if (!new InetSocketAddress(listen.host(), 0).getAddress().isAnyLocalAddress()) {
-            advertise(new PeerAddress(listen.host(), port()));
+        for (var listener : listeners) {
+            acceptors.add(listen(protocol, listener, sockets));
+        }
+        var first = listeners.getFirst();
+        this.port = first.isUnix() ? first.address().port() : acceptors.getFirst().port();
+        var host = first.address().host();
+        if (first.isUnix() || !new InetSocketAddress(host, 0).getAddress().isAnyLocalAddress()) {
+            advertise(new PeerAddress(host, port));
         }
     }
 
@@ -97,21 +107,56 @@ public final class SocketTransport implements Transport {
             Map<MemberId, PeerAddress> others,
             TransportOptions options)
             throws IOException {
+        var listener = new PeerListener(listen, false, options.credentials() != null);
+        return open(protocol, identity, List.of(listener), others, options);
+    }
+
+    /// Opens a transport that listens on several sockets.
+    ///
+    /// @param listeners at least one. The first also decides how this member connects to others:
+    ///   with or without TLS, and through TCP or Unix sockets
+    /// @throws IOException if it cannot listen on one; the message says what to do
+    public static SocketTransport open(
+            TransportProtocol protocol,
+            Identity identity,
+            List<PeerListener> listeners,
+            Map<MemberId, PeerAddress> others,
+            TransportOptions options)
+            throws IOException {
+        if (options.credentials() == null && listeners.stream().anyMatch(PeerListener::isTls)) {
+            throw new IllegalArgumentException("a listener with TLS needs credentials");
+        }
         var eventLoop = SocketEventLoop.open("raft-" + protocol.name());
         var tls = PeerTls.of(options.credentials(), protocol.applicationProtocols());
-        var sockets = new SocketSettings(eventLoop, options.limits(), options.timing(), tls);
-        var transport = new SocketTransport(protocol, identity, listen, sockets, options);
+        var sockets =
+                new SocketSettings(
+                        eventLoop, SocketFamily.TCP, options.limits(), options.timing(), tls);
+        var transport = new SocketTransport(protocol, identity, listeners, sockets, options);
         transport.updateAddresses(others);
         return transport;
     }
 
+    private static SocketSettings settingsOf(PeerListener listener, SocketSettings defaults) {
+        return new SocketSettings(
+                defaults.eventLoop(),
+                listener.isUnix() ? SocketFamily.UNIX : SocketFamily.TCP,
+                defaults.limits(),
+                defaults.timing(),
+                listener.isTls() ? defaults.tls() : null);
+    }
+
     private TransportProtocol.Acceptor listen(
-            TransportProtocol protocol, PeerAddress listen, SocketSettings sockets)
+            TransportProtocol protocol, PeerListener listener, SocketSettings defaults)
             throws IOException {
+        var listen = listener.address();
         try {
-            var address = new InetSocketAddress(listen.host(), listen.port());
-            return protocol.listen(address, sockets, inboundConnections);
+            var address =
+                    listener.isUnix()
+                            ? InetSocketAddress.createUnresolved(listen.host(), listen.port())
+                            : new InetSocketAddress(listen.host(), listen.port());
+            return protocol.listen(address, settingsOf(listener, defaults), inboundConnections);
         } catch (IOException e) {
+            acceptors.forEach(TransportProtocol.Acceptor::close);
             eventLoop.close();
             throw cannotListen(listen, e);
         }
@@ -126,9 +171,9 @@ public final class SocketTransport implements Transport {
                 cause);
     }
 
-    /// The port on which this transport listens. If port 0 was requested, the one that was chosen.
+    /// The port of the first listener. If port 0 was requested, the one that was chosen.
     public int port() {
-        return acceptor.port();
+        return port;
     }
 
     /// Replaces the configured addresses of the other members. Addresses in the groups' logs
@@ -212,7 +257,7 @@ public final class SocketTransport implements Transport {
         }
         routes.close();
         inboundConnections.close();
-        acceptor.close();
+        acceptors.forEach(TransportProtocol.Acceptor::close);
         eventLoop.close();
     }
 

@@ -35,8 +35,8 @@ public final class TcpProtocol implements TransportProtocol {
             throws IOException {
         return ListeningSocket.open(
                 address,
-                sockets.eventLoop(),
-                inboundStreams.connectionFilter(ConnectionPreface.TCP),
+                sockets,
+                inboundStreams.connectionFilter(ConnectionPreface.TCP, sockets),
                 accepted -> initialize(accepted, inboundStreams, sockets.limits().frameBytesMax()));
     }
 

@@ -12,6 +12,7 @@ import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.TransportLimits;
 import io.balsa.raft.transport.TransportTiming;
 import io.balsa.raft.transport.protocol.SocketEventLoop;
+import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 
@@ -49,7 +50,9 @@ class ReachabilityTest {
         var log = new SubstituteLogger("test", lines, false);
         var receivers = new Receivers();
         receivers.join(GroupId.FIRST, mailbox);
-        var sockets = new SocketSettings(eventLoop, TransportLimits.DEFAULT, TIMING, null);
+        var sockets =
+                new SocketSettings(
+                        eventLoop, SocketFamily.TCP, TransportLimits.DEFAULT, TIMING, null);
         var rateLimitedLog = new RateLimitedLog(log, now::get);
         var address = PossibleAddresses.of(new PeerAddress("127.0.0.1", 1));
         return new Reachability(TWO, address, sockets, receivers, rateLimitedLog);

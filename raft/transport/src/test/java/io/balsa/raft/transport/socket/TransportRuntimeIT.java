@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.transport.protocol.SocketEventLoop;
+import io.balsa.raft.transport.protocol.SocketFamily;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -126,7 +127,7 @@ class TransportRuntimeIT {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         return new ServerBootstrap()
                 .group(eventLoop.group())
-                .channelFactory(() -> eventLoop.serverSocket().get())
+                .channelFactory(SocketFamily.TCP::newServerChannel)
                 .childHandler(reader)
                 .bind(address)
                 .sync()

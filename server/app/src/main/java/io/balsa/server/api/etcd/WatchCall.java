@@ -30,7 +30,6 @@ import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.etcd.WatchCreateRequest.FilterType;
 import io.balsa.wire.etcd.WatchRequest;
 import io.balsa.wire.etcd.WatchResponse;
-import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
@@ -100,7 +99,7 @@ final class WatchCall implements WatchClient {
 
     /// Starts serving the call. Each of its requests goes through the pipeline.
     ServerCall.Listener<EncodedRequest<WatchRequest>> begin(Pipeline pipeline) {
-        var connection = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        var connection = GrpcCalls.address(call.getAttributes());
         var opened =
                 hub.open(
                         this,

@@ -1,20 +1,8 @@
 package io.balsa.server.service.request;
 
-import java.net.InetSocketAddress;
-
 /// Decides whose budgets a call or HTTP request uses. It grants no permission.
 @FunctionalInterface
 public interface CallClassifier {
-    /// Trusts every client, and treats each IP address as one owner.
-    CallClassifier BY_ADDRESS =
-            (_, credentials) ->
-                    new Classification(
-                            credentials.address() instanceof InetSocketAddress socket
-                                    ? socket.getAddress()
-                                    : "unknown address",
-                            true,
-                            Reserve.NONE);
-
     /// Called once, on an event loop, when the headers have arrived. It must be cheap.
     ///
     /// @param endpoint the full name of a gRPC method, or an HTTP method and the actual path, such

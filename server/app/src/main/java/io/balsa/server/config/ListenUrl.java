@@ -1,0 +1,96 @@
+package io.balsa.server.config;
+
+import io.balsa.server.service.membership.Address;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/// A URL to listen on, in one of etcd's forms: `http://10.0.0.1:2379`, `https://[::1]:2379`,
+/// `unix:///run/balsa.sock`, or `unixs://localhost:2379`, which is a file of that name in the
+/// working directory.
+///
+/// @param location `host:port`, or the path of a Unix socket
+public record ListenUrl(Scheme scheme, String location) {
+    /// Not `java.net.URI`, which finds no host in a name with an underscore.
+    private static final Pattern URL =
+            Pattern.compile("(?i)(https?(?=://)|unixs?):(?://)?+(.+?)/?");
+
+    /// The kind of socket, and whether it has TLS.
+    public enum Scheme {
+        HTTP,
+        HTTPS,
+        UNIX,
+        UNIXS;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// @throws IllegalArgumentException if `text` is invalid; the message gives the syntax
+    public static ListenUrl parse(String text) {
+        var match = URL.matcher(text);
+        if (!match.matches()) {
+            throw invalid(text);
+        }
+        var scheme = Scheme.valueOf(match.group(1).toUpperCase(Locale.ROOT));
+        var url = new ListenUrl(scheme, match.group(2));
+        try {
+            return url.isUnix() ? url : of(url.address(), url.isTls());
+        } catch (IllegalArgumentException _) {
+            throw invalid(text);
+        }
+    }
+
+    private static IllegalArgumentException invalid(String text) {
+        return new IllegalArgumentException(
+                ("invalid URL \"%s\": expected http://host:port, https://host:port, unix://path or"
+                                + " unixs://path")
+                        .formatted(text));
+    }
+
+    /// The URL of a TCP port.
+    public static ListenUrl of(Address address, boolean isTls) {
+        return new ListenUrl(isTls ? Scheme.HTTPS : Scheme.HTTP, address.toString());
+    }
+
+    public boolean isTls() {
+        return scheme == Scheme.HTTPS || scheme == Scheme.UNIXS;
+    }
+
+    public boolean isUnix() {
+        return scheme == Scheme.UNIX || scheme == Scheme.UNIXS;
+    }
+
+    /// @throws IllegalArgumentException for a Unix socket whose name is not `host:port`
+    public Address address() {
+        return Address.parse(location);
+    }
+
+    /// Whether listening on this URL also accepts the connections to `other`, whatever the schemes.
+    /// Decides by the text alone, without a DNS lookup.
+    boolean covers(ListenUrl other) {
+        if (isUnix() || other.isUnix()) {
+            return isUnix() == other.isUnix() && location.equals(other.location);
+        }
+        var port = address().port();
+        return port != 0
+                && port == other.address().port()
+                && (address().isWildcard() || host().equals(other.host()));
+    }
+
+    boolean isSameSocket(ListenUrl other) {
+        return covers(other) && other.covers(this);
+    }
+
+    private String host() {
+        var host = address().host();
+        return host.equals("localhost") ? "127.0.0.1" : host;
+    }
+
+    @Override
+    public String toString() {
+        return scheme + "://" + location;
+    }
+}
