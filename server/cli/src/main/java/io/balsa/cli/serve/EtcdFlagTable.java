@@ -86,7 +86,7 @@ final class EtcdFlagTable {
         return List.of(
                 translated("listen-peer-urls", LIST),
                 translated("listen-client-urls", LIST),
-                refused("listen-client-http-urls", LIST, NOT_YET),
+                translated("listen-client-http-urls", LIST),
                 translated("listen-metrics-urls", LIST),
                 translated("enable-grpc-gateway", SWITCH),
                 ignored("socket-reuse-port", SWITCH, "a port belongs to one member"),

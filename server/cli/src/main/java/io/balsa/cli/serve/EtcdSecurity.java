@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Translates etcd's security flags. Each is honoured or rejected, never ignored.
+/// Translates etcd's security flags. None is ignored silently.
 ///
-/// In etcd the URL scheme enables TLS, and in Balsa a certificate does, so the two must agree.
+/// As in etcd, the scheme of a URL decides whether it has TLS.
 final class EtcdSecurity {
     private static final String VERSIONS = "TLS 1.2 and 1.3 are always both accepted";
 
@@ -71,21 +71,23 @@ final class EtcdSecurity {
 
     /// TLS on the client port.
     ///
+    /// @param listen the URLs for clients and metrics
     /// @param directory the data directory
-    void clients(EtcdUrls urls, Path directory) {
+    void clients(List<EtcdUrls> listen, Path directory) {
         var hasCertificate = copy("cert-file", "tls.cert_file");
         var hasKey = copy("key-file", "tls.key_file");
         var hasAuthorities = copy("trusted-ca-file", "tls.trusted_ca_file");
         var authenticates = flags.takeSwitch("client-cert-auth", false);
         var isAutomatic = flags.takeSwitch("auto-tls", false);
+        var urls = listen.stream().filter(EtcdUrls::isTls).findFirst().orElse(listen.getFirst());
         if (!urls.isTls()) {
             if (hasCertificate || hasKey || hasAuthorities || authenticates || isAutomatic) {
-                throw plaintextWithTlsFlags(urls, "");
+                dropTls(urls, "tls.");
             }
             return;
         }
         if (!hasCertificate && (hasKey || !isAutomatic)) {
-            throw tlsWithoutCertificate(urls, "--cert-file and --key-file, or --auto-tls");
+            throw tlsNeeds(urls, "--cert-file and --key-file, or --auto-tls");
         }
         // As in etcd, a CA alone requires client certificates, but does not map their common name
         // to a user.
@@ -114,24 +116,29 @@ final class EtcdSecurity {
         var hasAuthorities = copy("peer-trusted-ca-file", "peer_tls.trusted_ca_file");
         var authenticates = flags.takeSwitch("peer-client-cert-auth", false);
         if (!urls.isTls() && (hasCertificate || hasKey || hasAuthorities || authenticates)) {
-            throw plaintextWithTlsFlags(urls, "peer-");
+            dropTls(urls, "peer_tls.");
         }
         for (var each : Stream.concat(Stream.of(urls), advertised.stream()).toList()) {
             if (each.isTls() && !hasCertificate) {
-                throw tlsWithoutCertificate(
+                throw tlsNeeds(
                         each, "--peer-cert-file, --peer-key-file and --peer-trusted-ca-file");
+            }
+            if (each.isTls() && !urls.isTls()) {
+                throw tlsNeeds(each, "https:// in --listen-peer-urls too");
             }
         }
     }
 
-    private static CommandLineFailure plaintextWithTlsFlags(EtcdUrls urls, String prefix) {
-        return CommandLineFailure.usage(
-                ("--%s is http://, which would be plaintext and check no certificate. Use"
-                                + " https://, or remove the TLS flags such as --%scert-file")
-                        .formatted(urls.flag(), prefix));
+    private void dropTls(EtcdUrls urls, String section) {
+        settings.keySet().removeIf(key -> key.startsWith(section));
+        flags.warnings()
+                .add(
+                        ("PLAINTEXT: --%s has no https:// URL, so its TLS flags have no effect, and no"
+                                        + " certificate is checked")
+                                .formatted(urls.flag()));
     }
 
-    private static CommandLineFailure tlsWithoutCertificate(EtcdUrls urls, String needed) {
+    private static CommandLineFailure tlsNeeds(EtcdUrls urls, String needed) {
         return CommandLineFailure.usage(
                 "--%s has https://, which needs %s".formatted(urls.flag(), needed));
     }
@@ -146,7 +153,7 @@ final class EtcdSecurity {
     }
 
     private void createCertificate(EtcdUrls urls, Path directory) {
-        var listening = urls.addresses().stream().filter(each -> !each.isWildcard());
+        var listening = urls.tcpAddresses().stream().filter(each -> !each.isWildcard());
         var hosts =
                 Stream.concat(Stream.of("localhost", "127.0.0.1"), listening.map(Address::host))
                         .distinct()

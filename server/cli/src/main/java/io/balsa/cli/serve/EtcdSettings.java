@@ -68,7 +68,6 @@ final class EtcdSettings {
         var advertised = new ArrayList<>(cluster.values());
         advertised.add(EtcdUrls.parse("initial-advertise-peer-urls", own));
         security.peers(listenForPeers(own), advertised);
-        listenForMetrics();
         security.clients(listenForClients(), Path.of(directory));
         put("logging.level", level(flags.take("log-level")));
         compaction();
@@ -170,51 +169,31 @@ final class EtcdSettings {
         return cluster;
     }
 
-    private EtcdUrls listenForClients() {
+    /// Returns the URLs that share the TLS flags for clients.
+    private List<EtcdUrls> listenForClients() {
         var flag = "listen-client-urls";
-        var urls = EtcdUrls.parse(flag, flags.take(flag, "http://localhost:2379"));
-        var addresses = urls.listenAddresses(flags.take("advertise-client-urls", ""));
-        settings.put("http.listen_addr", addresses.getFirst().toString());
-        var hosts =
-                addresses.stream().skip(1).map(each -> each.toString().replaceFirst(":\\d+$", ""));
-        put("http.additional_listen_hosts", String.join(",", hosts.toList()));
+        var clients =
+                EtcdUrls.parse(flag, flags.take(flag, "http://localhost:2379"))
+                        .advertisedFirst(flags.take("advertise-client-urls", ""));
+        put("http.listen_urls", clients.toString());
+        return List.of(
+                clients,
+                listenIfAny("listen-client-http-urls", "http.http_only_urls"),
+                listenIfAny("listen-metrics-urls", "metrics.listen_urls"));
+    }
+
+    private EtcdUrls listenIfAny(String flag, String key) {
+        var list = flags.take(flag, "");
+        var urls = list.isEmpty() ? new EtcdUrls(flag, List.of()) : EtcdUrls.parse(flag, list);
+        put(key, urls.toString());
         return urls;
     }
 
     private EtcdUrls listenForPeers(String advertised) {
-        var urls = EtcdUrls.parse("listen-peer-urls", flags.take("listen-peer-urls", PEER_URL));
-        settings.put("node.listen_addr", single(urls, advertised).toString());
+        var flag = "listen-peer-urls";
+        var urls = EtcdUrls.parse(flag, flags.take(flag, PEER_URL)).advertisedFirst(advertised);
+        put("node.listen_urls", urls.toString());
         return urls;
-    }
-
-    private void listenForMetrics() {
-        var list = flags.take("listen-metrics-urls", "");
-        if (list.isEmpty()) {
-            return;
-        }
-        var urls = EtcdUrls.parse("listen-metrics-urls", list);
-        if (urls.isTls()) {
-            throw CommandLineFailure.usage(
-                    "--listen-metrics-urls: the metrics port has no TLS. Use http://, or remove"
-                            + " the flag and read /metrics at the client port");
-        }
-        settings.put("metrics.listen_addr", single(urls, "").toString());
-    }
-
-    /// The address of a port that supports only one. Extra loopback addresses are dropped, since no
-    /// other machine can depend on them.
-    private Address single(EtcdUrls urls, String advertised) {
-        var addresses = urls.listenAddresses(advertised);
-        var first = addresses.getFirst();
-        for (var other : addresses.subList(1, addresses.size())) {
-            if (!EtcdUrls.isLoopback(other)) {
-                throw CommandLineFailure.usage(
-                        "--%s: this port listens on one address, not on %s and %s"
-                                .formatted(urls.flag(), first, other));
-            }
-            notes.add("--%s: listening on %s, not on %s".formatted(urls.flag(), first, other));
-        }
-        return first;
     }
 
     private static @Nullable String level(@Nullable String level) {

@@ -1,67 +1,69 @@
 package io.balsa.cli.serve;
 
+import static java.util.stream.Collectors.joining;
+
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.server.config.ListenUrl;
 import io.balsa.server.service.membership.Address;
 
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// The URLs in one of etcd's flags. A Balsa port is either TLS or plaintext, so they share one
-/// scheme.
+/// The URLs in one of etcd's flags.
 ///
-/// @param addresses at least one, without duplicates
-record EtcdUrls(String flag, boolean isTls, List<Address> addresses) {
-    private static final Pattern URL = Pattern.compile("(https?)://([^/]+:\\d+)/?");
-
+/// @param urls without duplicates
+record EtcdUrls(String flag, List<ListenUrl> urls) {
     /// @param list URLs, separated by commas
-    /// @throws CommandLineFailure if one is invalid, or the schemes differ
+    /// @throws CommandLineFailure if one is invalid
     static EtcdUrls parse(String flag, String list) {
-        var schemes = new LinkedHashSet<String>();
-        var addresses = new LinkedHashSet<Address>();
-        for (var url : list.split(",", -1)) {
-            var match = URL.matcher(url.strip());
-            if (!match.matches()) {
-                throw CommandLineFailure.usage(
-                        "--%s: expected a URL such as http://10.0.0.1:2380, not %s"
-                                .formatted(flag, url));
-            }
-            schemes.add(match.group(1));
-            try {
-                addresses.add(Address.parse(match.group(2)));
-            } catch (IllegalArgumentException invalid) {
-                throw CommandLineFailure.usage("--%s: %s".formatted(flag, invalid.getMessage()));
-            }
+        try {
+            var urls = Stream.of(list.split(",", -1)).map(String::strip).map(ListenUrl::parse);
+            return new EtcdUrls(flag, urls.distinct().toList());
+        } catch (IllegalArgumentException invalid) {
+            throw CommandLineFailure.usage("--%s: %s".formatted(flag, invalid.getMessage()));
         }
-        if (schemes.size() > 1) {
-            throw CommandLineFailure.usage(
-                    "--%s mixes http:// and https://: use the same scheme in all URLs"
-                            .formatted(flag));
-        }
-        return new EtcdUrls(flag, schemes.contains("https"), List.copyOf(addresses));
     }
 
-    /// The addresses to listen on, starting with the one that others are most likely to use. A
-    /// wildcard subsumes all others.
+    /// Whether any of the URLs has TLS.
+    boolean isTls() {
+        return urls.stream().anyMatch(ListenUrl::isTls);
+    }
+
+    /// @throws CommandLineFailure if a Unix socket is not named `host:port`
+    List<Address> addresses() {
+        try {
+            return urls.stream().map(ListenUrl::address).toList();
+        } catch (IllegalArgumentException invalid) {
+            throw CommandLineFailure.usage("--%s: %s".formatted(flag, invalid.getMessage()));
+        }
+    }
+
+    /// The addresses of the URLs that are not Unix sockets.
+    List<Address> tcpAddresses() {
+        return urls.stream().filter(url -> !url.isUnix()).map(ListenUrl::address).toList();
+    }
+
+    /// The same URLs, starting with the one that others are most likely to use.
     ///
     /// @param advertised the advertised URLs, separated by commas
-    List<Address> listenAddresses(String advertised) {
-        var ports = addresses.stream().map(address -> "" + address.port()).distinct().toList();
-        if (ports.size() > 1) {
-            throw CommandLineFailure.usage(
-                    "--%s: a Balsa member listens on one port, not on %s"
-                            .formatted(flag, String.join(" and ", ports)));
-        }
-        var wildcards = addresses.stream().filter(Address::isWildcard).limit(1).toList();
+    EtcdUrls advertisedFirst(String advertised) {
         var order =
-                Comparator.<Address, Boolean>comparing(each -> !advertised.contains("//" + each))
-                        .thenComparing(EtcdUrls::isLoopback);
-        return wildcards.isEmpty() ? addresses.stream().sorted(order).toList() : wildcards;
+                Comparator.<ListenUrl, Boolean>comparing(
+                                url -> !advertised.contains(url.toString()))
+                        .thenComparing(url -> !advertised.contains(url.scheme() + "://"))
+                        .thenComparing(EtcdUrls::isLocal);
+        return new EtcdUrls(flag, urls.stream().sorted(order).toList());
     }
 
     /// Decides by the text alone, without a DNS lookup.
-    static boolean isLoopback(Address address) {
-        return address.host().matches("localhost|::1|127(\\.\\d+){3}");
+    private static boolean isLocal(ListenUrl url) {
+        return url.isUnix() || url.address().host().matches("localhost|::1|127(\\.\\d+){3}");
+    }
+
+    /// The URLs, separated by commas.
+    @Override
+    public String toString() {
+        return urls.stream().map(ListenUrl::toString).collect(joining(","));
     }
 }

@@ -53,9 +53,8 @@ class EtcdCommandIT {
         assertThat(settings.values())
                 .containsEntry("node.node_id", "2")
                 .containsEntry("node.advertise_addr", "b:2381")
-                .containsEntry("node.listen_addr", "10.0.0.2:2381")
-                .containsEntry("http.listen_addr", "10.0.0.2:2379")
-                .containsEntry("http.additional_listen_hosts", "127.0.0.1")
+                .containsEntry("node.listen_urls", "http://10.0.0.2:2381")
+                .containsEntry("http.listen_urls", "http://10.0.0.2:2379,http://127.0.0.1:2379")
                 .containsEntry("cluster.peers", "1=10.0.0.1:2380,3=10.0.0.3:2380")
                 .containsEntry("cluster.bootstrap", "false")
                 .containsEntry("raft.election_timeout_ms", "2000");
@@ -110,8 +109,7 @@ class EtcdCommandIT {
             value = {
                 "--peer-auto-tls | --peer-auto-tls: not supported",
                 "--discovery=x | --discovery: not supported",
-                "--listen-client-urls=unix://x | a URL such as",
-                "--listen-client-urls=http://a:1,http://a:2 | one port",
+                "--listen-client-urls=tcp://x:1 | expected http://host:port",
                 "--name=x --initial-cluster=y=http://a:1 | does not name this member",
                 "--initial-cluster-state=existing | etcdctl member add",
                 "--name | needs a value",

@@ -46,14 +46,37 @@ class EtcdSecurityTest {
     }
 
     @Test
-    void neverListensAtMoreAddressesThanWereGiven() {
-        assertThat(settings("--listen-client-urls=http://127.0.0.1:1,http://[::1]:1"))
-                .containsEntry("http.listen_addr", "127.0.0.1:1")
-                .containsEntry("http.additional_listen_hosts", "[::1]");
+    void listensAtExactlyTheGivenUrls() {
+        assertThat(settings(TLS + " --listen-client-urls=http://127.0.0.1:1,https://10.0.0.1:2"))
+                .containsEntry("http.listen_urls", "https://10.0.0.1:2,http://127.0.0.1:1");
         assertThat(settings("--listen-peer-urls=http://127.0.0.1:1,http://[::1]:1"))
-                .containsEntry("node.listen_addr", "127.0.0.1:1");
-        assertThat(settings("--listen-peer-urls=http://127.0.0.1:1,http://10.0.0.1:1"))
-                .containsEntry("node.listen_addr", "10.0.0.1:1");
+                .containsEntry("node.listen_urls", "http://127.0.0.1:1,http://[::1]:1");
+        assertThat(settings("--listen-client-http-urls=unix://a:1"))
+                .containsEntry("http.http_only_urls", "unix://a:1");
+    }
+
+    @Test
+    void aMetricsUrlAloneMayHaveTls() {
+        assertThat(settings("--listen-metrics-urls=https://a:1 --cert-file=c --key-file=k"))
+                .containsEntry("metrics.listen_urls", "https://a:1")
+                .containsEntry("tls.cert_file", "c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--cert-file=c",
+                "--trusted-ca-file=ca",
+                "--client-cert-auth",
+                "--auto-tls",
+                "--peer-cert-file=c",
+                "--peer-client-cert-auth"
+            })
+    void warnsOfTlsFlagsWithoutATlsUrl(String flag) {
+        var flags = EtcdFlags.of(List.of(flag), Map.of());
+
+        assertThat(EtcdSettings.of(flags).values().keySet()).noneMatch(key -> key.contains("tls"));
+        assertThat(flags.warnings()).singleElement().asString().startsWith("PLAINTEXT");
     }
 
     @Test
@@ -74,16 +97,9 @@ class EtcdSecurityTest {
                 "--listen-peer-urls=https://a:1 | needs --peer-cert-file",
                 "--initial-cluster=default=http://a:1,b=https://b:1 | needs --peer-cert-file",
                 "--initial-advertise-peer-urls=https://a:1 | needs --peer-cert-file",
-                "--listen-metrics-urls=https://a:1 | has no TLS",
-                "--listen-client-urls=https://a:1,http://b:1 | mixes",
-                "--listen-peer-urls=http://a:1,https://b:1 | mixes",
-                "--listen-peer-urls=http://a:1,http://b:1 | one address",
-                "--cert-file=c --key-file=k | would be plaintext",
-                "--trusted-ca-file=ca | would be plaintext",
-                "--client-cert-auth | would be plaintext",
-                "--auto-tls | would be plaintext",
-                "--peer-cert-file=c | would be plaintext",
-                "--peer-client-cert-auth | would be plaintext",
+                "--listen-metrics-urls=https://a:1 | needs --cert-file",
+                "--listen-client-urls=http://b:1,unixs://a:1 | needs --cert-file",
+                "--initial-advertise-peer-urls=https://a:1 --peer-cert-file=c | peer-urls too",
                 "--client-cert-auth=yes | true or false",
                 "--log-level --client-cert-auth | needs a value",
             })
@@ -106,7 +122,6 @@ class EtcdSecurityTest {
                 "--auth-token-ttl=299",
                 "--bcrypt-cost=11",
                 "--proxy=readonly",
-                "--listen-client-http-urls=http://a:1",
                 "--peer-client-cert-file=c",
             })
     void rejectsARestrictionThatItCannotEnforce(String flag) {
