@@ -131,11 +131,8 @@ final class EtcdSecurity {
 
     private void dropTls(EtcdUrls urls, String section) {
         settings.keySet().removeIf(key -> key.startsWith(section));
-        flags.warnings()
-                .add(
-                        ("PLAINTEXT: --%s has no https:// URL, so its TLS flags have no effect, and no"
-                                        + " certificate is checked")
-                                .formatted(urls.flag()));
+        var warning = "PLAINTEXT: --%s has no https:// URL, so its TLS flags have no effect";
+        flags.warnings().add(warning.formatted(urls.flag()));
     }
 
     private static CommandLineFailure tlsNeeds(EtcdUrls urls, String needed) {
