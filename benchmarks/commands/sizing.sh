@@ -26,7 +26,7 @@ device_bytes_written() {
 add_member() {
   local start second=127.0.0.1:$((port + 2))
   start_balsa_member "$port" 2 cluster.join=true "cluster.peers=1=127.0.0.1:$((port + 1))"
-  until http --fail --max-time 5 --output /dev/null "http://$second/health"; do
+  until http --fail --max-time 5 --output /dev/null "http://$second/livez"; do
     check_members
     sleep 0.02
   done

@@ -59,7 +59,7 @@ spec:
           # Allows time to replay a long log.
           startupProbe:
             httpGet:
-              path: /health
+              path: /livez
               port: metrics
             periodSeconds: 2
             timeoutSeconds: 2
@@ -67,7 +67,7 @@ spec:
           # Checks the process and its disk. A member that waits for a quorum is not restarted.
           livenessProbe:
             httpGet:
-              path: /health
+              path: /livez
               port: metrics
             periodSeconds: 10
             timeoutSeconds: 5

@@ -92,6 +92,6 @@ class RestartedMemberTest {
         members.await(() -> removed.state().membershipStatus() == MembershipStatus.REMOVED);
 
         assertThat(seen.end().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(http.json(removed, "/health").get("health").asText()).isEqualTo("false");
+        assertThat(http.get(removed, "/health")).startsWith("503 ").contains("REMOVED");
     }
 }

@@ -171,7 +171,12 @@ public final class ConfigReader {
                     "http.listen_addr must differ from node.listen_addr: clients and"
                             + " peers use separate ports");
         }
-        return new Http(enabled, listen, corsOrigins(), allowedHosts());
+        return new Http(
+                enabled,
+                listen,
+                corsOrigins(),
+                allowedHosts(),
+                settings.flag("http.health_details", true));
     }
 
     private Set<String> allowedHosts() {

@@ -99,8 +99,13 @@ public record ServerConfig(
     /// @param listen the address of the first TCP listener for clients
     /// @param corsOrigins the web origins that may call it; `*` for all
     /// @param allowedHosts more host names under which plaintext HTTP is served
+    /// @param showsHealthDetails whether the body of `/health` has more than etcd's two fields
     public record Http(
-            boolean enabled, Address listen, Set<String> corsOrigins, Set<String> allowedHosts) {}
+            boolean enabled,
+            Address listen,
+            Set<String> corsOrigins,
+            Set<String> allowedHosts,
+            boolean showsHealthDetails) {}
 
     /// Raft settings.
     ///

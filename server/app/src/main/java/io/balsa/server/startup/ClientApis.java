@@ -154,7 +154,7 @@ public final class ClientApis implements AutoCloseable {
         var routes = new HttpRoutes(metrics.http());
         var api = new HttpApi(routes, member.pipeline());
         Supplier<Membership> members = () -> member.store().state().membership();
-        new HttpRouteTable(member, metrics, etcd, self, config.metrics().enabled()).addTo(api);
+        new HttpRouteTable(member, metrics, etcd, self, config).addTo(api);
         api.on(HttpMethod.GET, "/audit", new AuditRoute(parts.add(RecentAuditLines.attached())));
         ConsoleRoutes.addTo(
                 api,
@@ -184,7 +184,7 @@ public final class ClientApis implements AutoCloseable {
         var json = new OpenraftMetrics(member.store()::state);
         var api = new HttpApi(routes, member.pipeline());
         api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, json));
-        HealthRoutes.addProbes(api, member);
+        HealthRoutes.addProbes(api, member, config.http().showsHealthDetails());
         return routes;
     }
 

@@ -11,6 +11,7 @@ import io.balsa.server.api.compat.openraft.OpenraftRoutes;
 import io.balsa.server.api.gateway.Gateway;
 import io.balsa.server.api.keys.KeyRoutes;
 import io.balsa.server.api.openapi.OpenApiRoute;
+import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.service.member.Member;
@@ -22,22 +23,21 @@ import java.util.List;
 /// Registers all HTTP routes.
 ///
 /// @param etcd the gRPC services that the JSON gateway serves
-/// @param showsMetrics whether `GET /metrics` serves Prometheus metrics, or only the JSON state
 record HttpRouteTable(
         Member member,
         ServerMetrics metrics,
         List<BindableService> etcd,
         LocalMember self,
-        boolean showsMetrics) {
+        ServerConfig config) {
 
     void addTo(HttpApi api) {
         var store = member.store();
         var requests = member.requests();
 
         var asJson = new OpenraftMetrics(store::state);
-        HealthRoutes.addProbes(api, member);
+        HealthRoutes.addProbes(api, member, config.http().showsHealthDetails());
         HealthRoutes.addStatus(api, store);
-        if (showsMetrics) {
+        if (config.metrics().enabled()) {
             api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, asJson))
                     .on(HttpMethod.GET, "/metrics/recent", new RecentMetricsRoute(metrics.recent()))
                     .onHandler(

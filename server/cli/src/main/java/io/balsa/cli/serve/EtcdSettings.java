@@ -69,6 +69,7 @@ final class EtcdSettings {
         advertised.add(EtcdUrls.parse("initial-advertise-peer-urls", own));
         security.peers(listenForPeers(own), advertised);
         security.clients(listenForClients(), Path.of(directory));
+        put("http.health_details", "false");
         put("logging.level", level(flags.take("log-level")));
         compaction();
         flags.rest().forEach(given -> notes.add(given.place() + " has no effect with these flags"));

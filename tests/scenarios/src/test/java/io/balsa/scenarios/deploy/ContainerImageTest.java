@@ -35,7 +35,7 @@ class ContainerImageTest {
         }
         assertThat(IMAGE.instruction("ENTRYPOINT")).contains("/opt/balsa/bin/balsa");
         assertThat(IMAGE.instruction("HEALTHCHECK")).contains("/opt/balsa/bin/healthy");
-        assertThat(OpenApiRoutes.all()).contains("/health");
+        assertThat(OpenApiRoutes.all()).contains("/livez");
         // The probe uses a plaintext port inside the container, even if clients need certificates.
         var member = IMAGE.member(Map.of());
         assertThat(member.listenUrls(Purpose.METRICS))

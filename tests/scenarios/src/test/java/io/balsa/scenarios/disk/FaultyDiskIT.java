@@ -156,7 +156,7 @@ class FaultyDiskIT {
                     for (var member : cluster.members()) {
                         probe(member).post("/v3/kv/deleterange", delete);
                     }
-                    return faulty.http().get("/health").matches(200, "\"disk\":\"full\"");
+                    return faulty.http().get("/health").matches(503, "\"disk\":\"full\"");
                 });
 
         assertFailsOver(faulty, http -> http.post("/v3/kv/deleterange", delete).isOk());

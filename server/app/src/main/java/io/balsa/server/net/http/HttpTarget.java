@@ -27,6 +27,9 @@ public record HttpTarget(String path, List<String> segments, Map<String, String>
 
     private static final String ASTERISK = "*";
 
+    /// Health probes written for etcd repeat this parameter. Its values are joined with commas.
+    private static final String REPEATABLE = "exclude";
+
     /// The scheme and host with which a target may begin.
     private static final Pattern ORIGIN = Pattern.compile("(?i)https?://[^/?]+");
 
@@ -77,7 +80,9 @@ public record HttpTarget(String path, List<String> segments, Map<String, String>
                 var equals = parameter.indexOf('=');
                 var name = equals < 0 ? parameter : parameter.substring(0, equals);
                 var value = equals < 0 ? "" : decode(parameter.substring(equals + 1));
-                if (parameters.put(decode(name), value) != null) {
+                if (name.equals(REPEATABLE)) {
+                    parameters.merge(name, value, (earlier, next) -> earlier + "," + next);
+                } else if (parameters.put(decode(name), value) != null) {
                     throw new IllegalArgumentException(
                             "duplicate query parameter %s".formatted(name));
                 }

@@ -58,13 +58,13 @@ class HttpRoutesIT {
 
         assertThat(http.get(server, "/health"))
                 .startsWith("503 {\"health\":\"false\",\"reason\":\"cannot write")
-                .contains("\"status\":\"unhealthy\",\"node_id\":1,\"error\":\"cannot write");
+                .contains("\"status\":\"unhealthy\",\"node_id\":1");
         assertThat(http.get(server, "/livez")).startsWith("503 [-]disk failed: cannot write");
         assertThat(http.get(server, "/livez?exclude=disk")).isEqualTo("200 ok\n");
     }
 
     @Test
-    void isHealthyWhileItsDiskIsFull() throws Exception {
+    void isAliveWhileItsDiskIsFull() throws Exception {
         var full = Path.of("/dev/full");
         assumeTrue(Files.exists(full), "there is no /dev/full here");
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
@@ -72,6 +72,6 @@ class HttpRoutesIT {
         var directory = Path.of(settings.get("node.data_dir"));
         Files.createSymbolicLink(directory.resolve("PROBE"), full);
 
-        assertThat(http.get(server, "/health")).startsWith("200 ");
+        assertThat(http.get(server, "/livez")).startsWith("200 ");
     }
 }

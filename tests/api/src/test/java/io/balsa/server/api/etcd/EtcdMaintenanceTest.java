@@ -286,10 +286,10 @@ class EtcdMaintenanceTest {
         assertThat(alarm.getAlarm()).isEqualTo(AlarmType.NOSPACE);
         assertThat(status(maintenance).getErrorsList())
                 .containsExactly("memberID:%d alarm:NOSPACE".formatted(alarm.getMemberID()));
-        assertThat(http.json(server, "/health").get("reason").textValue())
-                .isEqualTo("ALARM NOSPACE");
-        assertThat(http.json(server, "/health?exclude=NOSPACE").get("health").textValue())
-                .isEqualTo("true");
+        assertThat(http.get(server, "/health"))
+                .startsWith("503 {\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"");
+        assertThat(http.get(server, "/health?exclude=NOSPACE&exclude=CORRUPT")).startsWith("200 ");
+        assertThat(http.get(server, "/livez")).startsWith("200 ");
     }
 
     /// Puts keys until the quota is exhausted, and returns the error.

@@ -1,5 +1,7 @@
 package io.balsa.server.api.admin.health;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import io.balsa.raft.core.DiskState;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpRequest;
@@ -7,6 +9,9 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.service.health.ApplyProbe;
 import io.balsa.server.service.health.DiskProbe;
+import io.balsa.server.service.health.LeaderPresence;
+import io.balsa.server.service.member.Member;
+import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.store.ReplicatedStore;
 
@@ -15,20 +20,25 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/// `GET /health`: 200 if the apply thread and the disk work, otherwise 503. Only the field
-/// `health`, which etcd clients read, reflects the cluster: it is `false` without a leader, and
-/// during any alarm that `?exclude=` does not name.
+/// `GET /health`, as in etcd: 200 if the member works, no alarm is active and the cluster serves a
+/// linearizable read, otherwise 503. `?exclude=` names alarms to ignore, and `?serializable=true`
+/// leaves out the cluster.
 ///
-/// A full disk or store is reported with 200, because a restart would not free any space.
+/// It is not meant for liveness probes, because a restart brings back neither a quorum nor space.
 final class HealthRoute implements HttpHandler {
     private final ReplicatedStore store;
     private final DiskProbe disk;
     private final ApplyProbe apply;
+    private final LeaderPresence leader;
+    private final boolean showsDetails;
 
-    HealthRoute(ReplicatedStore store, DiskProbe disk, ApplyProbe apply) {
-        this.apply = apply;
-        this.store = store;
-        this.disk = disk;
+    /// @param showsDetails whether the body has more than etcd's two fields
+    HealthRoute(Member member, boolean showsDetails) {
+        this.store = member.store();
+        this.disk = member.diskProbe();
+        this.apply = member.applyProbe();
+        this.leader = member.leaderPresence();
+        this.showsDetails = showsDetails;
     }
 
     /// The disk's failure, if any.
@@ -46,40 +56,52 @@ final class HealthRoute implements HttpHandler {
         var isLocal = request.parameter("serializable").orElse("").equals("true");
         var excluded = List.of(request.parameter("exclude").orElse("").split(","));
         return problem()
-                .thenCombineAsync(
+                .thenCombine(
                         apply.problem(),
-                        (ofDisk, ofApply) -> render(ofDisk.or(() -> ofApply), isLocal, excluded),
-                        request.connection().eventLoop());
+                        (ofDisk, ofApply) -> ofDisk.or(() -> ofApply).or(() -> alarm(excluded)))
+                .thenCompose(
+                        own -> own.isPresent() || isLocal ? completedStage(own) : clusterProblem())
+                .thenApplyAsync(this::render, request.connection().eventLoop());
     }
 
-    private String reason(boolean isLocal, List<String> excluded) {
+    private Optional<String> alarm(List<String> excluded) {
         if (!store.divergedFrom().isEmpty() && !excluded.contains("CORRUPT")) {
-            return "ALARM CORRUPT";
+            return Optional.of("ALARM CORRUPT");
         }
-        if (store.isFull() && !excluded.contains("NOSPACE")) {
-            return "ALARM NOSPACE";
+        var isFull = store.isFull() || store.state().disk() == DiskState.FULL;
+        if (isFull && !excluded.contains("NOSPACE")) {
+            return Optional.of("ALARM NOSPACE");
         }
-        var state = store.state();
-        if (NotAMember.isRemoved(state)) {
-            return "REMOVED FROM THE CLUSTER";
-        }
-        return isLocal || state.leader() != null ? "" : "RAFT NO LEADER";
+        return NotAMember.isRemoved(store.state())
+                ? Optional.of("REMOVED FROM THE CLUSTER")
+                : Optional.empty();
     }
 
-    private HttpResponse render(Optional<String> problem, boolean isLocal, List<String> excluded) {
-        var now = store.state();
-        var reason = problem.orElseGet(() -> reason(isLocal, excluded));
+    private CompletionStage<Optional<String>> clusterProblem() {
+        if (!leader.hasLeader()) {
+            return completedStage(Optional.of("RAFT NO LEADER"));
+        }
+        return store.catchUp()
+                .handle((_, failure) ->
+                        Optional.ofNullable(failure)
+                                .map(cause ->
+                                        "RANGE ERROR:" + FailureCauses.of(cause).getMessage()));
+    }
+
+    private HttpResponse render(Optional<String> problem) {
         return Json.response(
                 problem.isEmpty() ? 200 : 503,
                 body -> {
-                    body.put("health", Boolean.toString(reason.isEmpty()));
-                    body.put("reason", reason);
-                    body.put("status", problem.isEmpty() ? "healthy" : "unhealthy");
-                    body.put("node_id", now.member().value());
-                    if (now.disk() != DiskState.WRITABLE) {
-                        body.put("disk", now.disk().name().toLowerCase(Locale.ROOT));
+                    body.put("health", Boolean.toString(problem.isEmpty()));
+                    body.put("reason", problem.orElse(""));
+                    if (showsDetails) {
+                        var now = store.state();
+                        body.put("status", problem.isEmpty() ? "healthy" : "unhealthy");
+                        body.put("node_id", now.member().value());
+                        if (now.disk() != DiskState.WRITABLE) {
+                            body.put("disk", now.disk().name().toLowerCase(Locale.ROOT));
+                        }
                     }
-                    problem.ifPresent(message -> body.put("error", message));
                 });
     }
 }

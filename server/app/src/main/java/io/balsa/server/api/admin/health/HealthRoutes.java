@@ -20,13 +20,14 @@ public final class HealthRoutes {
     private HealthRoutes() {}
 
     /// Adds the routes for health and readiness.
-    public static void addProbes(HttpApi routes, Member member) {
+    ///
+    /// @param showsDetails whether the body of `/health` has more than etcd's two fields
+    public static void addProbes(HttpApi routes, Member member, boolean showsDetails) {
         var store = member.store();
-        var disk = member.diskProbe();
         var readiness = member.readiness();
         var self = store.state().member();
         var apply = member.applyProbe();
-        var health = new HealthRoute(store, disk, apply);
+        var health = new HealthRoute(member, showsDetails);
         var localRead = new Check("serializable_read", apply::problem);
         var isAlive = new HealthChecks(List.of(new Check("disk", health::problem), localRead));
         var isReady =

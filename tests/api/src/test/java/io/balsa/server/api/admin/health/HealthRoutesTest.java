@@ -18,17 +18,20 @@ class HealthRoutesTest {
     private final VirtualHttpClient http = members.http();
 
     @Test
-    void isHealthyButNotReadyBeforeItJoinsACluster() {
+    void isAliveButNotReadyBeforeItJoinsACluster() {
         var server =
                 members.start(VirtualMembers.settings(1, 1, Map.of("cluster.bootstrap", "false")));
 
         assertThat(http.get(server, "/health"))
                 .isEqualTo(
-                        ("200 {'health':'false','reason':'RAFT NO LEADER',"
-                                        + "'status':'healthy','node_id':1}")
+                        ("503 {'health':'false','reason':'RAFT NO LEADER',"
+                                        + "'status':'unhealthy','node_id':1}")
                                 .replace('\'', '"'));
-        assertThat(http.json(server, "/health?serializable=true").get("health").textValue())
-                .isEqualTo("true");
+        assertThat(http.get(server, "/health?serializable=true"))
+                .isEqualTo(
+                        "200 {'health':'true','reason':'','status':'healthy','node_id':1}"
+                                .replace('\'', '"'));
+        assertThat(http.get(server, "/livez")).isEqualTo("200 ok\n");
         assertThat(http.json(server, "/ready").get("ready").asBoolean()).isFalse();
         assertThat(http.json(server, "/ready").at("/details/last_error").asText()).isNotBlank();
         assertThat(http.get(server, "/ready?status")).startsWith("503 {\"ready\":false");
@@ -61,7 +64,8 @@ class HealthRoutesTest {
         servers.stream().limit(2).forEach(members::stop);
 
         assertThat(http.json(last, "/ready").get("ready").asBoolean()).isFalse();
-        assertThat(http.get(last, "/health")).startsWith("200 ");
+        assertThat(http.get(last, "/health")).startsWith("503 ");
+        assertThat(http.get(last, "/health?serializable=true")).startsWith("200 ");
         assertThat(http.get(last, "/livez")).isEqualTo("200 ok\n");
         assertThat(http.get(last, "/readyz"))
                 .startsWith(
@@ -69,9 +73,26 @@ class HealthRoutesTest {
                 .endsWith("\n[+]non_learner ok\n");
         assertThat(http.get(last, "/readyz/serializable_read")).isEqualTo("200 ok\n");
         assertThat(http.get(last, "/readyz/linearizable_read")).startsWith("503 [-]linearizable");
-        assertThat(http.get(last, "/readyz?exclude=non_learner,linearizable_read&verbose"))
+        assertThat(http.get(last, "/readyz?exclude=non_learner&exclude=linearizable_read&verbose"))
                 .isEqualTo("200 [+]data_corruption ok\n[+]serializable_read ok\nok\n");
         assertThat(http.get(last, "/readyz/nothing")).startsWith("404 ");
+    }
+
+    @Test
+    void hasExactlyEtcdsBodyWithoutDetails() {
+        var server = members.alone(Map.of("http.health_details", "false"));
+
+        assertThat(http.get(server, "/health"))
+                .isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");
+    }
+
+    @Test
+    void isUnhealthyBeforeItNoticesThatItIsCutOff() {
+        var leader = members.leader(members.three());
+        members.separate(leader);
+
+        assertThat(http.get(leader, "/health"))
+                .startsWith("503 {\"health\":\"false\",\"reason\":\"RANGE ERROR:");
     }
 
     private boolean isReady(SimulatedServer server) {
