@@ -1,12 +1,8 @@
 package io.balsa.server.config;
 
 import io.balsa.raft.core.MemberId;
-import io.balsa.server.config.ServerConfig.Audit;
 import io.balsa.server.config.ServerConfig.Cluster;
-import io.balsa.server.config.ServerConfig.Format;
 import io.balsa.server.config.ServerConfig.Http;
-import io.balsa.server.config.ServerConfig.Level;
-import io.balsa.server.config.ServerConfig.Logging;
 import io.balsa.server.config.ServerConfig.Metrics;
 import io.balsa.server.config.ServerConfig.Node;
 import io.balsa.server.config.Settings.Bounds;
@@ -128,7 +124,7 @@ public final class ConfigReader {
                         new HistoryConfigReader(settings).retention(),
                         new BackupConfigReader(settings).schedule(),
                         new LimitConfigReader(settings).limits(),
-                        logging(),
+                        new LoggingConfigReader(settings).logging(),
                         metrics,
                         security,
                         new TracingConfigReader(settings).tracing(),
@@ -273,12 +269,5 @@ public final class ConfigReader {
             settings.addError(key, "cluster.id applies only to a joining member: set cluster.join");
         }
         return Long.parseUnsignedLong(digits, 16);
-    }
-
-    private Logging logging() {
-        return new Logging(
-                settings.choice("logging.level", Level.INFO),
-                settings.choice("logging.format", Format.TEXT),
-                settings.choice("logging.audit", Audit.OFF));
     }
 }

@@ -11,6 +11,7 @@ import io.balsa.server.config.ServerConfig.Limits;
 import io.balsa.server.config.ServerConfig.StoreLimits;
 import io.balsa.server.config.Settings.Bounds;
 import io.balsa.server.net.ClientPortLimits;
+import io.balsa.server.net.ClientPortLimits.KeepAlive;
 import io.balsa.server.net.ClientPortLimits.Memory;
 import io.balsa.server.net.ClientPortLimits.Timeouts;
 import io.balsa.server.service.watch.WatchLimits;
@@ -68,7 +69,15 @@ final class LimitConfigReader {
                         millis("handshake_timeout_ms", timeouts.handshakeTimeoutNanos()),
                         millis("request_timeout_ms", timeouts.requestTimeoutNanos()),
                         millis("response_timeout_ms", timeouts.responseTimeoutNanos()),
-                        timeouts.drainTimeoutNanos()));
+                        timeouts.drainTimeoutNanos()),
+                keepAlive(defaults.keepAlive()));
+    }
+
+    private KeepAlive keepAlive(KeepAlive defaults) {
+        return new KeepAlive(
+                millis("keepalive_interval_ms", defaults.intervalNanos()),
+                millis("keepalive_timeout_ms", defaults.timeoutNanos()),
+                millis("client_ping_interval_ms", defaults.clientIntervalNanos()));
     }
 
     private WatchLimits watches() {

@@ -181,8 +181,17 @@ public record ServerConfig(
     /// @param leasesMax the maximum number of leases
     public record StoreLimits(Quota quota, int leasesMax) {}
 
-    /// What to log, and in which format.
-    public record Logging(Level level, Format format, Audit audit) {}
+    /// What to log, in which format, and where.
+    ///
+    /// @param outputs `stderr`, `stdout` or files; at least one
+    public record Logging(
+            Level level, Format format, Audit audit, List<String> outputs, LogRotation rotation) {}
+
+    /// When log files are rotated and deleted. 0 means never.
+    ///
+    /// @param days the age at which a rotated file is deleted
+    /// @param files the total size of the rotated files, in full files
+    public record LogRotation(long fileBytesMax, int days, int files) {}
 
     /// Which client requests the audit log records.
     public enum Audit {

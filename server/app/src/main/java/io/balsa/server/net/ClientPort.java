@@ -42,11 +42,6 @@ public final class ClientPort implements AutoCloseable {
     /// does not count these bytes, and gRPC would let the window grow to 8 MiB.
     private static final int WINDOW_BYTES = 1 << 20;
 
-    /// The minimum interval between client pings. Clients may ping every 5 seconds, as in etcd. But
-    /// a delayed ping makes the next one look early, and gRPC closes an idle connection on the
-    /// third early ping, however long ago the others were.
-    static final long KEEP_ALIVE_NANOS_MIN = SECONDS.toNanos(1);
-
     /// A client may cancel all its calls twice within this window. More resets are treated as a
     /// rapid-reset attack.
     private static final int RESETS_WINDOW_SECONDS = 10;
@@ -179,9 +174,9 @@ public final class ClientPort implements AutoCloseable {
                 .handshakeTimeout(limits.timeouts().handshakeTimeoutNanos(), NANOSECONDS)
                 .maxConcurrentCallsPerConnection(limits.callsPerConnectionMax())
                 .maxRstFramesPerWindow(2 * limits.callsPerConnectionMax(), RESETS_WINDOW_SECONDS)
-                .keepAliveTime(limits.timeouts().responseTimeoutNanos(), NANOSECONDS)
-                .keepAliveTimeout(limits.timeouts().responseTimeoutNanos(), NANOSECONDS)
-                .permitKeepAliveTime(KEEP_ALIVE_NANOS_MIN, NANOSECONDS)
+                .keepAliveTime(limits.keepAlive().intervalNanos(), NANOSECONDS)
+                .keepAliveTimeout(limits.keepAlive().timeoutNanos(), NANOSECONDS)
+                .permitKeepAliveTime(limits.keepAlive().earlyNanos(), NANOSECONDS)
                 .permitKeepAliveWithoutCalls(true);
     }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 /// @param grpcMessageBytesMax the maximum size of a gRPC message (`INVALID_ARGUMENT`)
 /// @param memory the memory limits for the messages of all clients
 /// @param timeouts how long the port waits for clients
+/// @param keepAlive the pings on gRPC connections
 public record ClientPortLimits(
         int connectionsMax,
         int callsPerConnectionMax,
@@ -21,7 +22,8 @@ public record ClientPortLimits(
         int httpBodyBytesMax,
         int grpcMessageBytesMax,
         Memory memory,
-        Timeouts timeouts) {
+        Timeouts timeouts,
+        KeepAlive keepAlive) {
 
     /// The response memory that each connection may use even if the shared budget is exhausted.
     /// Across all connections, this adds up to a quarter of that budget.
@@ -54,8 +56,8 @@ public record ClientPortLimits(
     ///   connection is closed
     /// @param requestTimeoutNanos for a request, or the next message of a stream, to arrive
     ///   completely; then 408 or `DEADLINE_EXCEEDED`
-    /// @param responseTimeoutNanos for a client to read an HTTP response, or to acknowledge a gRPC
-    ///   keep-alive ping; then the connection is closed
+    /// @param responseTimeoutNanos for a client to read an HTTP response; then the connection is
+    ///   closed
     /// @param drainTimeoutNanos for requests in progress to finish when the port closes; then they
     ///   are cancelled
     public record Timeouts(
@@ -63,6 +65,27 @@ public record ClientPortLimits(
             long requestTimeoutNanos,
             long responseTimeoutNanos,
             long drainTimeoutNanos) {}
+
+    /// The pings on gRPC connections, in nanoseconds.
+    ///
+    /// @param intervalNanos how long a client may be silent before the port pings it
+    /// @param timeoutNanos for the client to acknowledge that ping; then the connection is closed
+    /// @param clientIntervalNanos how often clients may ping
+    public record KeepAlive(long intervalNanos, long timeoutNanos, long clientIntervalNanos) {
+        /// Clients may ping every 5 seconds, as in etcd.
+        public static final KeepAlive DEFAULT =
+                new KeepAlive(
+                        TimeUnit.SECONDS.toNanos(60),
+                        TimeUnit.SECONDS.toNanos(60),
+                        TimeUnit.SECONDS.toNanos(5));
+
+        /// A client's ping after a shorter time counts as early. There is slack, because a delayed
+        /// ping makes the next one look early, and gRPC closes an idle connection on the third
+        /// early ping, however long ago the others were.
+        long earlyNanos() {
+            return clientIntervalNanos / 5;
+        }
+    }
 
     /// Messages up to 2 MiB, a little more than etcd's 1.5 MiB, so that everything that etcd
     /// accepts is accepted.
@@ -78,7 +101,8 @@ public record ClientPortLimits(
                         TimeUnit.SECONDS.toNanos(10),
                         TimeUnit.SECONDS.toNanos(60),
                         TimeUnit.SECONDS.toNanos(60),
-                        TimeUnit.SECONDS.toNanos(5)));
+                        TimeUnit.SECONDS.toNanos(5)),
+                KeepAlive.DEFAULT);
     }
 
     public ClientPortLimits withConnectionsMax(int connections) {
@@ -110,6 +134,7 @@ public record ClientPortLimits(
                 body,
                 message,
                 shared,
-                timeouts);
+                timeouts,
+                keepAlive);
     }
 }

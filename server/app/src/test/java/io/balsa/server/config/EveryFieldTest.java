@@ -18,6 +18,7 @@ import io.balsa.server.config.ServerConfig.Format;
 import io.balsa.server.config.ServerConfig.LeadershipTransfer;
 import io.balsa.server.config.ServerConfig.Level;
 import io.balsa.server.config.ServerConfig.LogKind;
+import io.balsa.server.config.ServerConfig.LogRotation;
 import io.balsa.server.config.ServerConfig.Logging;
 import io.balsa.server.config.ServerConfig.Metrics;
 import io.balsa.server.config.ServerConfig.PeerProtocol;
@@ -197,11 +198,22 @@ class EveryFieldTest {
                         logging.level = "WARN"
                         logging.format = "json"
                         logging.audit = "changes"
+                        logging.outputs = "stdout, balsa.log"
+                        logging.file_bytes_max = 1
+                        logging.retention_days = 2
+                        logging.retention_files = 3
                         metrics.enabled = false
                         metrics.listen_addr = "0.0.0.0:9090"
                         """);
 
-        assertThat(config.logging()).isEqualTo(new Logging(Level.WARN, Format.JSON, Audit.CHANGES));
+        assertThat(config.logging())
+                .isEqualTo(
+                        new Logging(
+                                Level.WARN,
+                                Format.JSON,
+                                Audit.CHANGES,
+                                List.of("stdout", "balsa.log"),
+                                new LogRotation(1, 2, 3)));
         assertThat(config.metrics()).isEqualTo(new Metrics(false));
         assertThat(config.listenUrls(Listener.Purpose.METRICS)).isEmpty();
     }
@@ -222,7 +234,14 @@ class EveryFieldTest {
         assertThat(config.snapshots().transfer()).isEqualTo(SnapshotTransferLimits.DEFAULT);
         assertThat(config.snapshots().policy())
                 .isEqualTo(new SnapshotPolicy(100_000, 256 << 20, 3_600 * second));
-        assertThat(config.logging()).isEqualTo(new Logging(Level.INFO, Format.TEXT, Audit.OFF));
+        assertThat(config.logging())
+                .isEqualTo(
+                        new Logging(
+                                Level.INFO,
+                                Format.TEXT,
+                                Audit.OFF,
+                                List.of("stderr"),
+                                new LogRotation(0, 0, 0)));
         assertThat(config.metrics()).isEqualTo(new Metrics(true));
         assertThat(config.storage().log()).isEqualTo(LogKind.SEGMENTED);
         assertThat(config.storage().unusedKeys()).isEmpty();

@@ -122,7 +122,8 @@ class ClientPortIT {
     void toleratesDelaysOfPingsThatAreSentEveryFiveSeconds() {
         var afterALatePing = Duration.ofSeconds(5).minusSeconds(3);
 
-        assertThat(Duration.ofNanos(ClientPort.KEEP_ALIVE_NANOS_MIN)).isLessThan(afterALatePing);
+        assertThat(Duration.ofNanos(ClientPortLimits.KeepAlive.DEFAULT.earlyNanos()))
+                .isLessThan(afterALatePing);
     }
 
     @Test

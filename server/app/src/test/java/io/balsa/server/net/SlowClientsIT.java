@@ -141,7 +141,18 @@ class SlowClientsIT {
     /// It has sent its settings, but does not acknowledge pings.
     @Test
     void disconnectsAStuckGrpcClient() throws Exception {
-        var port = port(echo(), new Timeouts(LONG, LONG, 5 * TENTH, LONG));
+        var defaults = ClientPortLimits.defaults();
+        var limits =
+                new ClientPortLimits(
+                        defaults.connectionsMax(),
+                        defaults.callsPerConnectionMax(),
+                        defaults.httpHeadBytesMax(),
+                        defaults.httpBodyBytesMax(),
+                        defaults.grpcMessageBytesMax(),
+                        defaults.memory(),
+                        new Timeouts(LONG, LONG, LONG, LONG),
+                        new ClientPortLimits.KeepAlive(5 * TENTH, 5 * TENTH, LONG));
+        var port = fixture.port(echo(), limits);
 
         try (var socket = fixture.socket(port)) {
             // gRPC sends its first ping after ten seconds at the earliest.

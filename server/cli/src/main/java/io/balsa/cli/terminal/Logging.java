@@ -3,12 +3,14 @@ package io.balsa.cli.terminal;
 import ch.qos.logback.classic.LoggerContext;
 
 import io.balsa.server.config.ServerConfig.Audit;
+import io.balsa.server.config.ServerConfig.LogRotation;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.netty.util.internal.logging.Slf4JLoggerFactory;
 
 import org.slf4j.LoggerFactory;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -67,6 +69,15 @@ public final class Logging {
         System.setProperty(APPENDER, "queue");
         apply(level, format);
         InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
+    }
+
+    /// Sends a server's log to these outputs instead of stderr. Call it after [#applyToServer].
+    ///
+    /// @throws CommandLineFailure if a file cannot be opened
+    public static void redirect(List<String> outputs, LogRotation rotation) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            new LogOutputs(context.getLogger("ROOT"), rotation).redirect(outputs);
+        }
     }
 
     /// Configures the audit log. Must be called before the first logger is created.

@@ -1,0 +1,98 @@
+package io.balsa.cli.terminal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import ch.qos.logback.core.OutputStreamAppender;
+
+import io.balsa.server.config.ServerConfig.LogRotation;
+import io.balsa.server.telemetry.logging.NonBlockingAppender;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+class LogOutputsTest {
+    private static final LogRotation NEVER = new LogRotation(0, 0, 0);
+
+    @TempDir private Path directory;
+
+    private final LoggerContext context = new LoggerContext();
+    private final Logger root = context.getLogger("ROOT");
+    private final ByteArrayOutputStream stderr = new ByteArrayOutputStream();
+
+    /// As `logback.xml` does for a member.
+    @BeforeEach
+    void logToStderr() {
+        context.setMDCAdapter(new LogbackMDCAdapter());
+        var encoder = new PatternLayoutEncoder();
+        encoder.setContext(context);
+        encoder.setPattern("%msg;");
+        encoder.start();
+        var appender = new OutputStreamAppender<ILoggingEvent>();
+        appender.setContext(context);
+        appender.setName("stderr");
+        appender.setEncoder(encoder);
+        appender.setOutputStream(stderr);
+        appender.start();
+        var queue = new NonBlockingAppender();
+        queue.setContext(context);
+        queue.setName("queue");
+        queue.setMaxFlushTime(0);
+        queue.addAppender(appender);
+        queue.start();
+        root.addAppender(queue);
+    }
+
+    @AfterEach
+    void flush() {
+        root.iteratorForAppenders()
+                .forEachRemaining(queue -> ((NonBlockingAppender) queue).setMaxFlushTime(0));
+        context.stop();
+    }
+
+    @Test
+    void appendsToAFileInsteadOfStderr() throws IOException {
+        var file = Files.writeString(directory.resolve("balsa.log"), "old;");
+        new LogOutputs(root, NEVER).redirect(List.of(file.toString()));
+
+        root.info("new");
+        flush();
+
+        assertThat(file).hasContent("old;new;");
+        assertThat(stderr.size()).isZero();
+    }
+
+    @Test
+    void rotatesAFullFileAndWritesToStderrAsWell() throws IOException {
+        var file = Files.writeString(directory.resolve("balsa.log"), "full;");
+        new LogOutputs(root, new LogRotation(5, 0, 0)).redirect(List.of("stderr", "" + file));
+
+        root.info("new");
+        flush();
+
+        assertThat(file).hasContent("new;");
+        assertThat(directory).isDirectoryContaining("glob:**/balsa.log.*.0");
+        assertThat(stderr).hasToString("new;");
+    }
+
+    @Test
+    void rejectsAFileThatCannotBeOpened() {
+        var outputs = new LogOutputs(root, NEVER);
+
+        assertThatThrownBy(() -> outputs.redirect(List.of(directory.toString())))
+                .hasMessageContaining("cannot write the log to " + directory);
+    }
+}
