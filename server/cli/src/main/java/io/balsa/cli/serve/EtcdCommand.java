@@ -1,16 +1,19 @@
 package io.balsa.cli.serve;
 
-import io.balsa.server.config.Overrides;
+import io.balsa.cli.terminal.ExitCode;
 
 import org.slf4j.LoggerFactory;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.Unmatched;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 
 /// `balsa etcd`.
@@ -19,27 +22,59 @@ import java.util.concurrent.Callable;
         description = {
             "Runs one member with etcd's configuration.",
             "Reads etcd's flags, environment variables (ETCD_…) or configuration file",
-            "(--config-file). Unsupported flags are rejected."
-        })
+            "(--config-file). The log says at startup what differs from etcd."
+        },
+        preprocessor = EtcdCommand.Unparsed.class)
 public final class EtcdCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Unmatched private List<String> arguments = new ArrayList<>();
+    private final List<String> arguments = new ArrayList<>();
+
+    /// Hands the arguments over as they are. picocli would read `-heartbeat-interval` as `-h`.
+    static final class Unparsed implements IParameterPreprocessor {
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli's interface has the Stack.
+        public boolean preprocess(
+                Stack<String> rest, CommandSpec command, ArgSpec unused, Map<String, Object> info) {
+            ((EtcdCommand) command.userObject()).arguments.addAll(rest.reversed());
+            rest.clear();
+            return true;
+        }
+    }
 
     @Override
     public Integer call() {
-        ProcessShutdown.onOutOfMemory();
         var flags = EtcdFlags.of(arguments, System.getenv());
+        var out = spec.commandLine().getOut();
+        if (flags.isOn("help")) {
+            spec.commandLine().usage(out);
+            EtcdHelp.printFlags(out);
+        } else if (flags.isOn("version")) {
+            EtcdHelp.printVersion(out, String.join(" ", spec.version()));
+        } else {
+            return serve(flags);
+        }
+        out.flush();
+        return ExitCode.OK;
+    }
+
+    private int serve(EtcdFlags flags) {
+        ProcessShutdown.onOutOfMemory();
         var settings = EtcdSettings.of(flags);
-        var overrides = Overrides.none().variables(System.getenv());
-        settings.values().forEach(overrides::set);
+        var overrides = settings.overrides(System.getenv());
         var member = new ForegroundMember(null, overrides, spec.commandLine().getErr());
-        return member.run(() -> {
-            var log = LoggerFactory.getLogger(EtcdCommand.class);
-            flags.warnings().forEach(log::warn);
-            settings.notes().forEach(log::info);
-            // Tools that launch etcd wait for this exact line.
-            log.info("ready to serve client requests");
-        });
+        Runnable reportDifferences =
+                () -> {
+                    var log = LoggerFactory.getLogger(EtcdCommand.class);
+                    flags.warnings().forEach(log::warn);
+                    settings.notes().forEach(log::info);
+                };
+        return member.run(
+                reportDifferences,
+                () -> {
+                    var log = LoggerFactory.getLogger(EtcdCommand.class);
+                    // Tools that launch etcd wait for this exact line.
+                    log.info("ready to serve client requests");
+                });
     }
 }

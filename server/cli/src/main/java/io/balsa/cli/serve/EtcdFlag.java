@@ -8,11 +8,16 @@ import java.util.Locale;
 record EtcdFlag(String name, EtcdValueType type, Treatment treatment) {
     static final String VARIABLE_PREFIX = "ETCD_";
 
+    /// The longest interval or timeout that Balsa's settings take: a day.
+    private static final long MILLIS_MAX = 86_400_000;
+
     sealed interface Treatment {}
 
     /// Implemented: the value is copied to the setting `key`, a duration as milliseconds. Zero and
     /// the empty value leave the setting at its default.
-    record Copied(String key) implements Treatment {}
+    ///
+    /// @param max the setting's maximum, to which a larger number is lowered
+    record Copied(String key, long max) implements Treatment {}
 
     /// Implemented by code, which takes the value from [EtcdFlags].
     record Translated() implements Treatment {}
@@ -32,7 +37,12 @@ record EtcdFlag(String name, EtcdValueType type, Treatment treatment) {
     record Removed(String alternative) implements Treatment {}
 
     static EtcdFlag copied(String name, EtcdValueType type, String key) {
-        return new EtcdFlag(name, type, new Copied(key));
+        return copied(
+                name, type, key, type == EtcdValueType.DURATION ? MILLIS_MAX : Long.MAX_VALUE);
+    }
+
+    static EtcdFlag copied(String name, EtcdValueType type, String key, long max) {
+        return new EtcdFlag(name, type, new Copied(key, max));
     }
 
     static EtcdFlag translated(String name, EtcdValueType type) {
@@ -58,6 +68,19 @@ record EtcdFlag(String name, EtcdValueType type, Treatment treatment) {
 
     static EtcdFlag removed(String name, EtcdValueType type, String alternative) {
         return new EtcdFlag(name, type, new Removed(alternative));
+    }
+
+    /// What the flag does here, for the help and the documentation.
+    String description() {
+        return switch (treatment) {
+            case Copied(var key, _) -> "sets " + key;
+            case Translated _ -> "implemented";
+            case Renamed(var current) -> "the same as --" + current;
+            case Ignored(var reason) -> "no effect: " + reason;
+            case Refused(var alternative) -> "refused unless off: " + alternative;
+            case Removed(var alternative) ->
+                    "refused on the command line unless off, elsewhere a warning: " + alternative;
+        };
     }
 
     /// The environment variable that sets this flag.

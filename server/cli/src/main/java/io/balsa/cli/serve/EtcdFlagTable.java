@@ -28,8 +28,8 @@ final class EtcdFlagTable {
     private static final String NOT_YET = "Balsa does not implement it yet";
     private static final String NO_BBOLT = "Balsa does not store its data in bbolt";
     private static final String PURGED = "files are deleted once a snapshot replaces them";
-    private static final String SCRUBBED = "data is always checksummed and scrubbed";
-    private static final String LEASES = "a new leader does not renew leases in full";
+    private static final String SCRUBBED = "members always compare their checksums";
+    private static final String LEASES = "lease renewals are always replicated";
     private static final String COMPACTION = "compaction paces itself";
     private static final String LATENCY = "latencies are reported as metrics";
     private static final String PEER_TIMEOUT = "peer connections have their own timeouts";
@@ -39,6 +39,9 @@ final class EtcdFlagTable {
     private static final String NO_V2 = "Balsa serves only the v3 API";
     private static final String NO_PROXY = "this is a member, not a v2 proxy";
     private static final String ANCIENT = "etcd ignores it too";
+
+    private static final long COUNT_MAX = 64 << 20;
+    static final long SIZE_MAX = 1L << 40;
 
     static final List<EtcdFlag> ALL =
             Stream.of(
@@ -65,20 +68,26 @@ final class EtcdFlagTable {
         return List.of(
                 translated("config-file", TEXT),
                 translated("version", SWITCH),
+                translated("help", SWITCH),
+                renamed("h", SWITCH, "help"),
                 translated("name", TEXT),
                 translated("data-dir", TEXT),
                 copied("heartbeat-interval", NUMBER, "raft.heartbeat_interval_ms"),
                 copied("election-timeout", NUMBER, "raft.election_timeout_ms"),
                 ignored("initial-election-tick-advance", SWITCH, "elections do not count ticks"),
                 ignored("pre-vote", SWITCH, "pre-vote is always on"),
-                copied("max-txn-ops", NUMBER, "limits.txn_operations_max"),
-                copied("max-request-bytes", NUMBER, "limits.request_bytes_max"),
-                copied("max-concurrent-streams", NUMBER, "limits.calls_per_connection_max"),
+                copied("max-txn-ops", NUMBER, "limits.txn_operations_max", COUNT_MAX),
+                copied("max-request-bytes", NUMBER, "limits.request_bytes_max", COUNT_MAX),
+                copied(
+                        "max-concurrent-streams",
+                        NUMBER,
+                        "limits.calls_per_connection_max",
+                        COUNT_MAX),
                 copied(
                         "watch-progress-notify-interval",
                         DURATION,
                         "limits.watch_progress_interval_ms"),
-                ignored("feature-gates", LIST, "Balsa has no feature gates"),
+                ignored("feature-gates", LIST, "what they enable is always on, or not needed"),
                 ignored("downgrade-check-time", DURATION, "Balsa has no downgrade API"));
     }
 
@@ -91,9 +100,9 @@ final class EtcdFlagTable {
                 translated("enable-grpc-gateway", SWITCH),
                 ignored("socket-reuse-port", SWITCH, "a port belongs to one member"),
                 ignored("socket-reuse-address", SWITCH, "a port can always be bound again at once"),
-                ignored("grpc-keepalive-min-time", DURATION, NOT_YET),
-                ignored("grpc-keepalive-interval", DURATION, NOT_YET),
-                ignored("grpc-keepalive-timeout", DURATION, NOT_YET),
+                copied("grpc-keepalive-min-time", DURATION, "limits.client_ping_interval_ms"),
+                copied("grpc-keepalive-interval", DURATION, "limits.keepalive_interval_ms"),
+                copied("grpc-keepalive-timeout", DURATION, "limits.keepalive_timeout_ms"),
                 ignored("raft-read-timeout", DURATION, PEER_TIMEOUT),
                 ignored("raft-write-timeout", DURATION, PEER_TIMEOUT));
     }
@@ -101,11 +110,11 @@ final class EtcdFlagTable {
     private static List<EtcdFlag> storage() {
         return List.of(
                 ignored("wal-dir", TEXT, "the log is kept in the data directory"),
-                copied("snapshot-count", NUMBER, "snapshot.entries_max"),
-                copied("snapshot-catchup-entries", NUMBER, "raft.log_retention_entries"),
+                copied("snapshot-count", NUMBER, "snapshot.entries_max", SIZE_MAX),
+                copied("snapshot-catchup-entries", NUMBER, "raft.log_retention_entries", SIZE_MAX),
                 ignored("max-snapshots", NUMBER, PURGED),
                 ignored("max-wals", NUMBER, PURGED),
-                copied("quota-backend-bytes", SIGNED, "limits.store_bytes_max"),
+                copied("quota-backend-bytes", SIGNED, "limits.store_bytes_max", SIZE_MAX),
                 translated("auto-compaction-mode", TEXT),
                 translated("auto-compaction-retention", TEXT),
                 ignored("compaction-batch-limit", SIGNED, COMPACTION),
@@ -185,13 +194,13 @@ final class EtcdFlagTable {
                 translated("tls-min-version", TEXT),
                 translated("tls-max-version", TEXT),
                 // HTTP.
-                copied("cors", LIST, "http.cors_origins"),
-                copied("host-whitelist", LIST, "http.allowed_hosts"),
+                translated("cors", LIST),
+                translated("host-whitelist", LIST),
                 // Authentication.
                 translated("auth-token", TEXT),
                 translated("auth-token-ttl", NUMBER),
-                // Passwords.
-                translated("bcrypt-cost", NUMBER));
+                // Argon2id at Balsa's cost is memory-hard, which bcrypt is at no cost.
+                ignored("bcrypt-cost", NUMBER, "passwords are hashed with Argon2id"));
     }
 
     private static List<EtcdFlag> observability() {
@@ -200,20 +209,20 @@ final class EtcdFlagTable {
                 ignored("enable-pprof", SWITCH, "profile the JVM with Java Flight Recorder"),
                 ignored("logger", TEXT, "there is one logger"),
                 translated("log-level", TEXT),
-                ignored("debug", SWITCH, NOT_YET),
+                translated("debug", SWITCH),
                 ignored("log-package-levels", TEXT, "Balsa does not have etcd's packages"),
-                ignored("log-format", TEXT, NOT_YET),
-                ignored("log-outputs", LIST, NOT_YET),
+                translated("log-format", TEXT),
+                translated("log-outputs", LIST),
                 renamed("log-output", LIST, "log-outputs"),
-                ignored("enable-log-rotation", SWITCH, NOT_YET),
-                ignored("log-rotation-config-json", TEXT, NOT_YET),
+                translated("enable-log-rotation", SWITCH),
+                translated("log-rotation-config-json", TEXT),
                 ignored("warning-apply-duration", DURATION, LATENCY),
                 ignored("warning-unary-request-duration", DURATION, LATENCY),
-                ignored("enable-distributed-tracing", SWITCH, NOT_YET),
-                ignored("distributed-tracing-address", TEXT, NOT_YET),
-                ignored("distributed-tracing-service-name", TEXT, NOT_YET),
-                ignored("distributed-tracing-instance-id", TEXT, NOT_YET),
-                ignored("distributed-tracing-sampling-rate", SIGNED, NOT_YET));
+                translated("enable-distributed-tracing", SWITCH),
+                translated("distributed-tracing-address", TEXT),
+                translated("distributed-tracing-service-name", TEXT),
+                ignored("distributed-tracing-instance-id", TEXT, "spans carry the member's id"),
+                translated("distributed-tracing-sampling-rate", SIGNED));
     }
 
     private static List<EtcdFlag> experimental() {

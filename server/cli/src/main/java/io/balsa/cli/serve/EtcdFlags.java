@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The values of etcd's flags, read from the command line, the environment or a configuration file
@@ -19,6 +20,10 @@ import java.util.TreeMap;
 /// The translation takes each value out, so that none can be overlooked: what remains is reported.
 final class EtcdFlags {
     private static final String FILE = "config-file";
+
+    /// These print something instead of starting a member, and have no variable. Images and scripts
+    /// use `ETCD_VERSION` for the version that they install.
+    private static final Set<String> COMMANDS = Set.of("help", "h", "version");
 
     /// The value of a flag.
     ///
@@ -46,6 +51,10 @@ final class EtcdFlags {
     static EtcdFlags of(List<String> arguments, Map<String, String> environment) {
         var flags = new EtcdFlags();
         flags.readArguments(new ArrayDeque<>(arguments));
+        if (flags.isOn("help") || flags.isOn("version")) {
+            return flags;
+        }
+        flags.values.keySet().removeAll(COMMANDS);
         var file = flags.take(FILE, "");
         file = file.isEmpty() ? environment.getOrDefault("ETCD_CONFIG_FILE", "") : file;
         if (file.isEmpty()) {
@@ -61,6 +70,12 @@ final class EtcdFlags {
             var argument = arguments.removeFirst();
             if (argument.equals("--") && arguments.isEmpty()) {
                 return;
+            }
+            if (argument.matches("gateway|grpc-proxy")) {
+                throw CommandLineFailure.usage(
+                        ("Balsa has no %s. Use etcd's, which works with Balsa's members, or a TCP"
+                                        + " load balancer")
+                                .formatted(argument));
             }
             if (!argument.matches("(?s)--?[^-=].*")) {
                 throw CommandLineFailure.usage(
@@ -99,21 +114,29 @@ final class EtcdFlags {
         var unknown = new TreeMap<>(environment);
         unknown.keySet().removeIf(name -> !name.startsWith(EtcdFlag.VARIABLE_PREFIX));
         for (var flag : EtcdFlagTable.ALL) {
-            // Images and scripts use ETCD_VERSION for the version that they install.
-            var value = flag.name().equals("version") ? null : unknown.remove(flag.variable());
+            var value = COMMANDS.contains(flag.name()) ? null : unknown.remove(flag.variable());
             if (value == null || value.isEmpty()) {
                 continue;
             }
-            var other = values.get(flag.name());
-            if (other != null && other.place.equals("--" + flag.name())) {
-                throw CommandLineFailure.usage(
-                        "%s conflicts with --%s: unset the variable or remove the flag"
-                                .formatted(flag.variable(), flag.name()));
-            }
+            var shadowing = values.get(flag.name());
             put(flag, value, flag.variable());
+            if (shadowing != null && shadowing.place.equals("--" + flag.name())) {
+                requireSame(shadowing);
+            }
         }
         // Without their values, which may be passwords.
         unknown.keySet().forEach(name -> warnings.add("unrecognized environment variable " + name));
+    }
+
+    /// etcd rejects a flag that is also set as a variable. It allowed that before 3.4, and systemd
+    /// units of that time pass variables on as flags, which is not ambiguous.
+    private void requireSame(Given argument) {
+        var variable = values.put(argument.flag.name(), argument);
+        if (variable != null && !variable.value.equals(argument.value)) {
+            throw CommandLineFailure.usage(
+                    "%s conflicts with %s: unset the variable or remove the flag"
+                            .formatted(variable.place, argument.place));
+        }
     }
 
     private void readFile(File file) {
@@ -166,6 +189,12 @@ final class EtcdFlags {
     /// Removes and returns a switch's value, or the default.
     boolean takeSwitch(String flag, boolean byDefault) {
         return Boolean.parseBoolean(take(flag, String.valueOf(byDefault)));
+    }
+
+    /// Whether a flag is set to a value that does not mean "off".
+    boolean isOn(String flag) {
+        var given = values.get(flag);
+        return given != null && !given.isOff();
     }
 
     /// The values that have not been taken.

@@ -31,11 +31,7 @@ final class EtcdSecurity {
                     new Fixed(
                             "auth-token-ttl",
                             ttl -> ttl.matches("\\d{1,18}") && Long.parseLong(ttl) >= 300,
-                            "tokens expire after 300 seconds"),
-                    new Fixed(
-                            "bcrypt-cost",
-                            cost -> cost.matches("\\d|10"),
-                            "passwords are hashed with Argon2id at a fixed cost"));
+                            "tokens expire after 300 seconds"));
 
     private final EtcdFlags flags;
     private final Map<String, String> settings;

@@ -8,6 +8,7 @@ import io.balsa.cli.serve.EtcdFlag.Renamed;
 import io.balsa.cli.serve.EtcdFlag.Translated;
 import io.balsa.cli.serve.EtcdFlags.Given;
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.server.config.Overrides;
 import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ final class EtcdSettings {
     private static final String PEER_URL = "http://localhost:2380";
 
     private final Map<String, String> settings = new LinkedHashMap<>();
+    private final Map<String, String> places = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
     private final EtcdFlags flags;
 
@@ -48,6 +51,18 @@ final class EtcdSettings {
     /// Values by the keys of Balsa's configuration.
     Map<String, String> values() {
         return settings;
+    }
+
+    /// The values, followed by Balsa's own variables for what etcd has no flag for. An invalid
+    /// value is reported under the name of its flag.
+    Overrides overrides(Map<String, String> environment) {
+        // Short variables such as LOG_LEVEL mean nothing to etcd, so they are meant for others.
+        var variables = new HashMap<>(environment);
+        variables.keySet().removeIf(name -> !name.startsWith("BALSA_"));
+        var overrides = Overrides.none().variables(variables);
+        settings.forEach((key, value) ->
+                overrides.option(places.getOrDefault(key, "etcd's flags"), key, value));
+        return overrides;
     }
 
     /// Notes about the translation, for the log.
@@ -70,7 +85,8 @@ final class EtcdSettings {
         security.peers(listenForPeers(own), advertised);
         security.clients(listenForClients(), Path.of(directory));
         put("http.health_details", "false");
-        put("logging.level", level(flags.take("log-level")));
+        new EtcdWebAccess(flags, settings, notes).translate();
+        new EtcdTelemetry(flags, settings, notes).translate();
         compaction();
         flags.rest().forEach(given -> notes.add(given.place() + " has no effect with these flags"));
     }
@@ -81,7 +97,7 @@ final class EtcdSettings {
             case Translated _, Renamed _ -> {
                 return;
             }
-            case Copied(var key) -> copy(given, key);
+            case Copied setting -> copy(given, setting);
             case Ignored(var reason) -> notes.add(given.place() + " has no effect: " + reason);
             case Refused(var alternative) -> refuse(given, alternative);
             case Removed(var alternative) when given.isOnCommandLine() ->
@@ -95,15 +111,26 @@ final class EtcdSettings {
         var _ = flags.take(given.flag().name());
     }
 
-    private void copy(Given given, String key) {
+    private void copy(Given given, Copied setting) {
+        places.put(setting.key(), given.place());
         switch (given.flag().type()) {
-            case SWITCH, TEXT, LIST, OBSOLETE -> put(key, given.value());
-            case NUMBER, SIGNED -> put(key, given.isOff() ? null : given.value());
-            case DURATION -> {
-                var millis = Math.ceilDiv(Long.parseLong(given.value()), 1_000_000);
-                put(key, millis > 0 ? String.valueOf(millis) : null);
-            }
+            case SWITCH, TEXT, LIST, OBSOLETE -> put(setting.key(), given.value());
+            case NUMBER, SIGNED -> copy(given, Long.parseLong(given.value()), setting);
+            case DURATION ->
+                    copy(given, Math.ceilDiv(Long.parseLong(given.value()), 1_000_000), setting);
         }
+    }
+
+    private void copy(Given given, long number, Copied setting) {
+        if (number > setting.max()) {
+            notes.add(
+                    "%s is lowered to the maximum of %s, %d"
+                            .formatted(given.place(), setting.key(), setting.max()));
+        } else if (number < 0) {
+            notes.add(
+                    "%s is negative: %s keeps its default".formatted(given.place(), setting.key()));
+        }
+        put(setting.key(), number > 0 ? "" + Math.min(number, setting.max()) : null);
     }
 
     private static void refuse(Given given, String alternative) {
@@ -197,26 +224,36 @@ final class EtcdSettings {
         return urls;
     }
 
-    private static @Nullable String level(@Nullable String level) {
-        return level != null && level.matches("panic|fatal|dpanic") ? "error" : level;
-    }
-
     private void compaction() {
-        var mode = flags.take("auto-compaction-mode", "periodic");
-        var retention = flags.take("auto-compaction-retention", "0");
-        if (retention.equals("0")) {
+        var mode = flags.take("auto-compaction-mode", "");
+        if (!mode.matches("|periodic|revision")) {
+            throw CommandLineFailure.usage(
+                    "--auto-compaction-mode must be periodic or revision, not '%s'"
+                            .formatted(mode));
+        }
+        var retention = flags.take("auto-compaction-retention", "");
+        if (retention.isEmpty()) {
             return;
         }
         if (mode.equals("revision")) {
-            put("history.retention_revisions", retention);
+            // As in etcd, a duration counts as that many revisions as it has nanoseconds.
+            var revisions = Math.min(retentionNanos(retention, "ns"), EtcdFlagTable.SIZE_MAX);
+            put("history.retention_revisions", revisions > 0 ? "" + revisions : null);
         } else {
-            put("history.retention_secs", "" + millis(retention) / 1_000);
+            var seconds = Math.ceilDiv(retentionNanos(retention, "h"), 1_000_000_000);
+            put("history.retention_secs", seconds > 0 ? "" + seconds : null);
         }
     }
 
-    /// Without a unit, etcd assumes hours.
-    private static long millis(String duration) {
-        var text = duration.matches("\\d+") ? duration + "h" : duration;
-        return EtcdValueType.parseDuration(text).toMillis();
+    /// @param unit the unit of a plain number
+    private static long retentionNanos(String retention, String unit) {
+        try {
+            var duration = retention.matches("\\d+") ? retention + unit : retention;
+            return EtcdValueType.parseDuration(duration).toNanos();
+        } catch (IllegalArgumentException invalid) {
+            throw CommandLineFailure.usage(
+                    "--auto-compaction-retention %s, or a number, not '%s'"
+                            .formatted(invalid.getMessage(), retention));
+        }
     }
 }

@@ -40,6 +40,11 @@ enum EtcdValueType {
                     "m", 60_000_000_000L,
                     "h", 3_600_000_000_000L);
 
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
     /// Whether the next argument on the command line is the value.
     boolean needsValue() {
         return this != SWITCH && this != OBSOLETE;

@@ -33,16 +33,17 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
 
     /// Starts the member, and waits until a signal or a failure stops it.
     ///
+    /// @param onLogging called once the log is configured, before the member starts
     /// @param onUp called once it serves clients
     /// @return the exit code
     /// @throws CommandLineFailure if it cannot start, or stops after a fatal error; the message
     ///   says why
-    int run(Runnable onUp) {
+    int run(Runnable onLogging, Runnable onUp) {
         if (System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty("networkaddress.cache.ttl", NAMES_SECONDS);
             Security.setProperty("networkaddress.cache.negative.ttl", NAMES_SECONDS);
         }
-        var server = start();
+        var server = start(onLogging);
         ProcessShutdown.onSignal(server);
         ProcessShutdown.onFailure(server);
         onUp.run();
@@ -71,13 +72,15 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
         }
     }
 
-    private Server start() {
+    private Server start(Runnable onLogging) {
         try {
             var configuration = ConfigReader.read(config, overrides).config();
             var logging = configuration.logging();
             Logging.audit(logging.audit());
             Logging.applyToServer(logging.level().name(), logging.format().name());
+            Logging.redirect(logging.outputs(), logging.rotation());
             LibraryLogging.install();
+            onLogging.run();
             var isUp = new AtomicBoolean();
             explain(configuration.node().dataDirectory(), isUp);
             try {

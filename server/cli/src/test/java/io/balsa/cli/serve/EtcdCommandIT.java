@@ -59,9 +59,8 @@ class EtcdCommandIT {
                 .containsEntry("cluster.bootstrap", "false")
                 .containsEntry("raft.election_timeout_ms", "2000");
         assertThat(settings.notes())
-                .singleElement()
-                .asString()
-                .startsWith("--experimental-initial-corrupt-check has no effect");
+                .anyMatch(note ->
+                        note.startsWith("--experimental-initial-corrupt-check has no effect"));
         assertThat(settings("--name", "m1", THREE).values())
                 .containsEntry("cluster.bootstrap", "true");
         var config = ConfigReader.read(null, Overrides.of(settings.values())).config();

@@ -120,7 +120,6 @@ class EtcdSecurityTest {
                 "--tls-max-version=TLS1.2",
                 "--auth-token=jwt,priv-key=k",
                 "--auth-token-ttl=299",
-                "--bcrypt-cost=11",
                 "--proxy=readonly",
                 "--peer-client-cert-file=c",
             })

@@ -1,0 +1,123 @@
+package io.balsa.cli.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.server.config.ConfigException;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.ServerConfig.Format;
+import io.balsa.server.config.ServerConfig.Level;
+import io.balsa.server.config.ServerConfig.LogRotation;
+import io.balsa.server.net.ClientPortLimits.KeepAlive;
+import io.balsa.server.telemetry.tracing.TracingOptions;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+
+class EtcdSettingsTest {
+    private static EtcdSettings settings(String arguments) {
+        return EtcdSettings.of(EtcdFlags.of(List.of(arguments.split(" ", -1)), Map.of()));
+    }
+
+    private static ServerConfig config(String arguments) throws ConfigException {
+        return ConfigReader.read(null, settings(arguments).overrides(Map.of())).config();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --log-level=PANIC                 | logging.level                | error
+                    --log-level=warn --debug          | logging.level                | debug
+                    --log-format=json                 | logging.format               | json
+                    --log-format=console              | logging.format               | text
+                    --log-outputs=default             | logging.outputs              | stderr
+                    --log-output=stdout,a.log         | logging.outputs              | stdout,a.log
+                    --auto-compaction-retention=2     | history.retention_secs       | 7200
+                    --auto-compaction-retention=10ms  | history.retention_secs       | 1
+                    --auto-compaction-retention=0s    | history.retention_secs       |
+                    --snapshot-count=0                | snapshot.entries_max         |
+                    --quota-backend-bytes=-1          | limits.store_bytes_max       |
+                    --cors=https://a/,https://b       | http.cors_origins            | https://a,https://b
+                    --host-whitelist=a.example,::1    | http.allowed_hosts           | a.example
+                    """)
+    void setsTheEquivalentSetting(String arguments, String key, String value)
+            throws ConfigException {
+        assertThat(settings(arguments).values().get(key)).isEqualTo(value);
+        config(arguments);
+    }
+
+    @Test
+    void translatesLogRotation() throws ConfigException {
+        var config =
+                config(
+                        "--enable-log-rotation --log-outputs=a.log --log-rotation-config-json="
+                                + "{\"MaxSize\":1,\"maxage\":2,\"maxbackups\":3}");
+
+        assertThat(config.logging().rotation()).isEqualTo(new LogRotation(1 << 20, 2, 3));
+    }
+
+    @Test
+    void tracesToTheHttpPortOfTheCollector() throws ConfigException {
+        var config =
+                config(
+                        "--experimental-enable-distributed-tracing"
+                                + " --distributed-tracing-address=otel:4317"
+                                + " --distributed-tracing-sampling-rate=100");
+
+        var endpoint = URI.create("http://otel:4318/v1/traces");
+        assertThat(config.tracing()).isEqualTo(new TracingOptions(true, endpoint, 0.0001, "etcd"));
+    }
+
+    @Test
+    void translatesKeepAlive() throws ConfigException {
+        var config =
+                config(
+                        "--grpc-keepalive-interval=1ms --grpc-keepalive-timeout=2ms"
+                                + " --grpc-keepalive-min-time=3ms");
+
+        assertThat(config.limits().port().keepAlive())
+                .isEqualTo(new KeepAlive(1_000_000, 2_000_000, 3_000_000));
+    }
+
+    @Test
+    void saysWhereItIsStricterThanEtcd() {
+        assertThat(settings("--name=a").notes())
+                .anyMatch(note -> note.contains("--cors"))
+                .anyMatch(note -> note.contains("--host-whitelist"));
+        assertThat(settings("--cors=* --host-whitelist=*").notes())
+                .noneMatch(note -> note.contains("--cors") || note.contains("--host-whitelist"));
+    }
+
+    @Test
+    void readsOnlyThoseOtherVariablesThatAreMeantForBalsa() throws ConfigException {
+        var environment = Map.of("LOG_LEVEL", "verbose", "BALSA_LOGGING_FORMAT", "json");
+
+        var config = ConfigReader.read(null, settings("--name=a").overrides(environment)).config();
+
+        assertThat(config.logging().level()).isEqualTo(Level.INFO);
+        assertThat(config.logging().format()).isEqualTo(Format.JSON);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --heartbeat-interval=2000        | --heartbeat-interval
+                    --log-level=loud                 | --log-level must be
+                    --log-format=xml                 | --log-format must be
+                    --auto-compaction-mode=revisions | --auto-compaction-mode must be
+                    --auto-compaction-retention=1d   | --auto-compaction-retention must be
+                    """)
+    void anErrorNamesTheFlag(String arguments, String message) {
+        assertThatThrownBy(() -> config(arguments)).hasMessageContaining(message);
+    }
+}
