@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLParser.Feature;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 
@@ -71,7 +72,9 @@ final class EtcdConfigFile {
     static List<Entry> read(File file) {
         try {
             var entries = new ArrayList<Entry>();
-            addSection("", new YAMLMapper().readTree(file), entries);
+            // `proxy: off` is a word, not a boolean.
+            var yaml = new YAMLMapper().enable(Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS);
+            addSection("", yaml.readTree(file), entries);
             return entries;
         } catch (IOException failure) {
             throw CommandLineFailure.usage(

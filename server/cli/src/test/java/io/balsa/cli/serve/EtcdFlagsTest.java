@@ -66,9 +66,9 @@ class EtcdFlagsTest {
             delimiter = '|',
             textBlock =
                     """
-                    --pre-vote=yes                 | --pre-vote must be true or false, not 'yes'
+                    --pre-vote=yes                 | --pre-vote must be true or false
                     --pre-vote=                    | must be true or false
-                    --pre-vote false               | 'false' is not a flag
+                    --pre-vote false               | also for true and false
                     --max-wals=-1                  | 0 or more
                     --max-wals=08                  | must be an integer
                     --max-wals=1e3                 | must be an integer
