@@ -1,12 +1,21 @@
 package io.balsa.raft.transport;
 
+import static java.util.Collections.unmodifiableSortedMap;
+
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.metrics.Histogram;
+
+import java.util.SortedMap;
 
 /// A transport's counters since it was opened.
 ///
-/// @param roundTrips the round-trip times of pings
+/// @param peers the share of each member whose address is known
 public record TransportStatistics(
-        Sent sent, Received received, Connections connections, Histogram roundTrips) {
+        Sent sent, Received received, Connections connections, SortedMap<MemberId, Peer> peers) {
+    public TransportStatistics {
+        peers = unmodifiableSortedMap(peers);
+    }
+
     /// Sent data.
     ///
     /// @param bytes the size of these frames
@@ -27,4 +36,18 @@ public record TransportStatistics(
     /// @param connectionsRejected inbound connections closed before the handshake: wrong protocol,
     ///   TLS failure, timeout or connection limit
     public record Connections(long lost, long handshakesRejected, long connectionsRejected) {}
+
+    /// The traffic with one member.
+    ///
+    /// @param isConnected whether a connection to it is open
+    /// @param disconnections how often its last connection was lost
+    /// @param roundTrips the round-trip times of pings
+    public record Peer(
+            long bytesSent,
+            long messagesDropped,
+            long bytesReceived,
+            long framesRejected,
+            boolean isConnected,
+            long disconnections,
+            Histogram roundTrips) {}
 }

@@ -3,10 +3,13 @@ package io.balsa.server.startup;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Event;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.SnapshotMerge;
+import io.balsa.raft.node.metrics.SnapshotSave;
+import io.balsa.raft.node.metrics.TransferStep;
 
 import java.util.List;
 
@@ -40,6 +43,18 @@ public record CompositeObserver(Observer one, Observer other) implements Observe
     public void onApplied(Entry command) {
         one.onApplied(command);
         other.onApplied(command);
+    }
+
+    @Override
+    public void onSaved(SnapshotSave save) {
+        one.onSaved(save);
+        other.onSaved(save);
+    }
+
+    @Override
+    public void onTransfer(MemberId peer, TransferStep step) {
+        one.onTransfer(peer, step);
+        other.onTransfer(peer, step);
     }
 
     @Override

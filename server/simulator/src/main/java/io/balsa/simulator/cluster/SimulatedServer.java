@@ -14,7 +14,6 @@ import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.RaftState;
-import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.world.ReadFaults;
@@ -44,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +69,7 @@ public final class SimulatedServer {
                     new TransportStatistics.Sent(0, 0, 0, 0),
                     new TransportStatistics.Received(0, 0, 0, 0),
                     new TransportStatistics.Connections(0, 0, 0),
-                    new Histogram.Recorder().histogram());
+                    Collections.emptySortedMap());
 
     private final SimulatedCluster cluster;
     private final World world;

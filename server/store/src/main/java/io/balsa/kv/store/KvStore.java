@@ -21,6 +21,7 @@ import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
+import io.balsa.kv.store.command.CommandListener;
 import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.files.Pin;
@@ -45,6 +46,7 @@ import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.StateHash;
+import io.balsa.kv.store.model.StoreCounters;
 import io.balsa.kv.store.model.ValueLoading;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.model.WorkLimits;
@@ -157,6 +159,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private long authDigest;
     private int version = FIRST_VERSION;
     private CompactionListener compactionListener = (_, _) -> {};
+    private volatile CommandListener commandListener = CommandListener.NONE;
 
     /// Notified on the apply thread of each compaction.
     @FunctionalInterface
@@ -185,7 +188,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         this.space = new StoreSpace(store);
         this.sessions = new Sessions(options.limits().sessions());
         this.leaseCommands =
-                new LeaseCommands(store.leases(), store, options.limits().revokeKeysMax());
+                new LeaseCommands(
+                        store.leases(), store, store.counters(), options.limits().revokeKeysMax());
     }
 
     RevisionFiles revisionFiles() {
@@ -196,7 +200,6 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// nothing.
     @Override
     public LazyResult apply(EntryId id, ByteBuffer command) {
-
         Command known;
         try {
             known = CommandReader.read(command);
@@ -205,6 +208,14 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         }
         var wanted = known instanceof OnBehalfOf(_, var inner) ? inner : known;
         var principal = known instanceof OnBehalfOf(var named, _) ? named : Principal.ANONYMOUS;
+        var listener = commandListener;
+        listener.onApply(wanted);
+        var result = apply(id, principal, wanted);
+        listener.onApplied(wanted, !(result instanceof Rejected));
+        return result;
+    }
+
+    private LazyResult apply(EntryId id, Principal principal, Command wanted) {
         var problem = authorization().check(principal, wanted);
         // Execute and ChangeAuth are validated during execution, to avoid doing the work twice.
         if (problem == null && !(wanted instanceof Execute || wanted instanceof ChangeAuth)) {
@@ -529,6 +540,17 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// Replaces the listener. No command may be applied during the call.
     public void listenToCompactions(CompactionListener listener) {
         compactionListener = listener;
+    }
+
+    /// Replaces the listener, from the next command on. Thread-safe.
+    public void listenToCommands(CommandListener listener) {
+        commandListener = listener;
+    }
+
+    /// What has been executed since startup. [#read] counts nothing, because one request may call
+    /// it twice. Thread-safe.
+    public StoreCounters counters() {
+        return store.counters();
     }
 
     /// Creates a clock that tracks this store's leases, replacing any previous one. No command may

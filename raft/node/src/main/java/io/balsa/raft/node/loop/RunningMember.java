@@ -65,7 +65,11 @@ public final class RunningMember<R> {
         setup = given.on(new FailFastRuntime(given.environment().runtime(), this::fail));
         var environment = setup.environment();
         metrics =
-                new NodeMetrics(setup.member(), environment.runtime()::now, environment.observer());
+                new NodeMetrics(
+                        setup.member(),
+                        setup.timing(),
+                        environment.runtime()::now,
+                        environment.observer());
         inbox = new Inbox<>(setup.nodeLimits(), metrics, this::isGathering, this::wakeLoop);
         var restoredState = RestoredState.of(setup);
         var link =

@@ -3,6 +3,7 @@ package io.balsa.raft.node.metrics;
 import io.balsa.raft.core.Effect;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Event;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.Entry;
 
@@ -30,6 +31,12 @@ public interface Observer {
 
     /// The state machine has applied a command. Its future is completed next.
     default void onApplied(Entry command) {}
+
+    /// A snapshot of this member's state is durable.
+    default void onSaved(SnapshotSave save) {}
+
+    /// A snapshot transfer to or from `peer` has reached `step`.
+    default void onTransfer(MemberId peer, TransferStep step) {}
 
     /// A merge of the latest snapshot's deltas has succeeded or failed.
     default void onMerge(SnapshotMerge merge) {}

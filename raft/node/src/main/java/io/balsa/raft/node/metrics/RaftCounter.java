@@ -10,9 +10,11 @@ public enum RaftCounter {
     MESSAGES_SENT("Messages passed to the transport, which counts the ones it drops"),
     MESSAGES_RECEIVED("Messages received and accepted"),
     MESSAGES_DROPPED("Received messages dropped because the inbox was full"),
+    HEARTBEATS_LATE("Heartbeat rounds that left more than two intervals after the previous one"),
     ENTRIES_APPENDED("Entries appended to the log"),
     ENTRIES_APPLIED("Commands applied to the state machine"),
     DISK_WRITES("Batched writes to the log"),
+    DISK_PAYLOAD_BYTES("Size of the payloads of the entries appended to the log"),
     DIVERGENCES(
             "Digests from other members that conflict with this member's: one"
                     + " of the two has diverged"),
@@ -21,7 +23,8 @@ public enum RaftCounter {
     SNAPSHOTS_INSTALLED("Snapshots installed from a leader"),
     READS_LINEARIZABLE("Linearizable reads, confirmed by a quorum"),
     READS_LEASE("Reads that the leader's lease may confirm, if lease reads are enabled"),
-    READS_LOCAL("Local reads, which may be stale");
+    READS_LOCAL("Local reads, which may be stale"),
+    READ_INDEXES_FAILED("Requests for a read index that failed, for example without a leader");
 
     private final String what;
 

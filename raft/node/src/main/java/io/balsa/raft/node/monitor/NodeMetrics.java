@@ -5,6 +5,7 @@ import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Role;
+import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftState;
@@ -12,6 +13,8 @@ import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.RaftCounter;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.SortedMap;
@@ -23,14 +26,17 @@ public final class NodeMetrics {
     private final StageTimer stages = new StageTimer();
     private final Histogram.Recorder diskWrites = new Histogram.Recorder();
     private final MemberId self;
+    private final long heartbeatNanos;
     private final LongSupplier clock;
     private final Observer observer;
     private boolean isCandidate;
     private long campaignTerm;
+    private Message.@Nullable Heartbeat lastHeartbeat;
 
     /// @param clock the member's clock, in nanoseconds
-    public NodeMetrics(MemberId self, LongSupplier clock, Observer observer) {
+    public NodeMetrics(MemberId self, Timing timing, LongSupplier clock, Observer observer) {
         this.self = self;
+        this.heartbeatNanos = timing.heartbeatNanos();
         this.clock = clock;
         this.observer = observer;
     }
@@ -51,6 +57,11 @@ public final class NodeMetrics {
     public void onWritten(List<Entry> entries, long begun) {
         counterRecorder.count(RaftCounter.DISK_WRITES);
         counterRecorder.count(RaftCounter.ENTRIES_APPENDED, entries.size());
+        var bytes = 0L;
+        for (var entry : entries) {
+            bytes += entry.payloadBytes();
+        }
+        counterRecorder.count(RaftCounter.DISK_PAYLOAD_BYTES, bytes);
         var nanos = now() - begun;
         diskWrites.record(nanos, 1);
         observer.onWritten(entries, nanos);
@@ -91,6 +102,7 @@ public final class NodeMetrics {
                 }
                 case Effect.Restore _ -> counterRecorder.count(RaftCounter.SNAPSHOTS_INSTALLED);
                 case Effect.SendSnapshot _ -> counterRecorder.count(RaftCounter.SNAPSHOTS_SENT);
+                case Effect.RejectRead _ -> counterRecorder.count(RaftCounter.READ_INDEXES_FAILED);
                 default -> {} // Not counted.
             }
         }
@@ -112,6 +124,19 @@ public final class NodeMetrics {
     private void onSend(Effect.Send send) {
         if (send.message() instanceof Message.Vote(_, var granted, _, _, _)) {
             counterRecorder.count(granted ? RaftCounter.VOTES_GRANTED : RaftCounter.VOTES_REJECTED);
+        } else if (send.message() instanceof Message.Heartbeat heartbeat) {
+            onHeartbeat(heartbeat);
+        }
+    }
+
+    /// A heartbeat's stamp is the time at which it was created.
+    private void onHeartbeat(Message.Heartbeat heartbeat) {
+        var previous = lastHeartbeat;
+        lastHeartbeat = heartbeat;
+        if (previous != null
+                && previous.term() == heartbeat.term()
+                && heartbeat.stamp() - previous.stamp() > 2 * heartbeatNanos) {
+            counterRecorder.count(RaftCounter.HEARTBEATS_LATE);
         }
     }
 

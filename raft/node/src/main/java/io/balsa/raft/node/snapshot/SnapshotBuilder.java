@@ -14,6 +14,8 @@ import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.SnapshotPolicy;
 import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.StateView;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.metrics.SnapshotSave;
 import io.balsa.raft.node.runtime.Nanos;
 
 import org.jspecify.annotations.Nullable;
@@ -161,11 +163,11 @@ public final class SnapshotBuilder {
     // ---- On the snapshot lane ----
 
     /// One run of the lane. Returns the time of the next one.
-    public long run(LongSupplier clock) {
+    public long run(LongSupplier clock, Observer observer) {
         var now = clock.getAsLong();
         var pending = next.getAndSet(null);
         if (pending != null) {
-            build(pending, () -> clock.getAsLong() - now);
+            build(pending, () -> clock.getAsLong() - now, observer);
             dueAt = Long.MAX_VALUE;
         }
         if (policy.periodNanos() == Long.MAX_VALUE) {
@@ -186,18 +188,21 @@ public final class SnapshotBuilder {
         return isPeriodElapsed || !requested.isEmpty();
     }
 
-    private void build(PendingView pending, LongSupplier nanosTaken) {
+    private void build(PendingView pending, LongSupplier nanosTaken, Observer observer) {
         var metadata = pending.metadata();
         try (var view = pending.view();
                 var draft = pending.isDelta ? store.extend(metadata) : store.begin(metadata)) {
             var out = new StoppableOutput(draft.stream(), () -> isStopping);
             view.writeTo(out);
             out.checkNotStopping();
+            var writeNanos = nanosTaken.getAsLong();
             store(draft, view);
+            var nanos = nanosTaken.getAsLong();
+            observer.onSaved(new SnapshotSave(writeNanos, nanos - writeNanos));
             LOG.info(
                     "took a snapshot up to entry {} in {} ms: {}",
                     metadata.last(),
-                    NANOSECONDS.toMillis(nanosTaken.getAsLong()),
+                    NANOSECONDS.toMillis(nanos),
                     store.chain());
             report.accept(new Event.SnapshotSaved(metadata));
             complete(pending.callers(), metadata.last());

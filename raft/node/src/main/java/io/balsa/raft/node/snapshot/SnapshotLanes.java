@@ -4,6 +4,7 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
@@ -19,6 +20,7 @@ public final class SnapshotLanes {
     private final @Nullable BackgroundMerge merge;
     private final SnapshotTransferLane traffic;
     private final NodeRuntime runtime;
+    private final Observer observer;
     private final Runnable consider;
     private final Lane lane;
 
@@ -38,6 +40,7 @@ public final class SnapshotLanes {
         this.builder = builder;
         consider = apply.considerSnapshot();
         runtime = setup.environment().runtime();
+        observer = setup.environment().observer();
         merge = merge(setup);
         lane = runtime.lane("snapshot", this::run);
         var source =
@@ -46,14 +49,13 @@ public final class SnapshotLanes {
                         builder.store(),
                         index -> apply.appliedIndex().getAsLong() >= index && !builder.isStoring(),
                         setup.snapshots().transfer());
-        traffic = new SnapshotTransferLane(source, link, report, runtime);
+        traffic = new SnapshotTransferLane(source, link, report, runtime, observer);
     }
 
     private @Nullable BackgroundMerge merge(RaftSetup<?> setup) {
         var merger = setup.machine().merger();
         var environment =
-                new BackgroundMerge.Environment(
-                        runtime::now, setup.environment().observer(), builder::isStopping);
+                new BackgroundMerge.Environment(runtime::now, observer, builder::isStopping);
         return merger == null
                 ? null
                 : new BackgroundMerge(
@@ -85,7 +87,7 @@ public final class SnapshotLanes {
     }
 
     private void run() {
-        var next = builder.run(runtime::now);
+        var next = builder.run(runtime::now, observer);
         lane.wakeAt(merge == null ? next : Math.min(next, merge.run()));
         if (builder.isWanted()) {
             consider.run();

@@ -11,6 +11,8 @@ import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
 import io.balsa.raft.node.PeerMessage.SnapshotChunk;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.metrics.TransferStep;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,18 +37,27 @@ final class SnapshotReceiver {
     private final FileReceiver files;
     private final Transport.Link link;
     private final Consumer<Event> report;
+    private final Observer observer;
     private @Nullable IncomingSnapshot incoming;
 
     /// The highest term of any chunk. Leaders of earlier terms must not interrupt the current
     /// leader's transfer.
     private long term;
 
+    /// The term of the transfer in progress, which may span several files; 0 if there is none.
+    private long receivingTerm;
+
     SnapshotReceiver(
-            SnapshotStore store, FileReceiver files, Transport.Link link, Consumer<Event> report) {
+            SnapshotStore store,
+            FileReceiver files,
+            Transport.Link link,
+            Consumer<Event> report,
+            Observer observer) {
         this.store = store;
         this.files = files;
         this.link = link;
         this.report = report;
+        this.observer = observer;
     }
 
     void onChunk(MemberId from, SnapshotChunk chunk) {
@@ -60,6 +71,7 @@ final class SnapshotReceiver {
             report.accept(new Event.SnapshotReceived(from, chunk.term(), latest));
             return;
         }
+        onReceiving(from);
         if (!files.hasFilesOf(chunk.term(), chunk.id())) {
             acknowledge(from, chunk, 0, Outcome.FILES_MISSING);
             return;
@@ -68,6 +80,7 @@ final class SnapshotReceiver {
             receive(from, chunk);
         } catch (IOException e) {
             logFailure(from, chunk, e);
+            onEnd(from, TransferStep.RECEIVE_FAILED);
             drop();
             acknowledge(from, chunk, 0, Outcome.REJECTED);
         }
@@ -84,6 +97,7 @@ final class SnapshotReceiver {
             link.send(from, new FileAck(offer, offer.bytes(), Outcome.COMPLETE, 0));
             return;
         }
+        onReceiving(from);
         try {
             link.send(from, files.write(chunk));
         } catch (IOException e) {
@@ -92,8 +106,21 @@ final class SnapshotReceiver {
                     snapshot,
                     from,
                     e.getMessage());
+            onEnd(from, TransferStep.RECEIVE_FAILED);
             link.send(from, FileAck.rejecting(offer));
         }
+    }
+
+    private void onReceiving(MemberId from) {
+        if (receivingTerm != term) {
+            receivingTerm = term;
+            observer.onTransfer(from, TransferStep.RECEIVE_STARTED);
+        }
+    }
+
+    private void onEnd(MemberId from, TransferStep step) {
+        receivingTerm = 0;
+        observer.onTransfer(from, step);
     }
 
     private void logFailure(MemberId from, SnapshotChunk chunk, IOException reason) {
@@ -120,7 +147,9 @@ final class SnapshotReceiver {
             acknowledge(from, chunk, partial.received(), Outcome.RECEIVED);
             return;
         }
+        observer.onTransfer(from, TransferStep.RECEIVE_SYNCING);
         partial.finish();
+        onEnd(from, TransferStep.RECEIVE_SUCCEEDED);
         drop();
         LOG.info("received snapshot {} from member {}", chunk.id(), from);
         acknowledge(from, chunk, chunk.id().bytes(), Outcome.COMPLETE);

@@ -11,6 +11,8 @@ import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.metrics.TransferStep;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,7 @@ final class SnapshotSender {
     private final Transport.Link link;
     private final SnapshotTransferLimits limits;
     private final Consumer<Event> report;
+    private final Observer observer;
 
     /// At most one per member, including unresponsive ones.
     private final SortedMap<MemberId, OutgoingSnapshot> active = new TreeMap<>();
@@ -59,11 +62,13 @@ final class SnapshotSender {
             FileSource source,
             Transport.Link link,
             RateLimiter rateLimiter,
-            Consumer<Event> report) {
+            Consumer<Event> report,
+            Observer observer) {
         this.source = source;
         this.link = link;
         this.rateLimiter = rateLimiter;
         this.report = report;
+        this.observer = observer;
         store = source.store();
         limits = source.limits();
     }
@@ -112,6 +117,7 @@ final class SnapshotSender {
             case COMPLETE -> {
                 LOG.info("member {} has snapshot {}", from, ack.id());
                 withCorruptDeltas.remove(from);
+                observer.onTransfer(from, TransferStep.SEND_SUCCEEDED);
                 end(transfer);
             }
             case REJECTED ->
@@ -232,6 +238,7 @@ final class SnapshotSender {
                 return;
             }
             active.put(to, withFiles(to, term, file));
+            observer.onTransfer(to, TransferStep.SEND_STARTED);
             LOG.info("sending snapshot {} to member {}", file.id(), to);
         } catch (FileSource.SnapshotChangingException _) {
             report.accept(new Event.SnapshotFailed(to)); // The core retries after a pause.
@@ -269,6 +276,7 @@ final class SnapshotSender {
 
     private void fail(OutgoingSnapshot transfer, String reason) {
         LOG.warn("sending the snapshot to member {} failed: {}", transfer.to(), reason);
+        observer.onTransfer(transfer.to(), TransferStep.SEND_FAILED);
         end(transfer);
         report.accept(new Event.SnapshotFailed(transfer.to()));
     }

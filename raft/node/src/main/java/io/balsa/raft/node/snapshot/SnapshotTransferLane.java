@@ -13,6 +13,7 @@ import io.balsa.raft.node.PeerMessage.SnapshotChunk;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
@@ -49,14 +50,18 @@ public final class SnapshotTransferLane {
     private record RepairCall(SortedSet<MemberId> others, CompletableFuture<MemberId> future) {}
 
     SnapshotTransferLane(
-            FileSource source, Transport.Link link, Consumer<Event> report, NodeRuntime runtime) {
+            FileSource source,
+            Transport.Link link,
+            Consumer<Event> report,
+            NodeRuntime runtime,
+            Observer observer) {
         this.source = source;
         var limits = source.limits();
         var rateLimiter = new RateLimiter(limits.bytesPerSecondMax(), limits.windowBytes());
-        sender = new SnapshotSender(source, link, rateLimiter, report);
+        sender = new SnapshotSender(source, link, rateLimiter, report, observer);
         repairSender = new RepairSender(source, link, rateLimiter);
         files = new FileReceiver(source.files());
-        receiver = new SnapshotReceiver(source.store(), files, link, report);
+        receiver = new SnapshotReceiver(source.store(), files, link, report, observer);
         repair = new FileRepair(files, link, source::isChanging, limits.chunkTimeoutNanos());
         this.runtime = runtime;
         var chunks = 1 + limits.windowBytes() / limits.chunkBytes();

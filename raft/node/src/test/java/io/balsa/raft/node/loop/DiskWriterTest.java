@@ -7,6 +7,7 @@ import io.balsa.raft.core.Effect.Send;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
+import io.balsa.raft.core.Timing;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.MemoryLog;
@@ -30,7 +31,8 @@ class DiskWriterTest {
     private static final MemberId TWO = MemberId.of(2);
 
     private final MemoryLog store = new MemoryLog();
-    private final NodeMetrics metrics = new NodeMetrics(SELF, () -> 0, Observer.NONE);
+    private final NodeMetrics metrics =
+            new NodeMetrics(SELF, new Timing(1, 2, 3), () -> 0, Observer.NONE);
     private final List<Said> said = new ArrayList<>();
     private final Inbox<Integer> inbox =
             new Inbox<>(NodeLimits.DEFAULT, metrics, () -> false, () -> {});

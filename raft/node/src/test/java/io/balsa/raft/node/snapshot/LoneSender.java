@@ -18,6 +18,7 @@ import io.balsa.raft.node.PeerMessage.SnapshotChunk;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.metrics.Observer;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,7 +52,9 @@ final class LoneSender {
         this.store = store;
         var rateLimiter = new RateLimiter(limits.bytesPerSecondMax(), limits.windowBytes());
         var source = new FileSource(null, store, _ -> true, limits);
-        sender = new SnapshotSender(source, new RecordingLink(), rateLimiter, reports::add);
+        sender =
+                new SnapshotSender(
+                        source, new RecordingLink(), rateLimiter, reports::add, Observer.NONE);
         takeSnapshot(new EntryId(2, 9));
     }
 

@@ -21,6 +21,7 @@ import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
 import io.balsa.raft.node.PeerMessage.SnapshotChunk;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.metrics.Observer;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,12 @@ class SnapshotReceiverTest {
     private final List<SnapshotAck> responses = new ArrayList<>();
     private final List<Event> reports = new ArrayList<>();
     private final SnapshotReceiver receiver =
-            new SnapshotReceiver(store, new FileReceiver(null), new RecordingLink(), reports::add);
+            new SnapshotReceiver(
+                    store,
+                    new FileReceiver(null),
+                    new RecordingLink(),
+                    reports::add,
+                    Observer.NONE);
 
     SnapshotReceiverTest() {
         new SplittableRandom(1).nextBytes(content);

@@ -77,9 +77,8 @@ final class InboundConnection implements InboundStream {
         if (isClosed) {
             return;
         }
-        var counters = inboundConnections.context().counters();
-        counters.framesReceived.increment();
-        counters.bytesReceived.add(bytes.length);
+        inboundConnections.context().counters().framesReceived.increment();
+        callerCounters().bytesReceived.add(bytes.length);
         if (bytes.length > inboundConnections.context().limits().frameBytesMax()) {
             rejectOversize(bytes.length);
             return;
@@ -105,6 +104,11 @@ final class InboundConnection implements InboundStream {
         }
     }
 
+    private Counters.Peer callerCounters() {
+        var counters = inboundConnections.context().counters();
+        return caller == null ? counters.ofUnknown() : counters.of(caller.member());
+    }
+
     @Override
     public void rejectOversize(long bytes) {
         reject(
@@ -117,7 +121,7 @@ final class InboundConnection implements InboundStream {
     @Override
     public void reject(CloseReason closeReason, String what) {
         if (!isClosed) {
-            inboundConnections.context().counters().framesRejected.increment();
+            callerCounters().framesRejected.increment();
             inboundConnections.warn(this, "sent " + what);
             close(closeReason, what);
         }

@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -76,7 +77,7 @@ final class MemberRoutes {
         if (route != null) {
             route.sender(TrafficKind.of(message.message())).send(message);
         } else {
-            context.counters().messagesDropped.increment();
+            context.counters().of(to).messagesDropped.increment();
             if (unknown.size() < UNKNOWN_MAX && unknown.add(to)) {
                 onUnknown(to);
             }
@@ -131,6 +132,9 @@ final class MemberRoutes {
     }
 
     private void update(Map<MemberId, PossibleAddresses> addresses) {
+        var peers = new TreeSet<>(addresses.keySet());
+        peers.remove(self);
+        context.counters().setPeers(peers);
         var before = routes;
         var after = new TreeMap<MemberId, Route>();
         addresses.forEach((member, possible) -> {

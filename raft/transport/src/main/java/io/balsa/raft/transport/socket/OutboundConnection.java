@@ -85,7 +85,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
     void write(OutboundFrame frame) {
         stream.write(frame);
         context.counters().framesSent.increment();
-        context.counters().bytesSent.add(frame.bytes());
+        context.counters().of(member).bytesSent.add(frame.bytes());
     }
 
     @Override
@@ -144,7 +144,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
     private void onPing(long ping) {
         if (ping > pingsAcknowledged) {
             pingsAcknowledged = ping;
-            context.counters().roundTrips.record(System.nanoTime() - pingSentAt, 1);
+            context.counters().of(member).roundTrips.record(System.nanoTime() - pingSentAt, 1);
         }
     }
 

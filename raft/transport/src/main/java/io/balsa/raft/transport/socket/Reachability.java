@@ -112,6 +112,11 @@ final class Reachability {
         }
     }
 
+    /// Whether any connection to the member is open.
+    boolean isConnected() {
+        return !connected.isEmpty();
+    }
+
     boolean isBroken() {
         return !broken.isEmpty();
     }

@@ -25,6 +25,7 @@ final class TrafficSender implements OutboundConnection.Owner {
     private final TrafficKind traffic;
     private final ConnectionContext context;
     private final Reachability reachability;
+    private final Counters.Peer counters;
     private final EventLoop loop;
     private final SendQueue queue;
     private final RedialBackoff backoff;
@@ -53,6 +54,7 @@ final class TrafficSender implements OutboundConnection.Owner {
         this.traffic = traffic;
         this.context = context;
         this.reachability = r;
+        this.counters = context.counters().of(member);
         this.loop = context.loop();
         this.queue = new SendQueue(context.limits());
         this.backoff = new RedialBackoff(context.timing(), new SplittableRandom());
@@ -67,10 +69,10 @@ final class TrafficSender implements OutboundConnection.Owner {
                 }
             }
             case FULL_NOW -> {
-                context.counters().messagesDropped.increment();
+                counters.messagesDropped.increment();
                 context.execute(reachability::onOverflow);
             }
-            case DROPPED -> context.counters().messagesDropped.increment();
+            case DROPPED -> counters.messagesDropped.increment();
         }
     }
 
@@ -118,6 +120,7 @@ final class TrafficSender implements OutboundConnection.Owner {
         reachability.onHello(response);
         openedAt = System.nanoTime();
         reachability.onConnected(traffic);
+        counters.setConnected(true);
         flush();
     }
 
@@ -143,7 +146,7 @@ final class TrafficSender implements OutboundConnection.Owner {
     private void write(OutboundConnection connection, List<OutboundMessage> messages) {
         var frame = MessageEncoder.frameOf(connection.head(), messages, context.scratch());
         if (frame.bytes() > context.limits().frameBytesMax()) {
-            context.counters().messagesDropped.add(messages.size());
+            counters.messagesDropped.add(messages.size());
             reachability.onOversize(frame.bytes(), context.limits().frameBytesMax());
             return;
         }
@@ -165,9 +168,10 @@ final class TrafficSender implements OutboundConnection.Owner {
     }
 
     private void onBroken(String reason) {
-        context.counters().messagesDropped.add(queue.shut());
+        counters.messagesDropped.add(queue.shut());
         redial = loop.schedule(this::dial, backoff.next(), TimeUnit.NANOSECONDS);
         reachability.onBroken(traffic, reason);
+        counters.setConnected(reachability.isConnected());
     }
 
     /// Closes the sender permanently. Queued messages are dropped.

@@ -92,12 +92,7 @@ final class EtcdMetrics implements MultiCollector, AutoCloseable {
                 .metricSnapshot(
                         counter("etcd_network_peer_received_bytes", peers.received().bytes()))
                 .metricSnapshot(
-                        counter("etcd_network_peer_sent_failures", peers.sent().messagesDropped()))
-                .metricSnapshot(
-                        HistogramSnapshot.builder()
-                                .name("etcd_network_peer_round_trip_time_seconds")
-                                .dataPoint(times(peers.roundTrips(), Labels.EMPTY))
-                                .build());
+                        counter("etcd_network_peer_sent_failures", peers.sent().messagesDropped()));
     }
 
     /// etcd's alerts compare the size with the quota, so this reports the size to which the quota

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /// Times out requests.
 ///
@@ -18,6 +19,8 @@ public final class RequestDeadlines {
     private final Set<Waiting> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isSweepScheduled = new AtomicBoolean();
     private final AtomicLong numbers = new AtomicLong();
+    private final LongAdder failedWrites = new LongAdder();
+    private final LongAdder timedOutReads = new LongAdder();
     private final Scheduler clock;
     private final long timeoutNanos;
 
@@ -53,13 +56,36 @@ public final class RequestDeadlines {
         return inFlight.size();
     }
 
+    /// How requests have fared since startup.
+    ///
+    /// @param pendingWrites the writes that wait to be committed and applied
+    /// @param failedWrites the writes that ended without a result from the store, as after a
+    ///   timeout. Those that the store rejected are not among them
+    public record Statistics(long pendingWrites, long failedWrites, long timedOutReads) {}
+
+    /// Visits all requests in flight.
+    public Statistics statistics() {
+        var pending = inFlight.stream().filter(Waiting::isWrite).count();
+        return new Statistics(pending, failedWrites.sum(), timedOutReads.sum());
+    }
+
+    /// A request has ended without a result. Called once.
+    void onFailed(Waiting request) {
+        if (request.isWrite()) {
+            failedWrites.increment();
+        } else if (hasExpired(request.since())) {
+            timedOutReads.increment();
+        }
+    }
+
     void add(Waiting request) {
         inFlight.add(request);
         scheduleSweep();
     }
 
-    void remove(Waiting request) {
-        inFlight.remove(request);
+    /// Returns whether the request was in flight.
+    boolean remove(Waiting request) {
+        return inFlight.remove(request);
     }
 
     /// Runs a short task after a delay.
@@ -92,6 +118,9 @@ public final class RequestDeadlines {
 
         /// Its position in the order of arrival, in which requests time out.
         long number();
+
+        /// Whether it proposes a command. Otherwise it reads.
+        boolean isWrite();
 
         /// Called on every sweep after the deadline, until the request is removed.
         void expire();

@@ -227,6 +227,11 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     }
 
     @Override
+    public boolean isWrite() {
+        return kind == Kind.WRITE || kind == Kind.DEDUPLICATED_WRITE;
+    }
+
+    @Override
     public void expire() {
         RequestFailure failure;
         synchronized (this) {
@@ -247,7 +252,9 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     }
 
     private void end(RequestFailure failure) {
-        deadlines.remove(this);
+        if (deadlines.remove(this)) {
+            deadlines.onFailed(this);
+        }
         response.completeExceptionally(explanation.apply(failure));
     }
 }

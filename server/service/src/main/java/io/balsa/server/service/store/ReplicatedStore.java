@@ -13,6 +13,7 @@ import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RenewLeases;
+import io.balsa.kv.store.command.CommandListener;
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
@@ -23,6 +24,7 @@ import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.StoreCounters;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
@@ -203,11 +205,12 @@ public final class ReplicatedStore {
         var eventLoop = caller.eventLoop();
         var isQuick = query instanceof RangeQuery range && range.keys().isSingle();
         var requestOptions = eventLoop != null && isQuick ? DEFAULT.readingOn(eventLoop) : DEFAULT;
-        return read(caller, reader, consistency, requestOptions);
+        return read(caller, query, reader, consistency, requestOptions);
     }
 
     private CompletableFuture<StoreResult> read(
             CallerContext caller,
+            Operation query,
             Function<KvStore, LazyResult> reader,
             Consistency consistency,
             RequestOptions requestOptions) {
@@ -218,9 +221,10 @@ public final class ReplicatedStore {
                                 () -> readOnce(reader, forClient(consistency), requestOptions)),
                 (outcome, response) -> {
                     if (outcome instanceof KvResult ready) {
+                        store.counters().addRead(query, ready);
                         complete(response, now(), ready);
                     } else {
-                        readOnWorker(caller, reader, response);
+                        readOnWorker(caller, query, reader, response);
                     }
                 },
                 Kind.READ);
@@ -229,10 +233,11 @@ public final class ReplicatedStore {
     /// The view is taken only once a worker is free, so that queued reads do not pin old state.
     private void readOnWorker(
             CallerContext caller,
+            Operation query,
             Function<KvStore, LazyResult> reader,
             CompletableFuture<StoreResult> response) {
         var _ =
-                caller.compute(() -> readPinned(caller, reader))
+                caller.compute(() -> readPinned(caller, query, reader))
                         .whenComplete((result, failure) -> {
                             if (failure != null) {
                                 response.completeExceptionally(failure);
@@ -242,12 +247,14 @@ public final class ReplicatedStore {
                         });
     }
 
-    private StoreResult readPinned(CallerContext caller, Function<KvStore, LazyResult> reader)
+    private StoreResult readPinned(
+            CallerContext caller, Operation query, Function<KvStore, LazyResult> reader)
             throws RequestFailure {
         var pin = store.pin();
         try {
             var result =
                     StoreResult.compute(caller.await(queryAsCluster(reader, Consistency.LOCAL)));
+            store.counters().addRead(query, result);
             if (result instanceof Rejected(_, var problem)) {
                 throw RequestFailure.of(problem);
             }
@@ -278,7 +285,7 @@ public final class ReplicatedStore {
                         caller,
                         PermissionCheck.toRead(KeyRange.of(key)),
                         replica -> replica.history(key, changesMax));
-        return read(caller, reader, consistency, DEFAULT);
+        return read(caller, RangeQuery.of(KeyRange.of(key)), reader, consistency, DEFAULT);
     }
 
     /// Reads the store with any function, if the caller meets `requirement` in the same state.
@@ -392,6 +399,21 @@ public final class ReplicatedStore {
     public CompletableFuture<Void> confirm(Duration timeout) {
         return readOnce(KvStore::revision, Consistency.LINEARIZABLE, DEFAULT.withTimeout(timeout))
                 .thenRun(catchUp::onCurrent);
+    }
+
+    /// What this member's store has executed since startup.
+    public StoreCounters counters() {
+        return store.counters();
+    }
+
+    /// How the requests of this member have fared since startup.
+    public RequestDeadlines.Statistics requestStatistics() {
+        return deadlines.statistics();
+    }
+
+    /// See [KvStore#listenToCommands].
+    public void listenToCommands(CommandListener listener) {
+        store.listenToCommands(listener);
     }
 
     public WriteTracer tracer() {

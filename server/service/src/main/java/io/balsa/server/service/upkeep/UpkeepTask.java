@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
 import io.balsa.raft.node.Trigger;
+import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.server.service.compaction.CompactionLog;
 import io.balsa.server.service.runtime.Scheduler;
@@ -81,6 +82,7 @@ public final class UpkeepTask implements AutoCloseable {
     /// @param scrubIntervalNanos between the starts of two scrubs; `Long.MAX_VALUE` for none
     public static UpkeepTask start(Parts parts, long scrubIntervalNanos, ServiceRuntime runtime) {
         var task = new UpkeepTask(parts, scrubIntervalNanos, runtime);
+        parts.files.timeSyncsWith(runtime.scheduler()::nanoTime);
         task.lane.wake();
         return task;
     }
@@ -123,6 +125,11 @@ public final class UpkeepTask implements AutoCloseable {
     /// Thread-safe.
     public Progress progress() {
         return new Progress(scrubbing.passes(), scrubbing.share(), repair.replacedFiles());
+    }
+
+    /// The latency of fsyncs of the revision files, including those for snapshots. Thread-safe.
+    public Histogram syncs() {
+        return files.syncs();
     }
 
     public DiskSpace space() {

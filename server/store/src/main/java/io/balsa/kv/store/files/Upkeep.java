@@ -2,6 +2,7 @@ package io.balsa.kv.store.files;
 
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.node.StateFiles;
+import io.balsa.raft.node.metrics.Histogram;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// The background work on the revision files, in steps that the caller paces. Each step blocks on
 /// the disk, but none delays a command. Call the steps from one thread; [#statistics] is
@@ -24,6 +26,8 @@ public final class Upkeep implements Closeable {
     private final long pinnedBytesMin;
     private final Cleaner cleaner;
     private final FileTransfer transfer;
+    private final Histogram.Recorder syncs = new Histogram.Recorder();
+    private volatile @Nullable LongSupplier clock;
     private final AtomicReference<@Nullable Survey> survey = new AtomicReference<>();
 
     // The next block to scrub.
@@ -99,7 +103,24 @@ public final class Upkeep implements Closeable {
     /// Makes all revisions durable, and finishes full files. A checkpoint does this too, but many
     /// small fsyncs delay the Raft log less than a large one.
     public void sync() throws IOException {
+        var timer = clock;
+        var start = timer == null ? 0 : timer.getAsLong();
         files.sync();
+        if (timer != null) {
+            syncs.record(timer.getAsLong() - start, 1);
+        }
+    }
+
+    /// Measures [#sync] from now on. Thread-safe.
+    ///
+    /// @param nanos monotonic time
+    public void timeSyncsWith(LongSupplier nanos) {
+        clock = nanos;
+    }
+
+    /// How long [#sync] took. Thread-safe.
+    public Histogram syncs() {
+        return syncs.histogram();
     }
 
     /// Frees disk space: drops about `bytesMax` dead bytes from the files, and reads at most three

@@ -6,6 +6,8 @@ import io.balsa.kv.store.command.Command.Remaining;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.LeaseResult;
+import io.balsa.kv.store.model.StoreCounters;
+import io.balsa.kv.store.model.StoreCounters.Counter;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.List;
 public final class LeaseCommands {
     private final LeaseTable leases;
     private final Keys store;
+    private final StoreCounters counters;
     private final int revokeKeysMax;
 
     /// The key space from which revoked leases delete their keys, like etcd's `RangeDeleter`.
@@ -29,14 +32,16 @@ public final class LeaseCommands {
     }
 
     /// @param revokeKeysMax maximum number of keys that one command deletes
-    public LeaseCommands(LeaseTable leases, Keys store, int revokeKeysMax) {
+    public LeaseCommands(LeaseTable leases, Keys store, StoreCounters counters, int revokeKeysMax) {
         this.leases = leases;
         this.store = store;
+        this.counters = counters;
         this.revokeKeysMax = revokeKeysMax;
     }
 
     public KvResult grant(long id, long ttlMillis, long index) {
         leases.set(Lease.granted(id, ttlMillis, index));
+        counters.add(Counter.LEASES_GRANTED, 1);
         return new LeaseResult(store.revision(), List.of(ttlMillis));
     }
 
@@ -53,12 +58,14 @@ public final class LeaseCommands {
 
         /// Deletes the lease's keys in order, up to the limit. The lease goes with its last key.
         void revoke(Lease lease) {
-            for (var key : leases.keys(lease.id(), Bytes.EMPTY, keysLeft)) {
-                store.deleteKey(key);
-                keysLeft--;
-            }
+            var keys = leases.keys(lease.id(), Bytes.EMPTY, keysLeft);
+            keys.forEach(store::deleteKey);
+            keysLeft -= keys.size();
+            counters.add(Counter.DELETES, keys.size());
+            counters.addTransaction(keys.size());
             if (leases.nextKey(lease.id(), Bytes.EMPTY) == null) {
                 leases.remove(lease.id());
+                counters.add(Counter.LEASES_REVOKED, 1);
             } else {
                 leases.set(lease.revoked());
             }
@@ -74,6 +81,7 @@ public final class LeaseCommands {
                 ttlMillis.add(0L);
             } else {
                 leases.set(lease.renewed());
+                counters.add(Counter.LEASES_RENEWED, 1);
                 ttlMillis.add(lease.ttlMillis());
             }
         }
@@ -88,6 +96,7 @@ public final class LeaseCommands {
                 continue;
             }
             if (time.millis() <= 0) {
+                counters.add(Counter.LEASES_EXPIRED, lease.isRevoked() ? 0 : 1);
                 revocation.revoke(lease);
             } else if (!lease.isRevoked()) {
                 leases.set(lease.withRemaining(time.millis()));

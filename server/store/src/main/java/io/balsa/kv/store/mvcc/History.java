@@ -3,6 +3,8 @@ package io.balsa.kv.store.mvcc;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.StoreCounters;
+import io.balsa.kv.store.model.StoreCounters.Counter;
 import io.balsa.kv.store.model.ValueSource;
 
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ import java.util.List;
 /// revision. Confined to one thread, except for the result of [#freeze].
 public final class History {
     private final ValueSource values;
+    private final StoreCounters counters;
     private final List<HistoryChunk> chunks = new ArrayList<>();
     private final View now;
     private @Nullable View frozen;
@@ -31,7 +34,8 @@ public final class History {
 
     private boolean mustSweepAgain;
 
-    History(ValueSource values) {
+    History(ValueSource values, StoreCounters counters) {
+        this.counters = counters;
         this.values = values;
         this.now = new View(chunks, values);
     }
@@ -80,6 +84,7 @@ public final class History {
         }
         frozen = null;
         var rest = new HistoryChunk(generation).addAll(chunk, 0, chunk.size(), compactedRevision);
+        counters.add(Counter.VERSIONS_COMPACTED, chunk.size() - rest.size());
         if (rest.size() == 0) {
             chunks.remove(unswept);
         } else if (unswept > 0 && chunks.get(unswept - 1).hasCapacityFor(rest)) {

@@ -14,6 +14,7 @@ import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.StoreCounters;
 import io.balsa.kv.store.model.ValueSource;
 
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     private final RevisionFiles files;
     private final ValueCache cache;
     private final KeyIndex latest = new KeyIndex();
+    private final StoreCounters counters = new StoreCounters();
     private final History history;
     private final HistorySize historySize = new HistorySize();
     private final KeyChangeLog log;
@@ -66,7 +68,7 @@ public final class MvccStore implements LeaseCommands.Keys {
     public MvccStore(RevisionFiles files, ValueCache cache, int recentChangesMax) {
         this.files = files;
         this.cache = cache;
-        this.history = new History(files);
+        this.history = new History(files, counters);
         this.log = new KeyChangeLog(files, recentChangesMax);
     }
 
@@ -83,6 +85,10 @@ public final class MvccStore implements LeaseCommands.Keys {
 
     public KeyChangeLog changes() {
         return log;
+    }
+
+    public StoreCounters counters() {
+        return counters;
     }
 
     public LeaseTable leases() {

@@ -1,5 +1,7 @@
 package io.balsa.kv.store.txn;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.model.KvResult.DeleteResult;
 import io.balsa.kv.store.model.KvResult.PutResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
@@ -10,6 +12,7 @@ import io.balsa.kv.store.model.Operation.Put;
 import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.StoreCounters.Counter;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.WorkBudget;
@@ -26,6 +29,10 @@ public final class WriteExecution {
     private final long before;
     private final WriteCheck check;
 
+    // What was executed so far.
+    private int compares;
+    private int operations;
+
     /// @param isStored whether a session stores the response, so that every member computes it
     public WriteExecution(MvccStore store, WorkLimits limits, boolean isStored) {
         this.store = store;
@@ -35,11 +42,18 @@ public final class WriteExecution {
 
     /// The caller must commit the changes.
     public LazyResult run(Operation command) {
+        var result = checkAndRun(command);
+        store.counters().addTransaction(compares);
+        store.counters().addTransaction(operations);
+        return result;
+    }
+
+    private LazyResult checkAndRun(Operation command) {
         if (command instanceof Txn txn) {
             var budget = WorkBudget.of(check.limits());
             var branch = ChosenBranch.of(txn, store.latest(), budget);
             var problem = check.problem(branch, budget);
-            return problem == null ? run(branch) : new Rejected(before, problem);
+            return problem == null ? run(txn, branch) : new Rejected(before, problem);
         }
         var problem = problem(command);
         return problem == null ? runSimple(command) : new Rejected(before, problem);
@@ -50,11 +64,16 @@ public final class WriteExecution {
         return check.problem(command);
     }
 
-    private LazyResult run(ChosenBranch branch) {
+    private LazyResult run(Txn txn, ChosenBranch branch) {
+        compares += txn.compares().size();
+        store.counters().add(Counter.RANGES, txn.compares().size());
         var outcomes = new ArrayList<LazyResult>(branch.operations().size());
         var inner = branch.inner().iterator();
         for (var operation : branch.operations()) {
-            outcomes.add(operation instanceof Txn ? run(inner.next()) : runSimple(operation));
+            outcomes.add(
+                    operation instanceof Txn nested
+                            ? run(nested, inner.next())
+                            : runSimple(operation));
         }
         return LazyResult.ofTxn(store.revision(), branch.succeeded(), outcomes);
     }
@@ -69,17 +88,29 @@ public final class WriteExecution {
     }
 
     private PutResult put(Put put) {
-        var old = store.put(put.key(), put.value(), put.lease());
+        var value = put.value();
+        var old = store.put(put.key(), value, put.lease());
+        var valueBytes = value == null ? requireNonNull(old).valueSize() : value.size();
+        store.counters().add(Counter.PUT_BYTES, put.key().size() + valueBytes);
+        count(Counter.PUTS);
+        if (put.previous() || put.requiresKey()) {
+            count(Counter.RANGES);
+        }
         return new PutResult(store.revision(), put.previous() ? old : null);
     }
 
     private DeleteResult delete(DeleteRange delete) {
         var deleted = store.delete(delete.keys());
+        count(Counter.DELETES);
+        if (delete.previous()) {
+            count(Counter.RANGES);
+        }
         return new DeleteResult(
                 store.revision(), deleted.size(), delete.previous() ? deleted : List.of());
     }
 
     private LazyResult range(RangeQuery query) {
+        count(Counter.RANGES);
         var budget = WorkBudget.unlimited();
         var now = store.now();
         if (RangeExecution.keysToRead(now.at(query, budget), query)
@@ -89,5 +120,10 @@ public final class WriteExecution {
         var frozen = store.freeze();
         return new LazyResult.Deferred(() ->
                 RangeExecution.execute(frozen.at(query, budget), query, frozen.revision(), budget));
+    }
+
+    private void count(Counter operation) {
+        operations++;
+        store.counters().add(operation, 1);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.StoreCounters;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +20,7 @@ class HistoryTest {
     /// A version and the revision that superseded it.
     private record Old(KeyValue keyValue, long end) {}
 
-    private final History history = new History((_, _) -> {});
+    private final History history = new History((_, _) -> {}, new StoreCounters());
     private final List<Old> all = new ArrayList<>();
 
     /// Few keys have long histories, which fill chunks of their own; many keys have short ones.
