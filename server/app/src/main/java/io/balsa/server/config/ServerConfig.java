@@ -253,11 +253,16 @@ public record ServerConfig(
 
     /// Storage settings.
     ///
+    /// @param logDirectory where the log is kept; null for the data directory
     /// @param scrubIntervalNanos how often the revision files are verified; `Long.MAX_VALUE` for
     ///   never
     /// @param unusedKeys the keys that are set, but only accepted for compatibility
     public record Storage(
-            LogKind log, StoreOptions store, long scrubIntervalNanos, List<String> unusedKeys) {
+            LogKind log,
+            @Nullable Path logDirectory,
+            StoreOptions store,
+            long scrubIntervalNanos,
+            List<String> unusedKeys) {
         public Storage {
             unusedKeys = List.copyOf(unusedKeys);
         }

@@ -7,6 +7,10 @@ import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.config.ServerConfig.Storage;
 import io.balsa.server.config.Settings.Bounds;
 
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -28,9 +32,21 @@ final class StorageConfigReader {
                 "storage.engine", "there is one storage engine, which keeps values on disk");
         return new Storage(
                 settings.choice("storage.log", LogKind.SEGMENTED),
+                logDirectory(),
                 store(),
                 scrubIntervalNanos(),
                 unusedKeys());
+    }
+
+    private @Nullable Path logDirectory() {
+        var key = "storage.log_dir";
+        var directory = settings.text(key, "");
+        try {
+            return directory.isBlank() ? null : Path.of(directory);
+        } catch (InvalidPathException invalid) {
+            settings.addError(key, "log_dir is not a valid path: " + invalid.getMessage());
+            return null;
+        }
     }
 
     private StoreOptions store() {

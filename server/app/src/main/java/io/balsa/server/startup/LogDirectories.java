@@ -11,12 +11,15 @@ import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.rocksdb.RocksLibrary;
 import io.balsa.raft.rocksdb.RocksLogFiles;
+import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.LogKind;
+import io.balsa.server.startup.directory.LogLocation;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The log directories in a data directory, one per log implementation. Only one holds a log,
 /// unless a crash interrupted a migration; then both hold the same log.
@@ -26,12 +29,23 @@ public final class LogDirectories {
     private static final int BATCH_BYTES = 8 << 20;
 
     private final DataDirectory directory;
+    private final Path parent;
     private final int segmentBytes;
 
     /// @param segmentBytes the segment size of a segmented log
-    public LogDirectories(DataDirectory directory, int segmentBytes) {
+    /// @throws IOException if the log is on another disk, which is missing
+    public LogDirectories(DataDirectory directory, int segmentBytes) throws IOException {
         this.directory = directory;
+        this.parent = LogLocation.of(directory);
         this.segmentBytes = segmentBytes;
+    }
+
+    /// The log directories of a member that starts, in the configured location.
+    static LogDirectories configured(DataDirectory directory, ServerConfig config)
+            throws IOException {
+        var names = Stream.of(LogKind.values()).map(LogDirectories::name).toList();
+        LogLocation.arrange(directory, config.storage().logDirectory(), names);
+        return new LogDirectories(directory, config.raft().segmentBytes());
     }
 
     private static String name(LogKind kind) {
@@ -43,7 +57,7 @@ public final class LogDirectories {
 
     /// The files of a segmented log.
     public FileDisk segments() throws IOException {
-        return FileDisk.open(directory.subdirectory(name(LogKind.SEGMENTED)));
+        return FileDisk.open(claim(LogKind.SEGMENTED));
     }
 
     /// The kind of the existing log, or `wanted` if there is none.
@@ -62,7 +76,7 @@ public final class LogDirectories {
     public LogFiles files(LogKind kind) throws IOException {
         return switch (kind) {
             case SEGMENTED -> new SegmentFiles(segments(), segmentBytes);
-            case ROCKSDB -> rocks(directory.subdirectory(name(kind)));
+            case ROCKSDB -> rocks(claim(kind));
         };
     }
 
@@ -116,11 +130,17 @@ public final class LogDirectories {
     }
 
     private Path path(LogKind kind, String suffix) {
-        return directory.path().resolve(name(kind) + suffix);
+        return parent.resolve(name(kind) + suffix);
+    }
+
+    /// The directory of a log, which is deleted if the first start fails.
+    private Path claim(LogKind kind) {
+        var _ = directory.subdirectory(name(kind));
+        return path(kind, "");
     }
 
     private void move(Path from, Path to) throws IOException {
         Files.move(from, to, ATOMIC_MOVE);
-        FileDisk.sync(directory.path());
+        FileDisk.sync(parent);
     }
 }

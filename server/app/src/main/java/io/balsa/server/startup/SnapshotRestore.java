@@ -1,8 +1,5 @@
 package io.balsa.server.startup;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
@@ -10,6 +7,7 @@ import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.SnapshotMetadata;
@@ -19,7 +17,6 @@ import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
-import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
@@ -27,10 +24,11 @@ import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /// Restores a snapshot into the data directory of a member of a new cluster.
@@ -67,6 +65,11 @@ public final class SnapshotRestore {
     /// @param leaseGrace the minimum remaining TTL of restored leases
     public record Options(long skippedRevisions, Duration leaseGrace, Checksum checksum) {}
 
+    /// A member of the new cluster.
+    ///
+    /// @param voters the peer addresses of all its members
+    public record InitialMember(long cluster, MemberId id, SortedMap<MemberId, String> voters) {}
+
     /// Creates the configured data directory atomically.
     ///
     /// @return the revision at which the new cluster starts
@@ -75,23 +78,17 @@ public final class SnapshotRestore {
     /// @throws IOException if the snapshot cannot be read or the directory cannot be written
     public static long restore(Path file, ServerConfig config, Options options, Progress progress)
             throws StartException, IOException {
-        var target = config.node().dataDirectory().toAbsolutePath().normalize();
-        var unfinished = target.resolveSibling(target.getFileName() + ".restoring");
         try (var snapshot =
                 SnapshotFile.open(FileDisk.openReadOnly(file), progress, options.checksum)) {
 
-            check(snapshot, config, target);
+            check(snapshot, config);
             var restore = new SnapshotRestore(snapshot, options, progress);
-            FileDisk.deleteDirectory(unfinished);
-            try {
-                restore.create(unfinished, config);
-            } catch (StartException | IOException | RuntimeException failure) {
-                FileDisk.deleteDirectory(unfinished);
-                throw failure;
-            }
-            Files.deleteIfExists(target); // It is empty.
-            Files.move(unfinished, target, ATOMIC_MOVE);
-            FileDisk.sync(requireNonNull(target.getParent()));
+            var member =
+                    new InitialMember(
+                            ClusterId.of(config),
+                            config.node().id(),
+                            ClusterId.initialMembers(config));
+            restore.create(config.node().dataDirectory(), member, config);
             return restore.content.revision();
         }
     }
@@ -111,8 +108,7 @@ public final class SnapshotRestore {
         }
     }
 
-    private static void check(SnapshotFile snapshot, ServerConfig config, Path target)
-            throws StartException, IOException {
+    private static void check(SnapshotFile snapshot, ServerConfig config) throws StartException {
         if (config.cluster().isJoining()) {
             throw new StartException(
                     "a restored member is an initial member of a new cluster: remove"
@@ -128,29 +124,37 @@ public final class SnapshotRestore {
                             .formatted(config.cluster().name()),
                     null);
         }
-        if (Files.exists(target)) {
-            try (var files = Files.list(target)) {
-                if (files.findAny().isPresent()) {
-                    throw new StartException(
-                            "%s is not empty: choose a new directory with node.data_dir"
-                                    .formatted(target),
-                            null);
-                }
-            }
+    }
+
+    /// Creates the data directory of one member. Values go straight to the revision files, so a
+    /// restore needs no more heap than the member.
+    ///
+    /// @param config for the sizes of the files
+    public void create(Path target, InitialMember member, ServerConfig config)
+            throws StartException, IOException {
+        try {
+            DataDirectory.create(
+                    target,
+                    member.cluster,
+                    member.id,
+                    directory -> writeTo(directory, Membership.ofVoters(member.voters), config));
+        } catch (DirectoryNotEmptyException occupied) {
+            throw new StartException(
+                    "%s is not empty: choose a new directory with node.data_dir".formatted(target),
+                    occupied);
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
         }
     }
 
-    /// Values go straight to the revision files, so a restore needs no more heap than the member.
-    private void create(Path target, ServerConfig config) throws StartException, IOException {
-        try (var directory = DataDirectory.open(target, ClusterId.of(config), config.node().id());
-                var parts = new OpenResources();
-                var log = SegmentedLog.open(directory.disk("log"), config.raft().segmentBytes());
-                var snapshots = DiskSnapshots.open(directory.disk("snapshots"))) {
-            var store =
-                    StoreOpener.open(config, directory.subdirectory(StoreOpener.DIRECTORY), parts);
-            writeTo(log, snapshots, Membership.ofVoters(ClusterId.initialMembers(config)), store);
-        } catch (UncheckedIOException failure) {
-            throw failure.getCause();
+    private void writeTo(DataDirectory directory, Membership membership, ServerConfig config)
+            throws IOException {
+        try (var log = SegmentedLog.open(directory.disk("log"), config.raft().segmentBytes());
+                var snapshots = DiskSnapshots.open(directory.disk("snapshots"));
+                var store =
+                        new KvStore(
+                                directory.disk(StoreOpener.DIRECTORY), config.storage().store())) {
+            writeTo(log, snapshots, membership, store);
         }
     }
 

@@ -49,7 +49,7 @@ public final class StorageOpener {
     /// Migrates the log first if its kind differs from the configured one.
     private static MemberStores stores(ServerConfig config, DataDirectory directory, KvStore store)
             throws IOException {
-        var logs = new LogDirectories(directory, config.raft().segmentBytes());
+        var logs = LogDirectories.configured(directory, config);
         var snapshots = directory.disk("snapshots");
         var isRepairing = config.repairsFromPeers();
         var check = RevisionFilesCheck.atStartup(store, isRepairing);

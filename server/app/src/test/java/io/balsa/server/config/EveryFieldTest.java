@@ -119,6 +119,7 @@ class EveryFieldTest {
                         [storage]
                         log = "rocksdb"
                         cache_bytes = 3
+                        log_dir = "/fast"
                         file_bytes = 4
                         scrub_interval_secs = 5
                         enable_compression = false
@@ -129,6 +130,7 @@ class EveryFieldTest {
                 .isEqualTo(
                         new Storage(
                                 LogKind.ROCKSDB,
+                                Path.of("/fast"),
                                 StoreOptions.DEFAULT.withCacheBytes(3).withFileBytes(4),
                                 5_000_000_000L,
                                 List.of(

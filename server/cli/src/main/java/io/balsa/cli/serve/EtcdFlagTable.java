@@ -109,7 +109,7 @@ final class EtcdFlagTable {
 
     private static List<EtcdFlag> storage() {
         return List.of(
-                ignored("wal-dir", TEXT, "the log is kept in the data directory"),
+                copied("wal-dir", TEXT, "storage.log_dir"),
                 copied("snapshot-count", NUMBER, "snapshot.entries_max", SIZE_MAX),
                 copied("snapshot-catchup-entries", NUMBER, "raft.log_retention_entries", SIZE_MAX),
                 ignored("max-snapshots", NUMBER, PURGED),

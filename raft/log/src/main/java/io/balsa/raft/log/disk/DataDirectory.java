@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// The data directory of one member. It is locked while open, and records its member, cluster and
 /// group. A directory that belongs to another member, has another format version, or contains files
-/// but no FORMAT file is rejected.
+/// but no FORMAT file is rejected. What a new volume may contain, `lost+found` and hidden files, is
+/// ignored.
 ///
 ///     LOCK      locked by the process that uses the directory; contains its pid
 ///     FORMAT    format version, cluster, member and group, as text
@@ -37,6 +39,7 @@ public final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "LOCK";
     private static final String FORMAT = "FORMAT";
     private static final String UNFINISHED_FORMAT = "FORMAT.new";
+    private static final String UNFINISHED = "balsa-unfinished";
     private static final long FIRST_GROUP = 1;
 
     private final Path root;
@@ -129,19 +132,78 @@ public final class DataDirectory implements AutoCloseable {
         if (Files.exists(path.resolve(FORMAT))) {
             return;
         }
-        try (var files = Files.list(path)) {
-            var unknown =
-                    files.map(file -> file.getFileName().toString())
-                            .filter(name -> !List.of(LOCK, UNFINISHED_FORMAT).contains(name))
-                            .sorted()
-                            .findFirst();
-            if (unknown.isPresent()) {
-                throw new IOException(
-                        ("%s contains files (such as %s) but no %s file: use an empty"
-                                        + " directory, or restore the right one")
-                                .formatted(path, unknown.get(), FORMAT));
+        var unknown = content(path);
+        if (!unknown.isEmpty()) {
+            throw new IOException(
+                    ("%s contains files (such as %s) but no %s file: use an empty"
+                                    + " directory, or restore the right one")
+                            .formatted(path, unknown.getFirst().getFileName(), FORMAT));
+        }
+    }
+
+    /// The files in a directory that keep it from counting as empty, sorted by name.
+    public static List<Path> content(Path root) throws IOException {
+        try (var files = Files.list(root)) {
+            return files.filter(file -> !isIgnored(file.getFileName().toString()))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static boolean isIgnored(String name) {
+        return name.startsWith(".")
+                || List.of(LOCK, UNFINISHED_FORMAT, "lost+found").contains(name);
+    }
+
+    /// Creates the content of a data directory.
+    public interface Content {
+        void writeTo(DataDirectory directory) throws IOException;
+    }
+
+    /// Creates the data directory of a member of group 1 with initial content. The directory itself
+    /// is not renamed, because it may be a mount point. After a crash it is either complete, or
+    /// [#open] rejects it and this method can be repeated.
+    ///
+    /// @throws IOException when it is not empty, or is in use
+    public static void create(Path root, long clusterId, MemberId member, Content content)
+            throws IOException {
+        var path = root.toAbsolutePath().normalize();
+        var unfinished = path.resolve(UNFINISHED);
+        FileDisk.createDirectory(path);
+        checkCanCreate(path);
+        try (var _ = lock(path)) {
+            checkCanCreate(path);
+            FileDisk.deleteDirectory(unfinished);
+            try (var directory = open(unfinished, clusterId, member)) {
+                content.writeTo(directory);
+            } catch (IOException | RuntimeException failure) {
+                FileDisk.deleteDirectory(unfinished);
+                throw failure;
+            }
+            publish(unfinished, path);
+        }
+    }
+
+    /// Files next to an unfinished directory were moved out of it.
+    private static void checkCanCreate(Path path) throws IOException {
+        var wasInterrupted =
+                Files.isDirectory(path.resolve(UNFINISHED)) && !Files.exists(path.resolve(FORMAT));
+        if (!wasInterrupted && !content(path).isEmpty()) {
+            throw new DirectoryNotEmptyException(path.toString());
+        }
+    }
+
+    /// The FORMAT file moves last.
+    private static void publish(Path unfinished, Path path) throws IOException {
+        for (var file : content(unfinished)) {
+            if (!file.endsWith(FORMAT)) {
+                var target = path.resolve(file.getFileName());
+                FileDisk.deleteDirectory(target); // Of an interrupted attempt.
+                FileDisk.rename(file, target);
             }
         }
+        FileDisk.rename(unfinished.resolve(FORMAT), path.resolve(FORMAT));
+        FileDisk.deleteDirectory(unfinished);
     }
 
     private static FileChannel lock(Path path) throws IOException {
@@ -260,6 +322,13 @@ public final class DataDirectory implements AutoCloseable {
             Files.deleteIfExists(root.resolve(FORMAT));
             FileDisk.sync(root);
         }
+    }
+
+    /// Durably assigns the directory to another cluster.
+    public void moveToCluster(long clusterId) throws IOException {
+        var file = root.resolve(FORMAT);
+        var old = Identity.parse(file, Files.readAllBytes(file));
+        write(root, new Identity(old.version, clusterId, old.member, old.group));
     }
 
     /// The absolute path.

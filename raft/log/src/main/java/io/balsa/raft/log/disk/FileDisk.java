@@ -67,7 +67,7 @@ public final class FileDisk implements Disk {
     }
 
     /// Creates a directory and its parents, durably.
-    static void createDirectory(Path directory) throws IOException {
+    public static void createDirectory(Path directory) throws IOException {
         var above = directory.getParent();
         if (Files.isDirectory(directory) || above == null) {
             return;

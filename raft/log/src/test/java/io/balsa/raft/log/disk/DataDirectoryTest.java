@@ -14,8 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 class DataDirectoryTest {
     private static final long CLUSTER = 0xCAFE;
@@ -168,6 +170,46 @@ class DataDirectoryTest {
         Files.writeString(path.resolve("thesis.txt"), "");
         assertRejected().hasMessageContaining("thesis.txt").hasMessageContaining("empty directory");
         assertThat(path.resolve("LOCK")).doesNotExist();
+    }
+
+    @Test
+    void ignoresWhatANewVolumeContains() throws IOException {
+        var lost = Files.createDirectories(path.resolve("lost+found"));
+        var hidden = Files.createFile(path.resolve(".provisioned"));
+
+        DataDirectory.create(path, CLUSTER, MemberId.of(1), DataDirectoryTest::writeALog);
+        Files.delete(path.resolve("FORMAT"));
+        FileDisk.deleteDirectory(path.resolve("log"));
+        openAndClose();
+
+        assertThat(List.of(lost, hidden)).allMatch(Files::exists);
+    }
+
+    @Test
+    void createsContentOnlyInAnEmptyDirectory() throws IOException {
+        DataDirectory.create(path, CLUSTER, MemberId.of(1), DataDirectoryTest::writeALog);
+
+        assertThatThrownBy(() -> DataDirectory.create(path, CLUSTER, MemberId.of(1), _ -> {}))
+                .isInstanceOf(DirectoryNotEmptyException.class);
+        assertThat(DataDirectory.content(path))
+                .containsExactly(path.resolve("FORMAT"), path.resolve("log"));
+    }
+
+    @Test
+    void rejectsContentThatACrashLeftIncompleteUntilItIsCreatedAgain() throws IOException {
+        Files.createDirectories(path.resolve("balsa-unfinished/snapshots"));
+        Files.createDirectories(path.resolve("log/moved"));
+        assertThatThrownBy(this::openAndClose).hasMessageContaining("balsa-unfinished");
+
+        DataDirectory.create(path, CLUSTER, MemberId.of(1), DataDirectoryTest::writeALog);
+
+        assertThat(DataDirectory.content(path))
+                .containsExactly(path.resolve("FORMAT"), path.resolve("log"));
+        assertThat(path.resolve("log")).isEmptyDirectory();
+    }
+
+    private static void writeALog(DataDirectory directory) throws IOException {
+        var _ = directory.disk("log");
     }
 
     @Test
