@@ -172,7 +172,8 @@ public final class ConfigReader {
                 listen,
                 corsOrigins(),
                 allowedHosts(),
-                settings.flag("http.health_details", true));
+                settings.flag("http.health_details", true),
+                settings.flag("http.monitoring_only", false));
     }
 
     private Set<String> allowedHosts() {

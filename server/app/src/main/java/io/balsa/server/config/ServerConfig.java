@@ -100,12 +100,14 @@ public record ServerConfig(
     /// @param corsOrigins the web origins that may call it; `*` for all
     /// @param allowedHosts more host names under which plaintext HTTP is served
     /// @param showsHealthDetails whether the body of `/health` has more than etcd's two fields
+    /// @param isMonitoringOnly whether HTTP serves nothing but probes and metrics
     public record Http(
             boolean enabled,
             Address listen,
             Set<String> corsOrigins,
             Set<String> allowedHosts,
-            boolean showsHealthDetails) {}
+            boolean showsHealthDetails,
+            boolean isMonitoringOnly) {}
 
     /// Raft settings.
     ///

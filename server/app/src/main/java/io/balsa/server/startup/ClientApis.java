@@ -148,6 +148,9 @@ public final class ClientApis implements AutoCloseable {
             var off = HttpResponse.error(404, "HTTP is disabled on this member (http.enabled)");
             return _ -> CompletableFuture.completedStage(off);
         }
+        if (config.http().isMonitoringOnly()) {
+            return monitoring(metrics);
+        }
         var self =
                 new LocalMember(
                         config.node().id(), config.cluster().name(), urls.peer(), urls.own());

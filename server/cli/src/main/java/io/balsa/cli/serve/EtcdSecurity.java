@@ -57,12 +57,6 @@ final class EtcdSecurity {
             }
             notes.add("--%s has no effect: %s".formatted(fixed.flag, fixed.reason));
         }
-        if (!flags.takeSwitch("enable-grpc-gateway", true)) {
-            settings.put("http.enabled", "false");
-            notes.add(
-                    "--enable-grpc-gateway=false: the client port serves only gRPC. Use"
-                            + " --listen-metrics-urls for /health and /metrics");
-        }
     }
 
     /// TLS on the client port.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Translates the flags that say which web pages may reach the HTTP API.
+/// Translates the flags that say who may reach the data by HTTP.
 ///
 /// By default etcd lets every page that an operator's browser opens read and write the store. Balsa
 /// does so only when told to, and says that at startup.
@@ -21,6 +21,10 @@ final class EtcdWebAccess {
     }
 
     void translate() {
+        if (!flags.takeSwitch("enable-grpc-gateway", true)) {
+            // Balsa's own HTTP routes and its console would reach the data as well.
+            settings.put("http.monitoring_only", "true");
+        }
         var origins = take("cors").map(origin -> origin.replaceFirst("/$", "")).toList();
         if (origins.isEmpty()) {
             notes.add("unlike etcd, cross-origin requests are rejected; --cors='*' allows them");

@@ -86,7 +86,7 @@ class EtcdSecurityTest {
                         + " --auth-token-ttl=300 --peer-auto-tls=false";
         assertThat(settings("--cors=https://a --enable-grpc-gateway=false" + met))
                 .containsEntry("http.cors_origins", "https://a")
-                .containsEntry("http.enabled", "false");
+                .containsEntry("http.monitoring_only", "true");
     }
 
     @ParameterizedTest

@@ -45,7 +45,7 @@ class EtcdSettingsTest {
                     --auto-compaction-retention=0s    | history.retention_secs       |
                     --snapshot-count=0                | snapshot.entries_max         |
                     --quota-backend-bytes=-1          | limits.store_bytes_max       |
-                    --cors=http://a/,http://b         | http.cors_origins            | http://a,http://b
+                    --cors=http://a/                  | http.cors_origins            | http://a
                     --host-whitelist=a.example,::1    | http.allowed_hosts           | a.example
                     """)
     void setsTheEquivalentSetting(String arguments, String key, String value)

@@ -215,6 +215,16 @@ class KeyValueRoutesTest {
         assertThat(send("GET", "/healthz", "")).startsWith("404 {\"error\":\"HTTP is disabled");
     }
 
+    @Test
+    void canBeLimitedToMonitoring() {
+        server.configure(VirtualMembers.settings(1, 1, Map.of("http.monitoring_only", "true")));
+        members.restart(server);
+
+        assertThat(send("GET", "/livez", "")).startsWith("200 ");
+        assertThat(send("POST", "/v3/kv/range", "{\"key\":\"YQ==\"}")).startsWith("404 ");
+        assertThat(write("{'key':'a','value':'b'}")).startsWith("404 ");
+    }
+
     private String write(String body) {
         return send("POST", "/kv/write", body.replace('\'', '"'));
     }
