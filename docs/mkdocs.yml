@@ -36,6 +36,7 @@ nav:
       - docs/operate/README.md
       - docs/operate/deploy.md
       - docs/operate/configuration.md
+      - docs/operate/etcd-flags.md
       - docs/operate/limits.md
       - docs/operate/security.md
       - docs/operate/operations.md

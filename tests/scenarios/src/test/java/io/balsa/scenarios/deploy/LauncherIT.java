@@ -77,6 +77,13 @@ class LauncherIT {
         assertThat(result).isEqualTo(new Result(0, "balsa 1.2.3-SNAPSHOT\n"));
     }
 
+    @Test
+    void isEtcdThroughALinkOfThatName() throws Exception {
+        launcher = Files.createSymbolicLink(directory.resolve("etcd"), launcher);
+
+        assertThat(run(JAVA, "/usr/bin:/bin").output()).startsWith("etcd Version: 3.");
+    }
+
     private static void assertStarts(Result result) {
         assertThat(result.output()).startsWith("balsa ");
         assertThat(result.exitCode()).isZero();
