@@ -27,6 +27,8 @@ packages        | root dpkg        | deploy/packages/check.sh
 differential    | etcd             | tests/compatibility/differential/run.sh
 etcdctl         | etcd etcdctl     | each tests/compatibility/etcdctl/{commands,members,migrate,snapshot}.sh
 etcdctl-compare | etcd etcdctl     | each compare tests/compatibility/etcdctl/{auth,lock,watch}.sh
+flags           | etcd             | tests/compatibility/flags/run.sh
+configurations  | etcdctl openssl  | tests/compatibility/configurations/run.sh
 go-client       | go openssl       | tests/compatibility/go-client/run.sh
 kubernetes      | go               | tests/compatibility/kubernetes/run.sh
 valkeyrie       | go               | tests/compatibility/valkeyrie/run.sh
