@@ -11,6 +11,7 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.CallErrorInterceptor;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
+import io.balsa.server.startup.MemberIdentity;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;
 import io.balsa.server.startup.StartupSequence;
@@ -66,7 +67,8 @@ public final class Server implements AutoCloseable {
     /// Starts a member that opens only the given ports.
     ///
     /// @throws StartException if it cannot start; everything it opened has been closed
-    public static Server start(ServerConfig config, OpenPorts ports) throws StartException {
+    public static Server start(ServerConfig configured, OpenPorts ports) throws StartException {
+        var config = MemberIdentity.resolve(configured);
         var tracing =
                 config.tracing().enabled()
                         ? Tracing.open(config.node().id(), config.tracing())

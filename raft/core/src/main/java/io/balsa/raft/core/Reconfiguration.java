@@ -74,15 +74,24 @@ final class Reconfiguration {
         var responsive = target.voters();
         responsive.removeIf(voter ->
                 !voter.equals(state.self()) && !leaderState.followers().isRecentlyActive(voter));
-        if (lagging.isEmpty() && target.isQuorum(responsive)) {
+        var voters = expectedVoters(target);
+        if (lagging.isEmpty() && responsive.size() > voters / 2) {
             return null;
         }
         if (state.now() - leadsSince < state.timing().electionMinNanos()) {
             return new ChangeRejection.NotReady();
         }
         return lagging.isEmpty()
-                ? new ChangeRejection.NoMajorityLeft(responsive.size(), target.voters().size())
+                ? new ChangeRejection.NoMajorityLeft(responsive.size(), voters)
                 : new ChangeRejection.NotCaughtUp(lagging.getFirst());
+    }
+
+    /// A change that adds a promotable learner is judged as if all of those were voters already,
+    /// and unresponsive. A single voter is exempt, because it could never grow otherwise.
+    private int expectedVoters(Membership target) {
+        var voters = target.voters().size();
+        var isAddition = !state.membership().promotable().containsAll(target.promotable());
+        return isAddition && voters > 1 ? voters + target.promotable().size() : voters;
     }
 
     private void confirm(long change, MembershipEntry current) {

@@ -1,13 +1,14 @@
 package io.balsa.server.config;
 
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.core.MemberId;
-import io.balsa.server.config.ServerConfig.Cluster;
 import io.balsa.server.config.ServerConfig.Http;
 import io.balsa.server.config.ServerConfig.Metrics;
 import io.balsa.server.config.ServerConfig.Node;
 import io.balsa.server.config.Settings.Bounds;
 import io.balsa.server.console.ConsoleMode;
 import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.membership.PeerUrls;
 
 import org.jspecify.annotations.Nullable;
 
@@ -103,11 +104,13 @@ public final class ConfigReader {
     }
 
     private Reading reading() throws ConfigException {
-        var node = node();
+        var identity = new IdentityConfigReader(settings);
+        var advertised = identity.advertised();
+        var node = node(advertised);
         var http = http(node);
         var console = settings.choice("console.mode", ConsoleMode.ON);
         var raft = new RaftConfigReader(settings).raft();
-        var cluster = cluster(node);
+        var cluster = identity.cluster(node);
         var snapshots = new SnapshotConfigReader(settings);
         var storage = new StorageConfigReader(settings).storage();
         var metrics = new Metrics(settings.flag("metrics.enabled", true));
@@ -115,6 +118,7 @@ public final class ConfigReader {
         var config =
                 new ServerConfig(
                         node,
+                        advertised,
                         http,
                         listeners.listeners(node, http, security, metrics.enabled()),
                         console,
@@ -132,19 +136,22 @@ public final class ConfigReader {
         return new Reading(config, settings.finish());
     }
 
-    private Node node() {
+    private Node node(MemberAttributes attributes) {
         var idBounds = new Bounds(1, Long.MAX_VALUE, "node_id must be greater than 0");
         var id = settings.number("node.node_id", 1, idBounds);
         var simple = settings.address("node.listen_addr", PEER_PORT, "listen_addr cannot be empty");
         var listen = listeners.peerAddress(simple);
+        var urls = attributes.peerUrls();
+        var usual = urls.isEmpty() ? listen : new PeerUrls(urls).address();
         var advertised =
-                settings.address("node.advertise_addr", listen, "advertise_addr cannot be empty");
-        return new Node(MemberId.of(id), listen, advertised, dataDirectory(id));
+                settings.address("node.advertise_addr", usual, "advertise_addr cannot be empty");
+        var name = attributes.name().isEmpty() ? "node_" + id : attributes.name();
+        return new Node(MemberId.of(id), listen, advertised, dataDirectory(name));
     }
 
-    private Path dataDirectory(long id) {
+    private Path dataDirectory(String name) {
         var key = "node.data_dir";
-        var defaults = "./data/node_" + id;
+        var defaults = "./data/" + name;
         var directory = settings.text(key, defaults);
         if (directory.isBlank()) {
             settings.addError(key, "data_dir cannot be empty");
@@ -232,43 +239,5 @@ public final class ConfigReader {
         settings.recordValue("http.port", Integer.toString(address.port()), decisive);
         settings.recordValue("http.listen_addr", "\"%s\"".formatted(address), decisive);
         return address;
-    }
-
-    private Cluster cluster(Node node) {
-        var name = settings.text("cluster.name", "balsa");
-        var bootstrap = settings.flag("cluster.bootstrap", false);
-        var isJoining = settings.flag("cluster.join", false);
-        var peers = new PeerListReader(settings, node, isJoining).peers();
-        if (isJoining && bootstrap) {
-            settings.addError(
-                    "cluster.join",
-                    "cluster.join and cluster.bootstrap are mutually exclusive: a"
-                            + " member either bootstraps a cluster or joins one");
-        } else if (isJoining && peers.isEmpty()) {
-            settings.addError(
-                    "cluster.join",
-                    "cluster.join requires the initial members of the cluster: list"
-                            + " them under [[cluster.peers]]");
-        }
-        return new Cluster(name, bootstrap, isJoining, peers, clusterId(isJoining));
-    }
-
-    private @Nullable Long clusterId(boolean isJoining) {
-        var key = "cluster.id";
-        if (!settings.has(key)) {
-            settings.recordValue(key, "");
-            return null;
-        }
-        var digits = settings.text(key, "0");
-        if (!digits.matches("\\p{XDigit}{1,16}")) {
-            settings.addError(
-                    key,
-                    "cluster.id must be 1 to 16 hexadecimal digits, not \"%s\"".formatted(digits));
-            return null;
-        }
-        if (!isJoining) {
-            settings.addError(key, "cluster.id applies only to a joining member: set cluster.join");
-        }
-        return Long.parseUnsignedLong(digits, 16);
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.server.config;
 
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.KvLimits;
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.RaftOptions;
@@ -27,10 +28,12 @@ import java.util.Set;
 
 /// The validated configuration of a member.
 ///
+/// @param advertised what the member tells the cluster about itself; empty parts have defaults
 /// @param listeners all sockets to listen on; at least one for peers, and one for clients
 /// @param backups the backup schedule; null for none
 public record ServerConfig(
         Node node,
+        MemberAttributes advertised,
         Http http,
         List<Listener> listeners,
         ConsoleMode console,
@@ -74,14 +77,45 @@ public record ServerConfig(
 
     /// Whether corrupt files are quarantined at startup, which needs peers to replace their data.
     public boolean repairsFromPeers() {
-        return raft.repairsData && !cluster.peers.isEmpty();
+        return raft.repairsData && (cluster.isJoining || !cluster.peers.isEmpty());
     }
 
-    /// The advertised client address: the listen address or, if that is a wildcard, the host of the
-    /// advertised peer address.
+    /// The member's name.
+    public String name() {
+        return advertised.name().isEmpty() ? "member-" + node.id : advertised.name();
+    }
+
+    /// A copy for a member whose id and cluster have been determined.
+    public ServerConfig with(Node identified, Cluster found) {
+        return new ServerConfig(
+                identified,
+                advertised,
+                http, listeners,
+                console,
+                raft,
+                found,
+                snapshots,
+                history,
+                backups,
+                limits,
+                logging,
+                metrics,
+                security,
+                tracing,
+                storage);
+    }
+
+    /// The advertised client address: that of the first advertised URL, or else the listen address
+    /// or, if that is a wildcard, the host of the advertised peer address.
     ///
     /// @param port the bound port, which may be ephemeral
     public Address clientAddress(int port) {
+        for (var url : advertised.clientUrls()) {
+            var address = IdentityConfigReader.tcpAddress(url);
+            if (address != null && address.port() != 0 && !address.isWildcard()) {
+                return address;
+            }
+        }
         var host = http.listen.isWildcard() ? node.advertised.host() : http.listen.host();
         return new Address(host, port);
     }
@@ -91,7 +125,11 @@ public record ServerConfig(
     /// @param listen the address of the first listener for peers
     /// @param advertised the address that peers connect to
     /// @param dataDirectory holds all its data, and must not be shared with another member
-    public record Node(MemberId id, Address listen, Address advertised, Path dataDirectory) {}
+    public record Node(MemberId id, Address listen, Address advertised, Path dataDirectory) {
+        public Node with(MemberId assigned, Address peerAddress) {
+            return new Node(assigned, listen, peerAddress, dataDirectory);
+        }
+    }
 
     /// The client port.
     ///
@@ -144,16 +182,54 @@ public record ServerConfig(
     /// @param name members of clusters with different names reject each other
     /// @param bootstrap whether to create the cluster if the data directory is empty
     /// @param isJoining whether to join an existing cluster
-    /// @param peers the other initial members; with an `id`, any members
-    /// @param id of the cluster to join; null to derive it from the initial members
+    /// @param peers the other initial members; for a joining member, any members
+    /// @param id null to derive it from the initial members, or to get it from the peers
+    /// @param discovery how the member gets its id; null if the configuration has it
+    /// @param hasStrictReconfigCheck whether etcd's API rejects changes that endanger the quorum
     public record Cluster(
             String name,
             boolean bootstrap,
             boolean isJoining,
             List<Peer> peers,
-            @Nullable Long id) {
+            @Nullable Long id,
+            @Nullable Discovery discovery,
+            boolean hasStrictReconfigCheck) {
         public Cluster {
             peers = List.copyOf(peers);
+        }
+
+        /// A copy for an initial member.
+        public Cluster initial(boolean bootstraps, List<Peer> others) {
+            return new Cluster(
+                    name, bootstraps, false, others, null, discovery, hasStrictReconfigCheck);
+        }
+
+        /// A copy for a member of the existing cluster `found`.
+        ///
+        /// @param hasPeers whether the cluster is known to have other members
+        public Cluster existing(long found, boolean hasPeers) {
+            return new Cluster(
+                    name, false, hasPeers, peers, found, discovery, hasStrictReconfigCheck);
+        }
+    }
+
+    /// Where a member without data finds the others. At most one source is set.
+    ///
+    /// @param initialMembers a list such as `a=http://10.0.0.1:2380`, not yet validated
+    /// @param srvDomain the DNS domain whose SRV records list the members
+    /// @param srvName a suffix of the service in these records
+    /// @param joinAddresses peer addresses of members, through which this member adds itself
+    public record Discovery(
+            String initialMembers, String srvDomain, String srvName, List<Address> joinAddresses) {
+        public Discovery {
+            joinAddresses = List.copyOf(joinAddresses);
+        }
+
+        /// How many sources are set.
+        long sources() {
+            return Stream.of(initialMembers.isEmpty(), srvDomain.isEmpty(), joinAddresses.isEmpty())
+                    .filter(isUnset -> !isUnset)
+                    .count();
         }
     }
 
@@ -233,7 +309,12 @@ public record ServerConfig(
             @Nullable ClientTls clients,
             @Nullable TlsFiles peers,
             @Nullable SharedSecret secret,
-            Admin admin) {}
+            Admin admin) {
+        /// Whether a caller on the peer port must prove that it belongs to the cluster.
+        public boolean authenticatesPeers() {
+            return peers != null || secret != null;
+        }
+    }
 
     /// TLS on the client port.
     ///

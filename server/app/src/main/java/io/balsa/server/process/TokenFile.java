@@ -35,7 +35,8 @@ public record TokenFile(Path path) {
         read();
     }
 
-    String read() throws UnusableException {
+    /// The token that the file contains now.
+    public String read() throws UnusableException {
         var token = content().strip();
         if (!USABLE.matcher(token).matches()) {
             throw new UnusableException(

@@ -78,7 +78,8 @@ public final class ClientApis implements AutoCloseable {
         this.errors =
                 new V1Errors(
                         member.store()::state,
-                        new MemberAddressLookup(config.cluster().name(), urls::address));
+                        new MemberAddressLookup(
+                                config.cluster().name(), urls::address, member.store()::members));
         this.admin = parts.add(new AdminService(member, errors, urls.peer().toString()));
         this.etcd = etcd();
     }
@@ -120,8 +121,7 @@ public final class ClientApis implements AutoCloseable {
                         new EtcdElection(new ClientElections(member.locks()), headers)
                                 .bind(pipeline),
                         new EtcdAuth(requests, headers, member.login()).bind(pipeline),
-                        new EtcdCluster(store, member.membership(), headers, memberUrls())
-                                .bind(pipeline),
+                        cluster(headers).bind(pipeline),
                         maintenance(headers).bind(pipeline))
                 .<BindableService>map(
                         service -> () -> ServerInterceptors.intercept(service, leader, details))
@@ -137,9 +137,10 @@ public final class ClientApis implements AutoCloseable {
                 member.requests(), member.membership(), member.backupRequests(), headers);
     }
 
-    private EtcdCluster.Urls memberUrls() {
-        var peerScheme = config.peerScheme() + "://";
-        return new EtcdCluster.Urls(address -> peerScheme + address, urls::of);
+    private EtcdCluster cluster(ResponseHeaders headers) {
+        var isStrict = config.cluster().hasStrictReconfigCheck();
+        return new EtcdCluster(
+                member.store(), member.membership(), headers, urls::peerUrl, isStrict);
     }
 
     /// Creates the HTTP routes. Call it once.

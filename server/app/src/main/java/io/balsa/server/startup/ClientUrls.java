@@ -1,5 +1,6 @@
 package io.balsa.server.startup;
 
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.transport.PeerAddress;
@@ -8,6 +9,7 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.membership.Address;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,9 +29,21 @@ public record ClientUrls(
         Function<MemberId, Optional<Address>> announced) {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1");
 
-    /// The URL of a member, from the configuration or from that member itself.
-    Optional<String> of(MemberId member) {
-        return address(member).map(address -> scheme() + address);
+    /// What this member tells the cluster about itself, once its client port is open.
+    public MemberAttributes attributes() {
+        var given = config.advertised();
+        var usual = address(config.node().id()).map(address -> scheme() + address);
+        return new MemberAttributes(
+                config.name(),
+                given.clientUrls().isEmpty() ? usual.stream().toList() : given.clientUrls(),
+                given.peerUrls().equals(List.of(peerUrl(peer.toString())))
+                        ? List.of()
+                        : given.peerUrls());
+    }
+
+    /// The URL of a peer address, if no other has been given.
+    String peerUrl(String address) {
+        return config.peerScheme() + "://" + address;
     }
 
     private String scheme() {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 /// differ reject each other. Later starts use the id in the data directory, because the peer list
 /// may have been updated. Only the name must stay the same.
 ///
-/// A joining member may be given the id instead of the initial members, which no member remembers.
+/// A joining member gets the id from a running member ([MemberIdentity]), or is given it.
 public final class ClusterId {
     private ClusterId() {}
 
@@ -28,23 +28,28 @@ public final class ClusterId {
     /// @throws IOException if the id in the data directory cannot be read
     static long effective(ServerConfig config) throws IOException {
         var configured = of(config);
-        var kept = DataDirectory.clusterOf(config.node().dataDirectory()).orElse(configured);
-        return name(kept) == name(configured) ? kept : configured;
+        var kept =
+                DataDirectory.ownerOf(config.node().dataDirectory())
+                        .map(DataDirectory.Owner::cluster)
+                        .orElse(configured);
+        return haveSameName(kept, configured) ? kept : configured;
     }
 
-    private static long name(long id) {
-        return id >>> Integer.SIZE;
+    static boolean haveSameName(long one, long other) {
+        return one >>> Integer.SIZE == other >>> Integer.SIZE;
     }
 
     /// The id according to the configuration.
     public static long of(ServerConfig config) {
+        var explicit = config.cluster().id();
+        if (explicit != null) {
+            return explicit;
+        }
         var members = new StringBuilder();
         initialMembers(config)
                 .forEach((id, at) -> members.append(id).append('=').append(at).append('\n'));
         var name = digest(config.cluster().name());
-        var explicit = config.cluster().id();
-        var lower = explicit == null ? digest(members.toString()) : explicit.intValue();
-        return (long) name << Integer.SIZE | Integer.toUnsignedLong(lower);
+        return (long) name << Integer.SIZE | Integer.toUnsignedLong(digest(members.toString()));
     }
 
     private static int digest(String text) {

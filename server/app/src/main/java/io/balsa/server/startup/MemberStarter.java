@@ -60,6 +60,8 @@ public record MemberStarter(ServerConfig config) {
                 new MemberSettings.Access(
                         config.security().admin().admitsCertificates(),
                         tls == null || tls.commonNameIsUser(),
+                        tls != null && tls.demandsCertificate(),
+                        config.security().authenticatesPeers(),
                         config.cluster().isJoining(),
                         TransportTiming.DEFAULT.backoffMaxNanos()),
                 transfer.enabled() ? transfer.timeoutNanos() : 0);

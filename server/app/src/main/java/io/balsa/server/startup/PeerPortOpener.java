@@ -11,6 +11,7 @@ import io.balsa.raft.transport.PeerListener;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.TransportTiming;
 import io.balsa.raft.transport.protocol.TransportProtocol;
+import io.balsa.raft.transport.socket.PeerClient;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.raft.transport.tcp.TcpProtocol;
 import io.balsa.server.config.Listener.Purpose;
@@ -45,13 +46,11 @@ public final class PeerPortOpener {
                 .filter(peer -> !peer.address().equals(config.node().advertised()))
                 .forEach(peer -> others.put(peer.id(), peer.address().peerAddress()));
         var identity = new Identity(cluster, config.node().id());
-        var options =
-                new TransportOptions(
-                        MessageSizeLimits.peerLimits(config),
-                        TransportTiming.DEFAULT,
-                        credentials(config, resources, metrics),
-                        config.security().secret(),
-                        KvStore.VERSION);
+        var credentials = credentials(config, resources);
+        if (credentials != null) {
+            metrics.bindExpiry("peer", credentials);
+        }
+        var options = options(config, credentials);
         try {
             var transport =
                     resources.add(
@@ -62,6 +61,23 @@ public final class PeerPortOpener {
         } catch (IOException failure) {
             throw new StartException(String.valueOf(failure.getMessage()), failure);
         }
+    }
+
+    /// Opens a client of the other members' peer ports.
+    static PeerClient openClient(ServerConfig config, OpenResources resources)
+            throws StartException {
+        var options = options(config, credentials(config, resources));
+        return resources.add(new PeerClient(protocol(config, OpenPorts.ALL), options));
+    }
+
+    private static TransportOptions options(
+            ServerConfig config, @Nullable Credentials credentials) {
+        return new TransportOptions(
+                MessageSizeLimits.peerLimits(config),
+                TransportTiming.DEFAULT,
+                credentials,
+                config.security().secret(),
+                KvStore.VERSION);
     }
 
     private static void advertise(SocketTransport transport, ServerConfig config, OpenPorts ports) {
@@ -86,15 +102,9 @@ public final class PeerPortOpener {
         };
     }
 
-    private static @Nullable Credentials credentials(
-            ServerConfig config, OpenResources resources, ServerMetrics metrics)
+    private static @Nullable Credentials credentials(ServerConfig config, OpenResources resources)
             throws StartException {
         var files = config.security().peers();
-        if (files == null) {
-            return null;
-        }
-        var credentials = CertificateLoader.open(resources, "the peer port", files);
-        metrics.bindExpiry("peer", credentials);
-        return credentials;
+        return files == null ? null : CertificateLoader.open(resources, "the peer port", files);
     }
 }

@@ -45,6 +45,15 @@ final class Preflight {
         return directory;
     }
 
+    /// A member that adds itself and then cannot listen would leave a useless learner behind.
+    static void checkBeforeJoining(ServerConfig config) throws StartException {
+        var preflight = new Preflight(config, System::nanoTime);
+        config.listeners().forEach(preflight::tryPort);
+        if (!preflight.problems.isEmpty()) {
+            throw StartExceptions.all(preflight.problems);
+        }
+    }
+
     private @Nullable DataDirectory openDataDirectory(OpenResources parts) {
         var dataPath = config.node().dataDirectory();
         try {

@@ -76,8 +76,10 @@ public final class SnapshotRestore {
     /// @throws StartException if the configuration or the directory is unsuitable; the message says
     ///   what to do
     /// @throws IOException if the snapshot cannot be read or the directory cannot be written
-    public static long restore(Path file, ServerConfig config, Options options, Progress progress)
+    public static long restore(
+            Path file, ServerConfig configured, Options options, Progress progress)
             throws StartException, IOException {
+        var config = MemberIdentity.asInitialMember(configured);
         try (var snapshot =
                 SnapshotFile.open(FileDisk.openReadOnly(file), progress, options.checksum)) {
 
@@ -109,12 +111,6 @@ public final class SnapshotRestore {
     }
 
     private static void check(SnapshotFile snapshot, ServerConfig config) throws StartException {
-        if (config.cluster().isJoining()) {
-            throw new StartException(
-                    "a restored member is an initial member of a new cluster: remove"
-                            + " cluster.join",
-                    null);
-        }
         if (snapshot.cluster() == ClusterId.of(config)) {
             throw new StartException(
                     ("the snapshot was taken from this same cluster. Its old"

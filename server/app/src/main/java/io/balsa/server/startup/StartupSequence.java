@@ -86,6 +86,7 @@ public final class StartupSequence {
         var member = startMember(disks, transport, metrics);
         var _ = member.failure().thenAccept(failure::complete);
         var _ = transport.failure().thenAccept(failure::complete);
+        PeerCalls.serve(transport, member.joinRequests());
         metrics.bind(member, transport::statistics);
         metrics.bindSnapshots(disks.snapshots()::chain);
         loading.join();
@@ -174,6 +175,7 @@ public final class StartupSequence {
         }
         clientPorts.release(apis);
         clientPorts.add(apis); // Its streams must end before the port drains.
+        var _ = member.publish(urls.attributes());
         return new OpenedMember(
                 member, transport, clientPorts, grpc, clientAddress.get(), peerAddress);
     }

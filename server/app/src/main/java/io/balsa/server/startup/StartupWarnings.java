@@ -54,7 +54,9 @@ public final class StartupWarnings {
                     "these settings are accepted for compatibility, but have no effect: {}",
                     String.join(", ", idle));
         }
-        if (node.state().membership().isEmpty() && config.cluster().peers().isEmpty()) {
+        if (node.state().membership().isEmpty()
+                && config.cluster().peers().isEmpty()
+                && !config.cluster().isJoining()) {
             LOG.info(
                     "this member is not part of a cluster yet: add it to one, or set"
                             + " cluster.bootstrap = true to create one");
@@ -141,8 +143,8 @@ public final class StartupWarnings {
         var listed = ClusterId.initialMembers(config);
         var members = known.addresses();
         if (config.cluster().peers().isEmpty()
-                || config.cluster()
-                        .isJoining() // A joining member always lists the initial members.
+                || config.cluster().isJoining() // It may list any members.
+                || config.cluster().discovery() != null // The list applies to the first start.
                 || listed.equals(members)) {
             return null;
         }

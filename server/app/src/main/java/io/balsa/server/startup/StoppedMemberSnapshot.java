@@ -41,7 +41,7 @@ public final class StoppedMemberSnapshot {
     public static void write(
             Path data, MemberStores stores, Path scratch, OutputStream out, Progress progress)
             throws IOException {
-        var cluster = DataDirectory.clusterOf(data).orElseThrow();
+        var cluster = DataDirectory.ownerOf(data).orElseThrow().cluster();
         try (var parts = new OpenResources()) {
             var member = new StoppedMemberSnapshot(temporaryStore(data, scratch, parts));
             member.read(stores, progress);

@@ -13,6 +13,19 @@ import java.util.Map;
 /// use `--set`.
 public final class ConfigOptions {
     @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "node.name: the member's name; without --node-id, its id is assigned")
+    private @Nullable String name;
+
+    @Option(
+            names = "--join",
+            paramLabel = "HOST:PORT",
+            description =
+                    "cluster.join_addrs: join the cluster of the member with this peer address")
+    private @Nullable String joinAddresses;
+
+    @Option(
             names = "--node-id",
             paramLabel = "ID",
             description = "node.node_id, also as NODE_ID in the environment")
@@ -56,6 +69,8 @@ public final class ConfigOptions {
         var overrides =
                 Overrides.none()
                         .variables(System.getenv())
+                        .option("--name", "node.name", name)
+                        .option("--join", "cluster.join_addrs", joinAddresses)
                         .option("--node-id", "node.node_id", nodeId)
                         .option("--listen-addr", "node.listen_addr", listenAddress)
                         .option("--data-dir", "node.data_dir", dataDirectory)

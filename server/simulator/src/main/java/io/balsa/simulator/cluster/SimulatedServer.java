@@ -196,6 +196,7 @@ public final class SimulatedServer {
             meters.bindSnapshots(stores.snapshots()::chain);
         }
         var apis = new ClientApis(config, member, urls(), tracing);
+        var _ = member.publish(urls().attributes());
         var services = apis.grpc().stream().map(CallErrorInterceptor::around).toList();
         var started = new Incarnation(process, member, replica, apis, stores.repairs());
         incarnation = started;

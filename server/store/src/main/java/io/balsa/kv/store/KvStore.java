@@ -11,6 +11,7 @@ import io.balsa.kv.store.codec.MalformedCommandException;
 import io.balsa.kv.store.command.Authorization;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.ChangeAuth;
+import io.balsa.kv.store.command.Command.ChangeMember;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Compact;
 import io.balsa.kv.store.command.Command.Execute;
@@ -41,6 +42,7 @@ import io.balsa.kv.store.model.KvResult.CompactResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.LazyResult;
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
@@ -79,6 +81,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -153,6 +156,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private final MvccStore store;
     private final StoreSpace space;
     private final Sessions sessions;
+    private final MemberTable members = new MemberTable();
     private final int supportedVersion;
     private final LeaseCommands leaseCommands;
     private volatile AuthState auth = AuthState.EMPTY;
@@ -229,6 +233,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                     case Execute execute -> execute(sessionOwner(principal), execute);
                     case Compact(var revision) -> compact(revision);
                     case SetQuota(var member, var quota) -> setQuota(member, quota);
+                    case ChangeMember change -> changeMember(change);
                     case RejectPuts(var isRejecting) -> rejectPuts(isRejecting);
                     case RaiseVersion(var raised) -> raiseVersion(raised);
                     case GrantLease(var lease, var ttlMillis) ->
@@ -260,7 +265,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
             case ChangeAuth(var change) -> new AuthEdit(auth).apply(change);
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
-            case Compact _, GrantLease _, RevokeLease _, RejectPuts _ -> null;
+            case Compact _, GrantLease _, RevokeLease _, RejectPuts _, ChangeMember _ -> null;
             case SetQuota _, RaiseVersion _, RenewLeases _, CheckpointLeases _ -> null;
         };
     }
@@ -347,6 +352,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         return new SettingResult(revision());
     }
 
+    private KvResult changeMember(ChangeMember change) {
+        members.apply(change);
+        return new SettingResult(revision());
+    }
+
     private KvResult rejectPuts(boolean isRejecting) {
         space.rejectPuts(isRejecting);
         return new SettingResult(revision());
@@ -412,6 +422,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 version,
                 space.rejectsPuts(),
                 space.quotas(),
+                members.all(),
                 sessions.freeze(),
                 store.leases().all(),
                 auth);
@@ -434,6 +445,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));
         version = header.clusterVersion();
         space.setQuotas(header.quotas());
+        members.restore(header.members());
         space.rejectPuts(header.rejectsPuts());
         sessions.restore(header.sessions());
         upkeep.onCheckpoint(header.revisions().checkpoint(), store.freeze()::forEachAtCompaction);
@@ -474,7 +486,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         written = StateHash.mix(written, store.compactedRevision());
         written = StateHash.mix(written, space.digest());
         written = StateHash.mix(written, store.leases().digest()) + authDigest;
-        written = StateHash.mix(written, version);
+        written = StateHash.mix(written, version) + members.digest();
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
     }
 
@@ -525,6 +537,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// The users and roles. Thread-safe.
     public AuthState auth() {
         return auth;
+    }
+
+    /// The attributes of the members. Immutable and thread-safe.
+    public SortedMap<MemberId, MemberAttributes> members() {
+        return members.all();
     }
 
     /// Permission checks against the current state.

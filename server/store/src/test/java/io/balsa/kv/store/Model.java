@@ -111,7 +111,8 @@ final class Model {
         return switch (command) {
             case Execute execute -> run(execute.operation());
             case Compact(var at) -> compact(at);
-            case SetQuota _, RejectPuts _, RaiseVersion _ -> new SettingResult(revision);
+            case SetQuota _, Command.ChangeMember _, RejectPuts _, RaiseVersion _ ->
+                    new SettingResult(revision);
             case GrantLease(var id, _) when leases.containsKey(id) ->
                     new Rejected(revision, Problem.LEASE_EXISTS);
             case GrantLease(var id, var ttl) -> {

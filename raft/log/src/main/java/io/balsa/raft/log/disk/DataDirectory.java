@@ -23,7 +23,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -114,18 +114,20 @@ public final class DataDirectory implements AutoCloseable {
         return new DataDirectory(path, lock(path), false);
     }
 
-    /// The cluster to which a directory belongs, if any. Takes no lock and changes nothing.
+    /// The member to which a directory belongs.
+    public record Owner(long cluster, MemberId member) {}
+
+    /// The owner of a directory; empty if it has none yet. Takes no lock and changes nothing.
     ///
-    /// @throws IOException when its FORMAT file cannot be read
-    public static OptionalLong clusterOf(Path root) throws IOException {
+    /// @throws IOException when its FORMAT file cannot be read, or has another version
+    public static Optional<Owner> ownerOf(Path root) throws IOException {
         var file = root.resolve(FORMAT);
         if (!Files.exists(file)) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         var found = Identity.parse(file, Files.readAllBytes(file));
-        return found.version == Identity.VERSION
-                ? OptionalLong.of(found.clusterId)
-                : OptionalLong.empty();
+        checkVersion(root, found);
+        return Optional.of(new Owner(found.clusterId, MemberId.of(found.member)));
     }
 
     private static void rejectUnknownFiles(Path path) throws IOException {

@@ -45,11 +45,11 @@ class DataDirectoryTest {
 
     @Test
     void saysWhichClusterItBelongsToBeforeItIsOpened() throws IOException {
-        assertThat(DataDirectory.clusterOf(path)).isEmpty();
+        assertThat(DataDirectory.ownerOf(path)).isEmpty();
         openAndClose();
-        assertThat(DataDirectory.clusterOf(path)).hasValue(CLUSTER);
+        assertThat(DataDirectory.ownerOf(path).map(DataDirectory.Owner::cluster)).hasValue(CLUSTER);
         Files.writeString(path.resolve("FORMAT"), "nonsense");
-        assertThatThrownBy(() -> DataDirectory.clusterOf(path))
+        assertThatThrownBy(() -> DataDirectory.ownerOf(path))
                 .isInstanceOf(CorruptLogException.class);
     }
 

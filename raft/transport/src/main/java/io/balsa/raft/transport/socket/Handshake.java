@@ -34,7 +34,7 @@ record Handshake(
     static final int OLDEST_PROTOCOL = 1;
 
     private static final int ADDRESS_CHARACTERS_MAX = 300;
-    private static final String SECRET_REMEDY = "give all members the same shared secret";
+    static final String SECRET_REMEDY = "give all members the same shared secret";
 
     /// The first message on an outbound connection. Without a secret, also the response on an
     /// inbound one.
@@ -86,12 +86,9 @@ record Handshake(
     ///
     /// @param dialled the member that this side dialled; null on an inbound connection
     @Nullable String rejectionReason(Hello hello, @Nullable MemberId dialled) {
-        var newest = hello.getProtocol();
-        var oldest = hello.getOldestProtocol();
-        if (newest < OLDEST_PROTOCOL || oldest > PROTOCOL) {
-            return ("protocol version %d was offered, but %s speaks version %d: run"
-                            + " compatible versions of Balsa, and upgrade one release at a time")
-                    .formatted(newest, self, PROTOCOL);
+        var mismatch = protocolMismatch(hello);
+        if (mismatch != null) {
+            return mismatch;
         }
         if (hello.getFrom() <= 0) {
             return "a member id must be positive, got " + hello.getFrom();
@@ -121,6 +118,24 @@ record Handshake(
                 ? secretMismatch(hello, from)
                 : "member %s advertises an address that is not host:port: check its address"
                         .formatted(from);
+    }
+
+    /// Why a process that is not a member may not send a request; null if it may, once it has
+    /// proven that it knows the secret.
+    @Nullable String requestRejectionReason(Hello hello) {
+        if (secret != null && !SharedSecret.isNonce(hello.getNonce())) {
+            return "the cluster requires a shared secret: " + SECRET_REMEDY;
+        }
+        return protocolMismatch(hello);
+    }
+
+    private @Nullable String protocolMismatch(Hello hello) {
+        if (hello.getProtocol() >= OLDEST_PROTOCOL && hello.getOldestProtocol() <= PROTOCOL) {
+            return null;
+        }
+        return ("protocol version %d was offered, but %s speaks version %d: run"
+                        + " compatible versions of Balsa, and upgrade one release at a time")
+                .formatted(hello.getProtocol(), self, PROTOCOL);
     }
 
     private @Nullable String secretMismatch(Hello hello, MemberId from) {

@@ -18,6 +18,7 @@ import io.netty.util.concurrent.Future;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// A stream from another process. It delivers nothing before both sides have accepted each other,
@@ -37,6 +38,7 @@ final class InboundConnection implements InboundStream {
     private final ByteString nonce;
     private @Nullable Caller caller;
     private @Nullable Hello admitted;
+    private @Nullable CompletableFuture<ByteString> response;
     private int challenges;
     private boolean isClosed;
 
@@ -86,6 +88,10 @@ final class InboundConnection implements InboundStream {
         try {
             var frame = Frames.parse(bytes);
             var hasHello = caller == null || expected != null;
+            if (caller == null && frame.hasRequest()) {
+                serve(frame);
+                return;
+            }
             if (hasHello && !admits(frame.getHello())) {
                 return;
             }
@@ -133,8 +139,18 @@ final class InboundConnection implements InboundStream {
         if (hello.equals(admitted)) {
             return true;
         }
+        if (!isAuthentic(
+                hello, inboundConnections.context().handshake().rejectionReason(hello, null))) {
+            return false;
+        }
+        admitted = hello;
+        return true;
+    }
+
+    /// @param mismatch why `hello` is rejected even with a valid proof; null if it is not
+    private boolean isAuthentic(Hello hello, @Nullable String mismatch) {
         var handshake = inboundConnections.context().handshake();
-        var rejection = handshake.rejectionReason(hello, null);
+        var rejection = mismatch;
         var secret = handshake.secret();
         if (rejection == null && secret != null) {
             if (hello.getProofsCount() == 0 && challenges++ < CHALLENGES_MAX) {
@@ -151,9 +167,26 @@ final class InboundConnection implements InboundStream {
             close(CloseReason.HANDSHAKE_REJECTED, rejection);
             return false;
         }
-        admitted = hello;
         challenges = 0;
         return true;
+    }
+
+    /// Starts the request of a process that is not a member, and responds once the caller repeats
+    /// it after it has completed. The connection serves one request, within the handshake timeout.
+    private void serve(Frame frame) {
+        var hello = frame.getHello();
+        var handshake = inboundConnections.context().handshake();
+        if (!isAuthentic(hello, handshake.requestRejectionReason(hello))) {
+            return;
+        }
+        if (response == null) {
+            response = inboundConnections.serve(frame.getRequest());
+        }
+        if (response.isCompletedExceptionally()) {
+            close(CloseReason.DONE, String.valueOf(response.exceptionNow().getMessage()));
+        } else if (response.isDone() && stream.isReady()) {
+            stream.write(Frames.bare(Frame.newBuilder().setResponse(response.resultNow())));
+        }
     }
 
     /// Returns whether the caller has changed.

@@ -13,9 +13,12 @@ import io.balsa.raft.transport.protocol.ProtocolDetector;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.netty.channel.ChannelHandler;
 
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /// Accepts streams from other members, at most one for each member and kind of traffic. Runs on the
 /// event loop only.
@@ -27,6 +30,9 @@ final class InboundConnections implements InboundStreams {
     private final ConnectionLimiter connections;
     private final ByteString nonce = SharedSecret.nonce();
     private final Map<InboundConnection.Caller, InboundConnection> streams = new HashMap<>();
+
+    private volatile Function<ByteString, CompletableFuture<ByteString>> requests =
+            _ -> CompletableFuture.failedFuture(new IOException("it serves no requests yet"));
 
     InboundConnections(
             ConnectionContext context,
@@ -87,6 +93,15 @@ final class InboundConnections implements InboundStreams {
             List.copyOf(streams.values())
                     .forEach(stream -> stream.close(CloseReason.SHUTTING_DOWN, why));
         });
+    }
+
+    /// Can be called on any thread.
+    void serveWith(Function<ByteString, CompletableFuture<ByteString>> handler) {
+        requests = handler;
+    }
+
+    CompletableFuture<ByteString> serve(ByteString request) {
+        return requests.apply(request);
     }
 
     void deliver(MemberId from, MessageDecoder.Incoming message) {

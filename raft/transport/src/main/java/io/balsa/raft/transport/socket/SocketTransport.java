@@ -2,6 +2,8 @@ package io.balsa.raft.transport.socket;
 
 import static io.balsa.raft.core.Check.check;
 
+import com.google.protobuf.ByteString;
+
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
@@ -36,6 +38,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 /// The peer transport over sockets, with or without mutual TLS.
 ///
@@ -205,6 +208,14 @@ public final class SocketTransport implements Transport {
     public OptionalInt applicationVersion(MemberId member) {
         var version = routes.applicationVersion(member);
         return version < 0 ? OptionalInt.empty() : OptionalInt.of(version);
+    }
+
+    /// Serves the requests of processes that are not members yet ([PeerClient]). They must pass the
+    /// same TLS and shared secret checks as members.
+    ///
+    /// @param handler runs on the event loop, so it must not block
+    public void serve(Function<ByteString, CompletableFuture<ByteString>> handler) {
+        inboundConnections.serveWith(handler);
     }
 
     /// A runtime for members of this transport. Their event loops run on the transport's thread, so

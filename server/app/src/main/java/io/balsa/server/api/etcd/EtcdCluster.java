@@ -1,5 +1,10 @@
 package io.balsa.server.api.etcd;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.kv.store.command.Command.SetPeerUrls;
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipEntry;
@@ -7,10 +12,12 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.service.membership.ClusterChange;
+import io.balsa.server.service.membership.PeerUrls;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.request.PermissionCheck;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.Member;
@@ -29,36 +36,35 @@ import io.grpc.BindableService;
 import io.grpc.StatusException;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /// etcd's membership service. Any member accepts changes.
 public final class EtcdCluster {
-    private static final Pattern PEER_URL = Pattern.compile("https?://([^/]+)/?");
-
     private final ReplicatedStore store;
     private final MembershipRequests changes;
     private final ResponseHeaders headers;
-    private final Urls urls;
+    private final UnaryOperator<String> usualPeerUrl;
+    private final boolean isStrict;
 
-    /// Converts addresses into URLs.
-    ///
-    /// @param peer creates the URL of a member's peer address
-    /// @param client returns a member's client URL, if known; called for each response
-    public record Urls(UnaryOperator<String> peer, Function<MemberId, Optional<String>> client) {}
-
+    /// @param usualPeerUrl the URL of a peer address for which no other has been given
+    /// @param isStrict whether to reject changes that endanger the quorum
     public EtcdCluster(
-            ReplicatedStore store, MembershipRequests changes, ResponseHeaders headers, Urls urls) {
+            ReplicatedStore store,
+            MembershipRequests changes,
+            ResponseHeaders headers,
+            UnaryOperator<String> usualPeerUrl,
+            boolean isStrict) {
         this.store = store;
         this.changes = changes;
         this.headers = headers;
-        this.urls = urls;
+        this.usualPeerUrl = usualPeerUrl;
+        this.isStrict = isStrict;
     }
 
     public BindableService bind(Pipeline pipeline) {
@@ -86,24 +92,52 @@ public final class EtcdCluster {
     }
 
     private Request<MemberAddResponse> memberAdd(MemberAddRequest request) throws StatusException {
-        var address = address(request.getPeerURLsList());
-        return changes.request(
-                        new ClusterChange.AddNewMember(address, !request.getIsLearner())
-                                .unconditional())
-                .map(entry -> added(address, entry));
+        var urls = peerUrls(request.getPeerURLsList());
+        var address = urls.address().toString();
+        return withUrls(
+                        checked(new ClusterChange.AddNewMember(address, !request.getIsLearner())),
+                        urls)
+                .map(entry ->
+                        MemberAddResponse.newBuilder()
+                                .setHeader(header())
+                                .setMember(member(memberAt(urls, entry), entry.membership()))
+                                .addAllMembers(members(entry.membership()))
+                                .build());
     }
 
-    private MemberAddResponse added(String address, MembershipEntry entry) {
-        var membership = entry.membership();
-        var response = MemberAddResponse.newBuilder().setHeader(header());
-        membership
-                .addresses()
-                .forEach((id, known) -> {
-                    if (known.equals(address)) {
-                        response.setMember(member(id, membership));
-                    }
-                });
-        return response.addAllMembers(members(membership)).build();
+    private ClusterChange checked(ClusterChange change) {
+        if (isStrict) {
+            return new ClusterChange.Strict(change);
+        }
+        return change instanceof ClusterChange.Promote
+                ? new ClusterChange.Immediate(change)
+                : change;
+    }
+
+    /// The membership holds one address for each member. URLs that say more follow in the store.
+    private Request<MembershipEntry> withUrls(ClusterChange change, PeerUrls urls) {
+        var request = changes.request(change.unconditional());
+        return request.withAction(call ->
+                request.action().execute(call).thenCompose(entry -> storeUrls(urls, entry)));
+    }
+
+    private CompletableFuture<MembershipEntry> storeUrls(PeerUrls urls, MembershipEntry entry) {
+        var id = memberAt(urls, entry);
+        var isUsual = urls.urls().equals(List.of(usualPeerUrl.apply(urls.address().toString())));
+        if (isUsual && attributes(id).peerUrls().isEmpty()) {
+            return completedFuture(entry);
+        }
+        return store.executeAsCluster(new SetPeerUrls(id, urls.urls()))
+                .thenApply(_ -> entry)
+                .exceptionallyCompose(failure -> failedFuture(RequestFailure.afterWrite(failure)));
+    }
+
+    private static MemberId memberAt(PeerUrls urls, MembershipEntry entry) {
+        return entry.membership().addresses().entrySet().stream()
+                .filter(member -> member.getValue().equals(urls.address().toString()))
+                .findFirst()
+                .orElseThrow()
+                .getKey();
     }
 
     private Request<MemberRemoveResponse> memberRemove(MemberRemoveRequest request)
@@ -132,7 +166,7 @@ public final class EtcdCluster {
             throws StatusException {
         var id = id(number);
         var wanted = change.apply(new TreeSet<>(Set.of(id)));
-        var request = changes.request(new ClusterChange.Immediate(wanted).unconditional());
+        var request = changes.request(checked(wanted).unconditional());
         return request.withAction(call -> {
             var membership = store.state().membership();
             if (!membership.members().contains(id)) {
@@ -147,9 +181,10 @@ public final class EtcdCluster {
 
     private Request<MemberUpdateResponse> memberUpdate(MemberUpdateRequest request)
             throws StatusException {
+        var urls = peerUrls(request.getPeerURLsList());
         var address = new TreeMap<MemberId, String>();
-        address.put(id(request.getID()), address(request.getPeerURLsList()));
-        return changes.request(new ClusterChange.Move(address).unconditional())
+        address.put(id(request.getID()), urls.address().toString());
+        return withUrls(new ClusterChange.Move(address), urls)
                 .map(entry ->
                         MemberUpdateResponse.newBuilder()
                                 .setHeader(header())
@@ -168,33 +203,37 @@ public final class EtcdCluster {
         return MemberId.of(number);
     }
 
-    /// Extracts `10.0.0.1:2380` from `http://10.0.0.1:2380`.
-    private static String address(List<String> urls) throws StatusException {
-        var url = urls.size() == 1 ? PEER_URL.matcher(urls.getFirst()) : null;
-        if (url == null || !url.matches()) {
-            throw MemberErrors.BAD_URLS.asException();
+    private static PeerUrls peerUrls(List<String> urls) throws StatusException {
+        try {
+            return new PeerUrls(urls);
+        } catch (IllegalArgumentException invalid) {
+            throw MemberErrors.BAD_URLS.withCause(invalid).asException();
         }
-        return url.group(1);
     }
 
     private List<Member> members(Membership membership) {
         return membership.members().stream().map(id -> member(id, membership)).toList();
     }
 
-    /// A learner that has never been reachable has no name, which is how etcd marks a member as
-    /// unstarted.
+    /// A member that was added as a voter is shown as one, although it is a learner until it has
+    /// caught up. Until then it has no name, which is how etcd marks a member as unstarted.
     private Member member(MemberId id, Membership membership) {
-        var isLearner = membership.learners().contains(id);
-        var clientUrl = urls.client().apply(id);
-        var member = Member.newBuilder().setID(id.value()).setIsLearner(isLearner);
-        if (!isLearner || clientUrl.isPresent()) {
-            member.setName("member-" + id);
-        }
-        var peerAddress = membership.addresses().get(id);
-        if (peerAddress != null) {
-            member.addPeerURLs(urls.peer().apply(peerAddress));
-        }
-        clientUrl.ifPresent(member::addClientURLs);
-        return member.build();
+        var attributes = attributes(id);
+        var address = membership.addresses().getOrDefault(id, "");
+        return Member.newBuilder()
+                .setID(id.value())
+                .setName(attributes.name())
+                .addAllPeerURLs(
+                        PeerUrls.describe(attributes.peerUrls(), address)
+                                ? attributes.peerUrls()
+                                : List.of(usualPeerUrl.apply(address)))
+                .addAllClientURLs(attributes.clientUrls())
+                .setIsLearner(
+                        membership.learners().contains(id) && !membership.promotable().contains(id))
+                .build();
+    }
+
+    private MemberAttributes attributes(MemberId id) {
+        return store.members().getOrDefault(id, MemberAttributes.NONE);
     }
 }

@@ -1,7 +1,6 @@
 package io.balsa.server.api.etcd;
 
 import io.balsa.raft.core.ChangeRejection;
-import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;
@@ -21,6 +20,7 @@ final class MemberErrors {
             etcd(
                     Status.FAILED_PRECONDITION,
                     "re-configuration failed due to not enough started members");
+    private static final Status UNHEALTHY = etcd(Status.UNAVAILABLE, "unhealthy cluster");
 
     private MemberErrors() {}
 
@@ -33,13 +33,16 @@ final class MemberErrors {
     private static Status of(RequestFailure failure) {
         return switch (failure.rejection()) {
             case ChangeRejection.NotCaughtUp _ -> NOT_IN_SYNC;
-            case ChangeRejection.NoMajorityLeft _, ChangeRejection.EmptyMembership _ ->
-                    TOO_FEW_MEMBERS;
+            case ChangeRejection.NoMajorityLeft _ -> UNHEALTHY;
+            case ChangeRejection.EmptyMembership _ -> TOO_FEW_MEMBERS;
             case ChangeRejection.MemberExists _ -> URL_EXISTS;
-            case null, default ->
-                    failure.category() == FailureCategory.INVALID
-                            ? BAD_URLS
-                            : EtcdErrors.of(failure);
+            case null ->
+                    switch (failure.category()) {
+                        case INVALID -> BAD_URLS;
+                        case CHANGE_REJECTED -> TOO_FEW_MEMBERS;
+                        default -> EtcdErrors.of(failure);
+                    };
+            default -> EtcdErrors.of(failure);
         };
     }
 

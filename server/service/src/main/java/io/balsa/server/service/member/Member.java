@@ -7,6 +7,7 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RequestValidation;
 import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.kv.store.model.LazyResult;
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftNode;
@@ -28,9 +29,11 @@ import io.balsa.server.service.health.ApplyProbe;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.health.LeaderPresence;
 import io.balsa.server.service.health.Readiness;
+import io.balsa.server.service.join.JoinRequests;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.lock.Locks;
 import io.balsa.server.service.membership.ClusterAdmin;
+import io.balsa.server.service.membership.MemberPublication;
 import io.balsa.server.service.pipeline.AccessControl;
 import io.balsa.server.service.pipeline.MembershipRequests;
 import io.balsa.server.service.pipeline.Pipeline;
@@ -249,6 +252,23 @@ public final class Member implements AutoCloseable {
         if (state.membership().voters().equals(Set.of(state.member()))) {
             node.trigger().elect(false);
         }
+    }
+
+    /// Tells the cluster this member's name and URLs. Call it once, when they are known. Completes
+    /// when this member lists them, which needs a quorum.
+    public CompletableFuture<Void> publish(MemberAttributes own) {
+        return new MemberPublication(store, scheduler).start(own);
+    }
+
+    /// Creates what serves new members on the peer port. Call it once.
+    public JoinRequests joinRequests() {
+        var access = settings.access();
+        var policy =
+                new JoinRequests.Policy(
+                        access.authenticatesPeers(),
+                        access.requiresClientCertificates() || access.adminCertificates(),
+                        environment.adminToken());
+        return new JoinRequests(environment.cluster(), store, membership.admin(), policy);
     }
 
     /// Completes with the cause as soon as the member can no longer serve. It must then be shut

@@ -29,11 +29,15 @@ public record MemberSettings(
     ///
     /// @param adminCertificates whether a client certificate makes its owner an administrator
     /// @param commonNameIsUser whether the common name of a client certificate is a user name
+    /// @param requiresClientCertificates whether the client port rejects clients without one
+    /// @param authenticatesPeers whether the peer port requires a trusted certificate or the secret
     /// @param isJoining whether this member must join a cluster, and never bootstrap one
     /// @param peerContactNanos the longest time that running peers need to connect to this member
     public record Access(
             boolean adminCertificates,
             boolean commonNameIsUser,
+            boolean requiresClientCertificates,
+            boolean authenticatesPeers,
             boolean isJoining,
             long peerContactNanos) {}
 }

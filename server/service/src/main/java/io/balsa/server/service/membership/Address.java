@@ -44,6 +44,11 @@ public record Address(String host, int port) {
         return host.equals("0.0.0.0") || host.equals("::");
     }
 
+    /// Decides by the text alone, without a DNS lookup.
+    public boolean isLoopback() {
+        return host.matches("localhost|::1|127(\\.\\d+){3}");
+    }
+
     public Address withPort(int other) {
         return new Address(host, other);
     }

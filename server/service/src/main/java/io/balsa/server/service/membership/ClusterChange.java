@@ -76,6 +76,10 @@ public sealed interface ClusterChange {
     /// Executes `request`, or rejects it if it would have to wait for a member.
     record Immediate(ClusterChange request) implements ClusterChange {}
 
+    /// Like [Immediate], and also rejects `request` if too few of the resulting voters have ever
+    /// started: etcd's strict reconfiguration check.
+    record Strict(ClusterChange request) implements ClusterChange {}
+
     /// A request, optionally conditional on the current membership.
     ///
     /// @param expected the entry of the expected membership; if another is in effect, the request

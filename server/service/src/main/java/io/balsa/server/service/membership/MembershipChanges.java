@@ -10,6 +10,7 @@ import io.balsa.server.service.membership.ClusterChange.Move;
 import io.balsa.server.service.membership.ClusterChange.Promote;
 import io.balsa.server.service.membership.ClusterChange.Remove;
 import io.balsa.server.service.membership.ClusterChange.ReplaceVoters;
+import io.balsa.server.service.membership.ClusterChange.Strict;
 import io.balsa.server.service.membership.ClusterChange.Transfer;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
@@ -38,10 +39,33 @@ final class MembershipChanges {
             case Remove(var members) -> removal(members, membership);
             case Move(var addresses) -> move(addresses, membership);
             case Immediate(var inner) -> new MembershipChange.Immediate(of(inner, membership));
+            case Strict(var inner) -> strict(of(inner, membership), membership);
             case Transfer _ ->
                     throw new IllegalArgumentException(
                             "a leadership transfer is not a membership change");
         };
+    }
+
+    /// A member that was added as a voter is a promotable learner until it has started, so it
+    /// counts as a voter that has not. A single voter may get a second one, or it could never grow.
+    private static MembershipChange strict(MembershipChange change, Membership membership)
+            throws RequestFailure {
+        if (!membership.isJoint()
+                && change.appliedTo(membership) instanceof MembershipChange.Target(var target)) {
+            var started = target.voters().size();
+            var unstarted = target.promotable().size();
+            var isWorse =
+                    started < membership.voters().size()
+                            || unstarted > membership.promotable().size();
+            var isFirstAddition = membership.voters().size() == 1 && unstarted == 1;
+            if (isWorse && started <= unstarted && !isFirstAddition) {
+                throw RequestFailure.rejected(
+                        FailureCategory.CHANGE_REJECTED,
+                        "only %d of %d voters would have started: start or remove the others first"
+                                .formatted(started, started + unstarted));
+            }
+        }
+        return new MembershipChange.Immediate(change);
     }
 
     /// Ids of removed members are never used again.

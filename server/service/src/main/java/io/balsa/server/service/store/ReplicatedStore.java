@@ -20,6 +20,7 @@ import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.LazyResult;
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
@@ -448,6 +449,11 @@ public final class ReplicatedStore {
     /// A member whose quota is reached, or null.
     public @Nullable MemberId fullMember() {
         return store.space().fullMember();
+    }
+
+    /// The replicated attributes of the members.
+    public SortedMap<MemberId, MemberAttributes> members() {
+        return store.members();
     }
 
     /// The replicated quotas.

@@ -71,6 +71,7 @@ public final class NoChangeWithoutPermission implements Property {
             case Command.RenewLeases _,
                     Command.CheckpointLeases _,
                     Command.SetQuota _,
+                    Command.ChangeMember _,
                     Command.RaiseVersion _ ->
                     true; // Only members propose these.
             case Command.OnBehalfOf _ -> false;

@@ -3,15 +3,19 @@ package io.balsa.kv.store.codec;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.ChangeAuth;
+import io.balsa.kv.store.command.Command.ChangeMember;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Compact;
 import io.balsa.kv.store.command.Command.Execute;
+import io.balsa.kv.store.command.Command.ForgetMember;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
+import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
+import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.Attribute;
@@ -61,6 +65,9 @@ import java.util.List;
 ///     renew      = count:number id:number…
 ///     checkpoint = count:number (id:number renewals:number millis:number)…
 ///     quota      = member:number bytes:number index:number isDiskFull:number
+///     publish    = member:number name:bytes count:number url:bytes…
+///     peerUrls   = member:number count:number url:bytes…
+///     forget     = member:number
 ///     rejectPuts = isRejecting:number                           1 or 0
 ///     raise      = version:number                               at least 1
 ///     auth       = change:1 text… [key:bytes end:bytes]         see `AuthChangeFormat`
@@ -98,6 +105,9 @@ public final class CommandFormat {
     static final int REJECT_PUTS = 13;
     static final int RAISE_VERSION = 14;
     static final int BY_CLUSTER = 15;
+    static final int PUBLISH_MEMBER = 16;
+    static final int SET_PEER_URLS = 17;
+    static final int FORGET_MEMBER = 18;
     static final int WITH_SESSION = 0x80;
     static final int WITH_TRACE = 0x40;
     static final int WITH_LIMITS = 0x20;
@@ -179,6 +189,7 @@ public final class CommandFormat {
         switch (command) {
             case Compact(var revision) -> writeNumber(writer, COMPACT, revision);
             case SetQuota(var member, var quota) -> writeQuota(writer, member, quota);
+            case ChangeMember change -> writeMember(writer, change);
             case RejectPuts(var isRejecting) ->
                     writeNumber(writer, REJECT_PUTS, isRejecting ? 1 : 0);
             case RaiseVersion(var version) -> writeNumber(writer, RAISE_VERSION, version);
@@ -218,6 +229,26 @@ public final class CommandFormat {
         writer.number(quota.bytes());
         writer.number(quota.indexBytes());
         writer.number(quota.isDiskFull() ? 1 : 0);
+    }
+
+    private static void writeMember(CommandWriter writer, ChangeMember change) {
+        switch (change) {
+            case PublishMember(var member, var name, var urls) -> {
+                writeNumber(writer, PUBLISH_MEMBER, member.value());
+                writer.text(name);
+                writeTexts(writer, urls);
+            }
+            case SetPeerUrls(var member, var urls) -> {
+                writeNumber(writer, SET_PEER_URLS, member.value());
+                writeTexts(writer, urls);
+            }
+            case ForgetMember(var member) -> writeNumber(writer, FORGET_MEMBER, member.value());
+        }
+    }
+
+    private static void writeTexts(CommandWriter writer, List<String> texts) {
+        writer.number(texts.size());
+        texts.forEach(writer::text);
     }
 
     private static void writeNumber(CommandWriter writer, int kind, long number) {

@@ -6,13 +6,16 @@ import io.balsa.kv.store.command.Command.ChangeAuth;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Compact;
 import io.balsa.kv.store.command.Command.Execute;
+import io.balsa.kv.store.command.Command.ForgetMember;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
+import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.Remaining;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
+import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
@@ -78,7 +81,7 @@ public final class CommandReader {
     }
 
     private Command command(int kind) throws MalformedCommandException {
-        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.RAISE_VERSION) {
+        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.FORGET_MEMBER) {
             return withoutSession(kind);
         }
         var sessionSerial = (kind & CommandFormat.WITH_SESSION) == 0 ? null : sessionSerial();
@@ -99,11 +102,26 @@ public final class CommandReader {
             case CommandFormat.CHECKPOINT_LEASES -> checkpointLeases();
             case CommandFormat.CHANGE_AUTH -> new ChangeAuth(AuthChangeFormat.read(this));
             case CommandFormat.SET_QUOTA ->
-                    new SetQuota(MemberId.of(positive()), new Quota(number(), number(), isSet()));
+                    new SetQuota(member(), new Quota(number(), number(), isSet()));
             case CommandFormat.REJECT_PUTS -> new RejectPuts(isSet());
             case CommandFormat.RAISE_VERSION -> raiseVersion();
+            case CommandFormat.PUBLISH_MEMBER -> new PublishMember(member(), text(), texts());
+            case CommandFormat.SET_PEER_URLS -> new SetPeerUrls(member(), texts());
+            case CommandFormat.FORGET_MEMBER -> new ForgetMember(member());
             default -> throw malformed();
         };
+    }
+
+    private MemberId member() throws MalformedCommandException {
+        return MemberId.of(positive());
+    }
+
+    private List<String> texts() throws MalformedCommandException {
+        var texts = new ArrayList<String>();
+        for (var left = length(); left > 0; left--) {
+            texts.add(text());
+        }
+        return texts;
     }
 
     private boolean isSet() throws MalformedCommandException {

@@ -3,6 +3,7 @@ package io.balsa.kv.store.command;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.Command.ChangeAuth;
+import io.balsa.kv.store.command.Command.ChangeMember;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Compact;
 import io.balsa.kv.store.command.Command.Execute;
@@ -55,7 +56,8 @@ public record Authorization(AuthState state, LeaseKeys leases) {
             case GrantLease _ -> checkUser(principal);
             case RevokeLease(var id) -> checkLeaseChange(principal, id);
             // Only members propose these. Each renewal was authorized before it was batched.
-            case RenewLeases _, CheckpointLeases _, SetQuota _, RaiseVersion _ -> null;
+            case RenewLeases _, CheckpointLeases _, SetQuota _, ChangeMember _, RaiseVersion _ ->
+                    null;
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
         };
     }

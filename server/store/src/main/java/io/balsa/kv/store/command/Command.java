@@ -27,6 +27,29 @@ public sealed interface Command {
     /// Sets a member's quota, or removes it with [Quota#NONE]; see `StoreSpace.isFull`.
     record SetQuota(MemberId member, Quota quota) implements Command {}
 
+    /// Changes what the cluster knows about a member. The membership itself belongs to Raft.
+    sealed interface ChangeMember extends Command {
+        MemberId member();
+    }
+
+    /// Sets the name and the client URLs that a member was started with.
+    record PublishMember(MemberId member, String name, List<String> clientUrls)
+            implements ChangeMember {
+        public PublishMember {
+            clientUrls = List.copyOf(clientUrls);
+        }
+    }
+
+    /// Sets the URLs that stand for a member's peer address.
+    record SetPeerUrls(MemberId member, List<String> urls) implements ChangeMember {
+        public SetPeerUrls {
+            urls = List.copyOf(urls);
+        }
+    }
+
+    /// Deletes the attributes of a removed member.
+    record ForgetMember(MemberId member) implements ChangeMember {}
+
     /// Raises or clears the manual `NOSPACE` alarm. While it is raised, the store rejects puts as
     /// if it were full.
     record RejectPuts(boolean isRejecting) implements Command {}

@@ -2,6 +2,7 @@ package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.MvccStore.Revisions;
@@ -20,6 +21,7 @@ public record StateHeader(
         int clusterVersion,
         boolean rejectsPuts,
         SortedMap<MemberId, Quota> quotas,
+        SortedMap<MemberId, MemberAttributes> members,
         List<Sessions.Frozen> sessions,
         List<Lease> leases,
         AuthState auth) {}

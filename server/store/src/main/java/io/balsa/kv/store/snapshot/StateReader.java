@@ -15,6 +15,7 @@ import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.ValueSource;
@@ -106,6 +107,7 @@ final class StateReader {
                 clusterVersion,
                 rejectsPuts,
                 quotas(),
+                members(),
                 sessions(),
                 leases(),
                 AuthStateFormat.read(data));
@@ -114,14 +116,41 @@ final class StateReader {
     private SortedMap<MemberId, Quota> quotas() throws IOException {
         var quotas = new TreeMap<MemberId, Quota>();
         for (var left = in.readCount(); left > 0; left--) {
-            var member = in.readLong();
-            if (member <= 0) {
-                throw new IOException("the snapshot has a quota of member " + member);
-            }
-            quotas.put(
-                    MemberId.of(member), new Quota(in.readLong(), in.readLong(), in.readBoolean()));
+            quotas.put(member(), new Quota(in.readLong(), in.readLong(), in.readBoolean()));
         }
         return quotas;
+    }
+
+    private SortedMap<MemberId, MemberAttributes> members() throws IOException {
+        var members = new TreeMap<MemberId, MemberAttributes>();
+        for (var left = in.readCount(); left > 0; left--) {
+            members.put(member(), new MemberAttributes(text(), texts(), texts()));
+        }
+        return members;
+    }
+
+    private MemberId member() throws IOException {
+        var member = in.readLong();
+        if (member <= 0) {
+            throw new IOException("the snapshot contains the member id " + member);
+        }
+        return MemberId.of(member);
+    }
+
+    private List<String> texts() throws IOException {
+        var texts = new ArrayList<String>();
+        for (var left = in.readCount(); left > 0; left--) {
+            texts.add(text());
+        }
+        return texts;
+    }
+
+    private String text() throws IOException {
+        var bytes = in.readBytes();
+        if (!bytes.isText()) {
+            throw new IOException("the snapshot contains a member attribute that is not UTF-8");
+        }
+        return bytes.text();
     }
 
     /// Reads the header of the next delta. Returns null if there is none.

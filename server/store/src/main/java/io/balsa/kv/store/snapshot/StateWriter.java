@@ -14,9 +14,11 @@ import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;
+import io.balsa.raft.core.MemberId;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /// Writes a full snapshot, or a delta that follows one; [StateReader] reads them. Versions are in
@@ -38,6 +41,8 @@ import java.util.function.Consumer;
 ///              history sizes u32, each: lastEnd u64, bytes u64, indexBytes u64
 ///              clusterVersion u32, rejectsPuts u8
 ///              quotas u32, each: member u64, bytes u64, indexBytes u64, isDiskFull u8
+///              members u32, each: member u64, name, client URLs u32, each: URL
+///                                 peer URLs u32, each: URL
 ///              owners u32, each: name, evicted, tombstones u32, each: name
 ///                                sessions u32, each: session
 ///              leases u32, each: id u64, ttlMillis u64, remainingMillis u64, renewals u64
@@ -56,7 +61,7 @@ import java.util.function.Consumer;
 /// numbers and metadata are in [VersionFormat]. A delta has the versions that were written or
 /// superseded after the revision that it continues.
 final class StateWriter {
-    static final int VERSION = 8;
+    static final int VERSION = 9;
 
     /// The first byte of a delta.
     static final int DELTA = 'D';
@@ -109,6 +114,7 @@ final class StateWriter {
             data.writeLong(quota.getValue().indexBytes());
             data.writeBoolean(quota.getValue().isDiskFull());
         }
+        members(header.members());
         data.writeInt(header.sessions().size());
         for (var owner : header.sessions()) {
             write(data, owner);
@@ -121,6 +127,23 @@ final class StateWriter {
             data.writeLong(lease.renewals());
         }
         AuthStateFormat.write(header.auth(), data);
+    }
+
+    private void members(SortedMap<MemberId, MemberAttributes> members) throws IOException {
+        data.writeInt(members.size());
+        for (var member : members.entrySet()) {
+            data.writeLong(member.getKey().value());
+            write(data, Bytes.of(member.getValue().name()));
+            texts(member.getValue().clientUrls());
+            texts(member.getValue().peerUrls());
+        }
+    }
+
+    private void texts(List<String> texts) throws IOException {
+        data.writeInt(texts.size());
+        for (var text : texts) {
+            write(data, Bytes.of(text));
+        }
     }
 
     /// Writes the versions, which end a state or a delta.

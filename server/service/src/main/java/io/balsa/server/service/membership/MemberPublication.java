@@ -1,0 +1,91 @@
+package io.balsa.server.service.membership;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.balsa.kv.store.command.Command.ChangeMember;
+import io.balsa.kv.store.command.Command.ForgetMember;
+import io.balsa.kv.store.command.Command.PublishMember;
+import io.balsa.kv.store.command.Command.SetPeerUrls;
+import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.raft.node.RaftState;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.server.service.store.ReplicatedStore;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.CompletableFuture;
+
+/// Replicates this member's name and URLs, so that every member can list them. The leader also
+/// deletes those of removed members.
+///
+/// It compares what is replicated with what should be, so a command that is lost, or applied late,
+/// is corrected by a later check.
+public final class MemberPublication {
+    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
+
+    private final ReplicatedStore store;
+    private final Scheduler clock;
+    private final CompletableFuture<Void> published = new CompletableFuture<>();
+
+    // Confined to the scheduler thread.
+    private boolean isBusy;
+
+    public MemberPublication(ReplicatedStore store, Scheduler clock) {
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /// Starts the periodic check, which runs until the scheduler shuts down. Completes when the
+    /// cluster has these attributes.
+    public CompletableFuture<Void> start(MemberAttributes own) {
+        clock.repeat(() -> poll(own), PERIOD_NANOS);
+        return published;
+    }
+
+    /// A member that was added as a voter waits until it is one. Operators take a name as the sign
+    /// that it has joined, and may then remove the member that it replaces.
+    private void poll(MemberAttributes own) {
+        var state = store.state();
+        if (isBusy
+                || state.leader() == null
+                || !state.membership().isMember(state.member())
+                || state.committed().membership().promotable().contains(state.member())) {
+            return;
+        }
+        if (!store.hasCaughtUp()) { // It may not know yet what it has published before.
+            track(store.catchUp());
+            return;
+        }
+        var change = change(own, state);
+        if (change == null) {
+            published.complete(null);
+        } else {
+            track(store.executeAsCluster(change));
+        }
+    }
+
+    /// The next difference between the store and what it should hold; null if there is none.
+    private @Nullable ChangeMember change(MemberAttributes own, RaftState state) {
+        var self = state.member();
+        var known = store.members().getOrDefault(self, MemberAttributes.NONE);
+        if (!known.name().equals(own.name()) || !known.clientUrls().equals(own.clientUrls())) {
+            return new PublishMember(self, own.name(), own.clientUrls());
+        }
+        // Those that an operator has set take precedence.
+        var address = state.membership().addresses().getOrDefault(self, "");
+        if (known.peerUrls().isEmpty() && PeerUrls.describe(own.peerUrls(), address)) {
+            return new SetPeerUrls(self, own.peerUrls());
+        }
+        return store.members().keySet().stream()
+                .filter(_ -> self.equals(state.leader()))
+                .filter(state.committed().membership().retired()::contains)
+                .map(ForgetMember::new)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void track(CompletableFuture<?> request) {
+        isBusy = true;
+        var _ = request.whenCompleteAsync((_, _) -> isBusy = false, clock);
+    }
+}

@@ -1,0 +1,22 @@
+package io.balsa.kv.store.model;
+
+import java.util.List;
+
+/// What the cluster knows about a member in addition to its id and its peer address.
+///
+/// @param name empty until the member has started
+/// @param peerUrls as the operator wrote them; empty if the peer address says everything
+public record MemberAttributes(String name, List<String> clientUrls, List<String> peerUrls) {
+    /// The attributes of a member that has never started.
+    public static final MemberAttributes NONE = new MemberAttributes("", List.of(), List.of());
+
+    public MemberAttributes {
+        clientUrls = List.copyOf(clientUrls);
+        peerUrls = List.copyOf(peerUrls);
+    }
+
+    /// Whether the member has ever run as a part of the cluster.
+    public boolean hasStarted() {
+        return !name.isEmpty();
+    }
+}
