@@ -18,6 +18,10 @@ final class SpellingSuggestions {
 
     /// The most similar candidate, if it is similar enough.
     static Optional<String> nearest(String word, Collection<String> candidates) {
+        var stutter = word.replaceFirst("^BALSA_NODE_", "BALSA_NODE_NODE_");
+        if (candidates.contains(stutter)) { // The section is repeated in node.node_id.
+            return Optional.of(stutter);
+        }
         return candidates.stream()
                 .min(Comparator.comparingInt(candidate -> distance(word, candidate)))
                 .filter(candidate -> distance(word, candidate) <= allowed(word));

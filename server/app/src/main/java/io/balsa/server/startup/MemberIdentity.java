@@ -119,6 +119,12 @@ public final class MemberIdentity {
             return joined(PeerCalls.await(config, peers, join -> join.add(name, own, token)));
         }
         var listing = listing();
+        if (listing != null && listing.hasTls() && config.security().peers() == null) {
+            throw new StartException(
+                    "the initial cluster has https:// URLs, but this member has no peer"
+                            + " certificate: set --peer-cert-file and --peer-key-file, or peer_tls",
+                    null);
+        }
         if (listing != null && isJoining()) {
             var peers = others(listing.addresses(), listing::isOwn);
             return joined(PeerCalls.await(config, peers, join -> join.asAdded(listing::isOwn)));
@@ -199,6 +205,12 @@ public final class MemberIdentity {
             return cluster.members().values().stream()
                     .flatMap(urls -> urls.addresses().stream())
                     .toList();
+        }
+
+        boolean hasTls() {
+            return cluster.members().values().stream()
+                    .flatMap(urls -> urls.urls().stream())
+                    .anyMatch(url -> url.startsWith("https:") || url.startsWith("unixs:"));
         }
 
         boolean isOwn(Address address) {

@@ -279,7 +279,7 @@ class EveryFieldTest {
                     logging.level = "loud" | logging.level must be one of trace, debug, info, warn,
                     logging.format = "xml" | logging.format must be one of text, json, not "xml"
                     http.listen_addr = "127.0.0.1:2380" | http.listen_addr must differ from node.li
-                    cluster.join = true | cluster.join requires the initial members
+                    cluster.join = true | cluster.join requires members of the cluster
                     storage.compression = 1 | unknown key storage.compression
                     """)
     void reportsWhatIsWrongAndWhere(String line, String message) {

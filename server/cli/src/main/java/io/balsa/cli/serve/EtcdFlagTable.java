@@ -132,14 +132,14 @@ final class EtcdFlagTable {
     private static List<EtcdFlag> clustering() {
         return List.of(
                 translated("initial-advertise-peer-urls", LIST),
-                translated("advertise-client-urls", LIST),
+                copied("advertise-client-urls", LIST, "http.advertise_urls"),
                 translated("initial-cluster", TEXT),
                 translated("initial-cluster-state", TEXT),
                 copied("initial-cluster-token", TEXT, "cluster.name"),
-                ignored("strict-reconfig-check", SWITCH, NOT_YET),
+                copied("strict-reconfig-check", SWITCH, "cluster.strict_reconfig_check"),
                 ignored("max-learners", SIGNED, "the number of learners is not limited"),
-                refused("discovery-srv", TEXT, NOT_YET),
-                refused("discovery-srv-name", TEXT, NOT_YET),
+                copied("discovery-srv", TEXT, "cluster.discovery_srv"),
+                copied("discovery-srv-name", TEXT, "cluster.discovery_srv_name"),
                 // For disaster recovery.
                 refused("force-new-cluster", SWITCH, NOT_YET));
     }

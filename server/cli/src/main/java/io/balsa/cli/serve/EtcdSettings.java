@@ -13,20 +13,14 @@ import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// Translates etcd's flags to the settings of a Balsa member.
-///
-/// The members of a new cluster derive their ids from the sort order of their names, which all of
-/// them know.
 final class EtcdSettings {
     private static final String PEER_URL = "http://localhost:2380";
 
@@ -78,10 +72,8 @@ final class EtcdSettings {
         var security = new EtcdSecurity(flags, settings, notes);
         security.restrictions();
         var own = flags.take("initial-advertise-peer-urls", PEER_URL);
-        var cluster = cluster(flags.take("initial-cluster", name + "=" + own));
-        members(name, Path.of(directory), cluster);
-        var advertised = new ArrayList<>(cluster.values());
-        advertised.add(EtcdUrls.parse("initial-advertise-peer-urls", own));
+        cluster(name, own);
+        var advertised = List.of(EtcdUrls.parse("initial-advertise-peer-urls", own));
         security.peers(listenForPeers(own), advertised);
         security.clients(listenForClients(), Path.of(directory));
         put("http.health_details", "false");
@@ -145,56 +137,24 @@ final class EtcdSettings {
         }
     }
 
-    private void members(String name, Path directory, SortedMap<String, EtcdUrls> cluster) {
-        var addresses = new TreeMap<String, Address>();
-        cluster.forEach((member, urls) -> addresses.put(member, urls.addresses().getFirst()));
-        var names = List.copyOf(addresses.keySet());
-        if (!names.contains(name)) {
+    /// The list is passed on unread, because it only counts if the data directory is empty.
+    private void cluster(String name, String own) {
+        settings.put("node.name", name.isEmpty() ? "default" : name);
+        settings.put("node.advertise_urls", own);
+        var list = flags.take("initial-cluster", "");
+        var isDefault = list.isEmpty() || list.equals("default=" + PEER_URL);
+        if (!isDefault) {
+            settings.put("cluster.initial_members", list);
+        } else if (!settings.containsKey("cluster.discovery_srv")) {
+            var member = settings.get("node.name") + "=";
+            settings.put("cluster.initial_members", member + own.replace(",", "," + member));
+        }
+        var state = flags.take("initial-cluster-state", "new");
+        if (!state.matches("new|existing|")) {
             throw CommandLineFailure.usage(
-                    "--initial-cluster does not name this member, %s".formatted(name));
+                    "--initial-cluster-state must be new or existing, not '%s'".formatted(state));
         }
-        if (flags.take("initial-cluster-state", "new").equals("existing")
-                && !Files.exists(directory)) {
-            throw CommandLineFailure.usage(
-                    """
-                    a new member of an existing cluster needs the id that 'etcdctl member add' \
-                    returned. Start it with: balsa serve --node-id ID --set cluster.join=true\
-                    """);
-        }
-        var id = names.indexOf(name) + 1;
-        settings.put("node.node_id", "" + id);
-        settings.put("node.advertise_addr", "" + addresses.get(name));
-        settings.put("cluster.expected_voters", "" + names.size());
-        settings.put("cluster.bootstrap", id == 1 ? "true" : "false");
-        var others = new ArrayList<String>();
-        for (var other : names) {
-            if (!other.equals(name)) {
-                others.add((names.indexOf(other) + 1) + "=" + addresses.get(other));
-            }
-        }
-        put("cluster.peers", String.join(",", others));
-    }
-
-    /// The URL of each member by its name.
-    private static SortedMap<String, EtcdUrls> cluster(String list) {
-        var cluster = new TreeMap<String, EtcdUrls>();
-        for (var member : list.split(",", -1)) {
-            var equals = member.indexOf('=');
-            if (equals < 0) {
-                throw CommandLineFailure.usage(
-                        "--initial-cluster is a list such as a=http://10.0.0.1:2380,b=…, not "
-                                + list);
-            }
-            var url = EtcdUrls.parse("initial-cluster", member.substring(equals + 1));
-            var previous = cluster.put(member.substring(0, equals).strip(), url);
-            if (previous != null) {
-                throw CommandLineFailure.usage(
-                        "--initial-cluster: a Balsa member has one peer address, not "
-                                + previous.addresses().getFirst()
-                                + " and another one");
-            }
-        }
-        return cluster;
+        settings.put("cluster.join", String.valueOf(state.equals("existing")));
     }
 
     /// Returns the URLs that share the TLS flags for clients.
@@ -202,7 +162,7 @@ final class EtcdSettings {
         var flag = "listen-client-urls";
         var clients =
                 EtcdUrls.parse(flag, flags.take(flag, "http://localhost:2379"))
-                        .advertisedFirst(flags.take("advertise-client-urls", ""));
+                        .advertisedFirst(settings.getOrDefault("http.advertise_urls", ""));
         put("http.listen_urls", clients.toString());
         return List.of(
                 clients,

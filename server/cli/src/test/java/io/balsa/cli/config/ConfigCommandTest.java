@@ -131,7 +131,7 @@ class ConfigCommandTest {
 
     @Test
     void printsAllErrorsAndExitsWithTwo() throws Exception {
-        var file = file("[node]\nnode_id = 0\nname = \"x\"\n[raft]\npriority = 200\n");
+        var file = file("[node]\nnode_id = 0\ncolour = \"x\"\n[raft]\npriority = 200\n");
 
         var outcome = CliRunner.run("config", "check", file);
 
@@ -141,7 +141,7 @@ class ConfigCommandTest {
                 .containsExactlyInAnyOrderElementsOf(
                         List.of(
                                 "balsa: " + file + ":2: node_id must be greater than 0",
-                                file + ":3: unknown key node.name",
+                                file + ":3: unknown key node.colour",
                                 file + ":5: raft.priority must be at most 100, not 200"));
     }
 

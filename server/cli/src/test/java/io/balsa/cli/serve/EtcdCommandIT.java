@@ -7,6 +7,7 @@ import io.balsa.cli.CliRunner;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
+import io.balsa.server.startup.MemberIdentity;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -51,20 +52,19 @@ class EtcdCommandIT {
                         THREE);
 
         assertThat(settings.values())
-                .containsEntry("node.node_id", "2")
-                .containsEntry("node.advertise_addr", "b:2381")
+                .containsEntry("node.name", "m2")
+                .containsEntry("node.advertise_urls", "http://b:2381")
+                .containsEntry("http.advertise_urls", "http://10.0.0.2:2379")
                 .containsEntry("node.listen_urls", "http://10.0.0.2:2381")
                 .containsEntry("http.listen_urls", "http://10.0.0.2:2379,http://127.0.0.1:2379")
-                .containsEntry("cluster.peers", "1=10.0.0.1:2380,3=10.0.0.3:2380")
-                .containsEntry("cluster.bootstrap", "false")
                 .containsEntry("raft.election_timeout_ms", "2000");
         assertThat(settings.notes())
                 .anyMatch(note ->
                         note.startsWith("--experimental-initial-corrupt-check has no effect"));
-        assertThat(settings("--name", "m1", THREE).values())
-                .containsEntry("cluster.bootstrap", "true");
         var config = ConfigReader.read(null, Overrides.of(settings.values())).config();
-        assertThat(config.cluster().peers()).hasSize(2);
+        var initial = MemberIdentity.asInitialMember(config);
+        assertThat(initial.node().id().value()).isEqualTo(2);
+        assertThat(initial.cluster().peers()).hasSize(2);
     }
 
     @Test
@@ -109,8 +109,7 @@ class EtcdCommandIT {
                 "--peer-auto-tls | --peer-auto-tls: not supported",
                 "--discovery=x | --discovery: not supported",
                 "--listen-client-urls=tcp://x:1 | expected http://host:port",
-                "--name=x --initial-cluster=y=http://a:1 | does not name this member",
-                "--initial-cluster-state=existing | etcdctl member add",
+                "--initial-cluster-state=old | must be new or existing",
                 "--name | needs a value",
                 "serve | is not a flag",
             })

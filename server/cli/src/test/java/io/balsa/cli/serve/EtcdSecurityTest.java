@@ -95,7 +95,6 @@ class EtcdSecurityTest {
             value = {
                 "--listen-client-urls=https://a:1 | needs --cert-file",
                 "--listen-peer-urls=https://a:1 | needs --peer-cert-file",
-                "--initial-cluster=default=http://a:1,b=https://b:1 | needs --peer-cert-file",
                 "--initial-advertise-peer-urls=https://a:1 | needs --peer-cert-file",
                 "--listen-metrics-urls=https://a:1 | needs --cert-file",
                 "--listen-client-urls=http://b:1,unixs://a:1 | needs --cert-file",

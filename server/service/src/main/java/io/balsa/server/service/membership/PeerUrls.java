@@ -11,7 +11,7 @@ public record PeerUrls(List<String> urls) {
     /// They are replicated, and a part of every snapshot.
     private static final int URLS_MAX = 16;
 
-    private static final Pattern URL = Pattern.compile("https?://([^/]+)/?");
+    private static final Pattern URL = Pattern.compile("(?:http|unix)s?://([^/]+)/?");
 
     /// @throws IllegalArgumentException if a URL is invalid; the message gives the syntax
     public PeerUrls {

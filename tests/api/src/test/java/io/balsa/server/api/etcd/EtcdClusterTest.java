@@ -70,7 +70,8 @@ class EtcdClusterTest {
         assertThat(added.getMembersList()).hasSize(4).contains(added.getMember());
 
         var joined = members.start(VirtualMembers.joining(4, servers));
-        members.await(() -> joined.state().membership().isVoter(MemberId.of(4)));
+        members.await(() -> !cluster.memberList(linearizable()).getMembers(3).getName().isEmpty());
+        assertThat(joined.state().membership().isVoter(MemberId.of(4))).isTrue();
         var listed = cluster.memberList(linearizable()).getMembers(3);
         assertThat(listed.getIsLearner()).isFalse();
         assertThat(listed.getName()).isEqualTo("member-4");
@@ -151,9 +152,7 @@ class EtcdClusterTest {
         members.advance(SILENCE);
 
         assertThatThrownBy(() -> cluster.memberRemove(remove))
-                .hasMessage(
-                        "FAILED_PRECONDITION: etcdserver: re-configuration failed due to not enough"
-                                + " started members");
+                .hasMessage("UNAVAILABLE: etcdserver: unhealthy cluster");
     }
 
     @Test
