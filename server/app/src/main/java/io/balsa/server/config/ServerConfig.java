@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The validated configuration of a member.
 ///
@@ -62,6 +63,12 @@ public record ServerConfig(
         return listenUrls(Listener.Purpose.PEERS).getFirst().scheme();
     }
 
+    /// Whether every caller on the peer port must prove that it belongs to the cluster.
+    public boolean authenticatesPeers() {
+        return security.secret != null
+                || listenUrls(Listener.Purpose.PEERS).stream().allMatch(ListenUrl::isTls);
+    }
+
     /// Whether the first TCP listener for clients has TLS.
     public boolean hasClientTls() {
         return listenUrls(Listener.Purpose.CLIENTS).stream()
@@ -90,7 +97,8 @@ public record ServerConfig(
         return new ServerConfig(
                 identified,
                 advertised,
-                http, listeners,
+                http,
+                listeners,
                 console,
                 raft,
                 found,
@@ -309,12 +317,7 @@ public record ServerConfig(
             @Nullable ClientTls clients,
             @Nullable TlsFiles peers,
             @Nullable SharedSecret secret,
-            Admin admin) {
-        /// Whether a caller on the peer port must prove that it belongs to the cluster.
-        public boolean authenticatesPeers() {
-            return peers != null || secret != null;
-        }
-    }
+            Admin admin) {}
 
     /// TLS on the client port.
     ///

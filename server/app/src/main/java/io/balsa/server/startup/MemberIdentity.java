@@ -154,7 +154,7 @@ public final class MemberIdentity {
     private String adminToken() throws StartException {
         var security = config.security();
         var file = security.admin().token();
-        if (file == null || security.authenticatesPeers() || security.clients() != null) {
+        if (file == null || config.authenticatesPeers() || security.clients() != null) {
             return "";
         }
         try {

@@ -61,7 +61,7 @@ public record MemberStarter(ServerConfig config) {
                         config.security().admin().admitsCertificates(),
                         tls == null || tls.commonNameIsUser(),
                         tls != null && tls.demandsCertificate(),
-                        config.security().authenticatesPeers(),
+                        config.authenticatesPeers(),
                         config.cluster().isJoining(),
                         TransportTiming.DEFAULT.backoffMaxNanos()),
                 transfer.enabled() ? transfer.timeoutNanos() : 0);

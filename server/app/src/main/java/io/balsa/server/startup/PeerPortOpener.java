@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 
 /// Opens the peer port.
 public final class PeerPortOpener {
@@ -35,12 +36,6 @@ public final class PeerPortOpener {
             long cluster,
             OpenPorts ports)
             throws StartException {
-        var listeners =
-                config.listenUrls(Purpose.PEERS).stream()
-                        .map(url ->
-                                new PeerListener(
-                                        url.address().peerAddress(), url.isUnix(), url.isTls()))
-                        .toList();
         var others = new HashMap<MemberId, PeerAddress>();
         config.cluster().peers().stream()
                 .filter(peer -> !peer.address().equals(config.node().advertised()))
@@ -55,7 +50,11 @@ public final class PeerPortOpener {
             var transport =
                     resources.add(
                             SocketTransport.open(
-                                    protocol(config, ports), identity, listeners, others, options));
+                                    protocol(config, ports),
+                                    identity,
+                                    listeners(config),
+                                    others,
+                                    options));
             advertise(transport, config, ports);
             return transport;
         } catch (IOException failure) {
@@ -67,7 +66,15 @@ public final class PeerPortOpener {
     static PeerClient openClient(ServerConfig config, OpenResources resources)
             throws StartException {
         var options = options(config, credentials(config, resources));
-        return resources.add(new PeerClient(protocol(config, OpenPorts.ALL), options));
+        var own = listeners(config).getFirst();
+        return resources.add(new PeerClient(protocol(config, OpenPorts.ALL), own, options));
+    }
+
+    private static List<PeerListener> listeners(ServerConfig config) {
+        return config.listenUrls(Purpose.PEERS).stream()
+                .map(url ->
+                        new PeerListener(url.address().peerAddress(), url.isUnix(), url.isTls()))
+                .toList();
     }
 
     private static TransportOptions options(

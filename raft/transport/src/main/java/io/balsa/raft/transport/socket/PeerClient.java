@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.transport.PeerListener;
 import io.balsa.raft.transport.SharedSecret;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.message.Frames;
@@ -13,6 +14,7 @@ import io.balsa.raft.transport.protocol.CloseReason;
 import io.balsa.raft.transport.protocol.MalformedFrame;
 import io.balsa.raft.transport.protocol.PeerTls;
 import io.balsa.raft.transport.protocol.SocketEventLoop;
+import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.protocol.TransportProtocol;
@@ -34,12 +36,20 @@ public final class PeerClient implements AutoCloseable {
     private final SocketSettings sockets;
     private final @Nullable SharedSecret secret;
 
+    /// @param own the first listener that this process will have; the others are assumed to be
+    ///   alike
     /// @param options those of the members
-    public PeerClient(TransportProtocol protocol, TransportOptions options) {
+    public PeerClient(TransportProtocol protocol, PeerListener own, TransportOptions options) {
         var tls = PeerTls.of(options.credentials(), protocol.applicationProtocols());
         var eventLoop = SocketEventLoop.open("raft-client");
         this.protocol = protocol;
-        this.sockets = new SocketSettings(eventLoop, options.limits(), options.timing(), tls);
+        this.sockets =
+                new SocketSettings(
+                        eventLoop,
+                        own.isUnix() ? SocketFamily.UNIX : SocketFamily.TCP,
+                        options.limits(),
+                        options.timing(),
+                        own.isTls() ? tls : null);
         this.secret = options.secret();
     }
 
@@ -55,7 +65,7 @@ public final class PeerClient implements AutoCloseable {
                         NANOSECONDS);
         Thread.startVirtualThread(() -> {
             var resolved = new InetSocketAddress(address.host(), address.port());
-            if (resolved.isUnresolved()) {
+            if (resolved.isUnresolved() && sockets.family() == SocketFamily.TCP) {
                 fail(response, "its host name cannot be resolved");
             } else if (!loop.isShuttingDown()) {
                 loop.execute(() -> new Call(resolved, request, response).start());
