@@ -574,8 +574,9 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// be applied during the call.
     ///
     /// @param clock monotonic time in milliseconds
-    public LeaseClock newLeaseClock(LongSupplier clock) {
-        var leaseClock = new LeaseClock(clock);
+    /// @param outageMillisMin see [LeaseClock#onContact]
+    public LeaseClock newLeaseClock(LongSupplier clock, long outageMillisMin) {
+        var leaseClock = new LeaseClock(clock, outageMillisMin);
         listenToLeases(leaseClock);
         return leaseClock;
     }

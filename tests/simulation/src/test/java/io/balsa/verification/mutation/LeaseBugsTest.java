@@ -3,6 +3,7 @@ package io.balsa.verification.mutation;
 import io.balsa.simulator.property.lease.KeysVanishWithTheirLease;
 import io.balsa.simulator.property.lease.NoLeaseExpiresEarly;
 import io.balsa.simulator.property.lease.NoLeaseOutlivesItsTtl;
+import io.balsa.simulator.property.lease.OutagesDoNotExpireLeases;
 import io.balsa.simulator.property.lease.RemainingTtlCountsDown;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
@@ -28,8 +29,28 @@ class LeaseBugsTest {
                 inStore(
                         "a new leader gives all leases their full TTL",
                         "LeaseClock",
-                        new Change("leaderSince + grace", "leaderSince + lease.ttlMillis()")),
+                        new Change("now + left + grace", "now + ttl")),
                 NoLeaseOutlivesItsTtl.class);
+    }
+
+    @Test
+    void findsAnOutageThatCountsAgainstLeases() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "the time without a leader counts against leases",
+                        "LeaseClock",
+                        new Change("Duration.ofMillis(gap)", "Duration.ZERO")),
+                OutagesDoNotExpireLeases.class);
+    }
+
+    @Test
+    void findsAPauseThatCountsAgainstLeases() throws Exception {
+        ServerBugs.assertFound(
+                inStore(
+                        "an outage counts against leases unless it ends with an election",
+                        "LeaseClock",
+                        new Change("gap >= outageMillisMin || ", "")),
+                OutagesDoNotExpireLeases.class);
     }
 
     @Test
@@ -59,7 +80,7 @@ class LeaseBugsTest {
                 inStore(
                         "installing a snapshot gives all leases their full TTL",
                         "LeaseClock",
-                        new Change("deadline = Math.min(deadline, known.deadline);", "")),
+                        new Change("known != null ? known : new Expiry", "new Expiry")),
                 RemainingTtlCountsDown.class);
     }
 

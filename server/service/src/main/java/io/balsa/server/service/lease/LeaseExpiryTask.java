@@ -5,14 +5,17 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Remaining;
 import io.balsa.kv.store.lease.LeaseClock;
+import io.balsa.raft.core.DiskState;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 
+import java.time.Duration;
 import java.util.List;
 
-/// On the leader, proposes the lease checkpoints that are due, which revokes expired leases.
+/// Tells the [LeaseClock] when renewals were last possible. On the leader, also proposes the lease
+/// checkpoints that are due, which revokes expired leases.
 final class LeaseExpiryTask {
-    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(50);
+    static final long PERIOD_NANOS = MILLISECONDS.toNanos(50);
 
     /// The maximum number of leases per log entry, so that other commands are not delayed for long.
     private static final int BATCH_MAX = 500;
@@ -41,6 +44,9 @@ final class LeaseExpiryTask {
 
     private void poll() {
         var state = store.state();
+        if (state.leader() != null && state.disk() == DiskState.WRITABLE) {
+            leases.onContact(state.term(), Duration.ofNanos(state.leaderContactAgeNanos()));
+        }
         while (entries < ENTRIES_MAX && state.member().equals(state.leader())) {
             var due = leases.due(state.term(), BATCH_MAX);
             if (due.isEmpty()) {

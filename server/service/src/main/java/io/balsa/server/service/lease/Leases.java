@@ -107,8 +107,13 @@ public final class Leases {
                 new LeaseQuota(limits.leasesMax(), clock::contains, runtime.scheduler()::nanoTime);
     }
 
-    /// Starts serving leases and revoking expired ones.
+    /// The shortest time without contact that is an outage, and not the time between two heartbeats
+    /// or two polls.
+    public static long outageMillisMin(long electionNanos) {
+        return NANOSECONDS.toMillis(electionNanos + LeaseExpiryTask.PERIOD_NANOS);
+    }
 
+    /// Starts serving leases and revoking expired ones.
     public static Leases start(
             StoreRequests requests, LeaseClock clock, Limits limits, ServiceRuntime runtime) {
         LeaseExpiryTask.start(requests.store(), clock, runtime.scheduler());

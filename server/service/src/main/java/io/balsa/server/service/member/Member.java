@@ -151,7 +151,10 @@ public final class Member implements AutoCloseable {
             MemberSettings settings,
             MemberEnvironment environment) {
         var clock = environment.runtime().scheduler();
-        var leaseClock = replica.newLeaseClock(() -> NANOSECONDS.toMillis(clock.nanoTime()));
+        var leaseClock =
+                replica.newLeaseClock(
+                        () -> NANOSECONDS.toMillis(clock.nanoTime()),
+                        Leases.outageMillisMin(raft.timing().electionMinNanos()));
         var compactions = new CompactionLog();
         replica.listenToCompactions(compactions);
         var node = RaftNode.start(raft);

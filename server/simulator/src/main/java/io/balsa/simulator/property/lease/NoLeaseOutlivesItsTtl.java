@@ -23,9 +23,9 @@ import java.util.Map;
 /// A leader expires a lease one TTL after it applied the last grant or renewal, whether or not it
 /// was the leader then. So elections do not renew leases. A restart does, on that member.
 ///
-/// Two delays are allowed. A leader that is new, or could not propose for a while, has a grace
-/// period of half the TTL. And a leadership transfer holds up its proposals for an election
-/// timeout.
+/// Three delays are allowed. The [Interruptions] of that member do not count. After the last one,
+/// there is a grace period of half the TTL or their length, but of at most one TTL altogether. And
+/// a leadership transfer holds up its proposals for an election timeout.
 ///
 /// Lateness counts only while the leader is running and has applied its whole log, because it then
 /// cannot have proposed the expiry. A leader whose clock has been skewed is not judged.
@@ -38,6 +38,7 @@ public final class NoLeaseOutlivesItsTtl implements Property {
     private final SimulatedCluster cluster;
     private final ClusterFaults faults;
     private final World world;
+    private final Interruptions interruptions;
     private final Map<Long, Renewal> leases = new LinkedHashMap<>();
     private long term;
     private long leaderSince;
@@ -62,7 +63,9 @@ public final class NoLeaseOutlivesItsTtl implements Property {
     }
 
     /// Observes the leases of all workloads.
-    public NoLeaseOutlivesItsTtl(SimulatedCluster cluster, ClusterFaults faults) {
+    public NoLeaseOutlivesItsTtl(
+            SimulatedCluster cluster, ClusterFaults faults, Interruptions interruptions) {
+        this.interruptions = interruptions;
         this.faults = faults;
         this.cluster = cluster;
         this.world = cluster.world();
@@ -133,11 +136,21 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         }
         // As a double, because a TTL may be centuries.
         var ttl = (double) MILLISECONDS.toNanos(renewal.lease.ttlMillis());
-        var deadline = Math.max(appliedAt + ttl, stableSince + ttl / 2);
+        var process = leader.running().process();
+        var lost = interruptions.nanosSince(process, appliedAt);
+        var calmSince = Math.max(stableSince, interruptions.lastEnd(process));
+        var ownEnd = appliedAt + ttl + lost;
+        var graceEnd = Math.min(ownEnd + ttl, calmSince + Math.max(ttl / 2, lost));
+        var deadline =
+                Math.clamp(
+                        Math.max(ownEnd, graceEnd),
+                        calmSince,
+                        Math.max(calmSince, appliedAt) + ttl);
         if (isTransferRequested || faults.hasDeposedALeader()) {
             deadline += MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MAX);
         }
-        renewal.lateSamples = world.now() > deadline ? renewal.lateSamples + 1 : 0;
+        var contactAt = world.now() - leader.state().leaderContactAgeNanos();
+        renewal.lateSamples = contactAt > deadline ? renewal.lateSamples + 1 : 0;
         if (renewal.lateSamples == 1 && renewal.committedAt < leaderSince) {
             world.count("leases: due under a new leader");
         }

@@ -17,20 +17,27 @@ import java.util.HashMap;
 import java.util.Map;
 
 /// Until a lease is renewed or the member restarts, the remaining TTL that a member reports falls
-/// with its clock. It is what the member would grant the lease if it were elected.
+/// with its clock, except during its [Interruptions] and the grace period after them. It is what
+/// the member would grant the lease if it were elected.
 public final class RemainingTtlCountsDown implements Property {
     /// A member counts in whole milliseconds.
     private static final long ROUNDING_MILLIS = 2;
 
     private final SimulatedCluster cluster;
 
-    /// The latest time on the member's clock at which its earlier responses let the lease expire.
-    private final Map<Countdown, Long> deadlineMillis = new HashMap<>();
+    private final Interruptions interruptions;
+
+    /// The response that let the lease expire first.
+    private final Map<Countdown, Reading> readings = new HashMap<>();
+
+    /// @param deadlineMillis the latest time on the member's clock at which the lease would expire
+    private record Reading(long atNanos, long deadlineMillis) {}
 
     private record Countdown(SimulatedProcess member, long lease, long renewals) {}
 
     /// Observes the calls of Balsa's API, because etcd's has only seconds.
-    public RemainingTtlCountsDown(SimulatedCluster cluster) {
+    public RemainingTtlCountsDown(SimulatedCluster cluster, Interruptions interruptions) {
+        this.interruptions = interruptions;
         this.cluster = cluster;
         var method = LeaseServiceGrpc.getStatusMethod().getFullMethodName();
         cluster.clientNetwork()
@@ -60,24 +67,33 @@ public final class RemainingTtlCountsDown implements Property {
 
         @Override
         public void onSent(Object response) {
-            var remaining = ((LeaseStatusResponse) response).getLease().getRemainingMillis();
-            if (remaining == 0
+            var lease = ((LeaseStatusResponse) response).getLease();
+            if (lease.getRemainingMillis() == 0
                     || countdown == null
                     || !countdown.equals(countdownOf(countdown.lease))) {
                 return;
             }
-            var earlier = deadlineMillis.get(countdown);
-            deadlineMillis.merge(countdown, nowMillis() + remaining, Math::min);
+            var earlier = readings.get(countdown);
+            var deadline = nowMillis() + lease.getRemainingMillis();
+            if (earlier == null || deadline < earlier.deadlineMillis) {
+                readings.put(countdown, new Reading(cluster.world().now(), deadline));
+            }
             if (earlier != null) {
-                cluster.world().count("leases: the remaining TTL is read again");
-                var gain = sentAtMillis + remaining - earlier;
-                if (gain > ROUNDING_MILLIS) {
-                    cluster.world()
-                            .fail(
-                                    RemainingTtlCountsDown.class,
-                                    "lease %x has gained %d ms at %s without a renewal"
-                                            .formatted(countdown.lease, gain, member));
-                }
+                judge(countdown, earlier, lease.getRemainingMillis(), lease.getTtlMillis());
+            }
+        }
+
+        private void judge(Countdown lease, Reading earlier, long remaining, long ttl) {
+            cluster.world().count("leases: the remaining TTL is read again");
+            var lost = NANOSECONDS.toMillis(interruptions.nanosSince(process, earlier.atNanos));
+            var mayBeGrace = lost > 0 && remaining <= Math.max(ttl / 2, lost);
+            var gain = sentAtMillis + remaining - earlier.deadlineMillis - lost;
+            if (gain > ROUNDING_MILLIS && !mayBeGrace && member.host().hasAccurateClock()) {
+                cluster.world()
+                        .fail(
+                                RemainingTtlCountsDown.class,
+                                "lease %x has gained %d ms at %s without a renewal"
+                                        .formatted(lease.lease, gain, member));
             }
         }
 

@@ -22,6 +22,9 @@ final class IdleLease {
     private static final int SNAPSHOT_ENTRIES = 10;
     private static final long ISOLATION_NANOS = MILLISECONDS.toNanos(400);
 
+    /// Much longer than the isolation, which the follower does not count.
+    private static final long AGE_NANOS = MILLISECONDS.toNanos(800);
+
     private final WorkloadContext context;
     private final SimulatedApiClient client;
 
@@ -42,7 +45,7 @@ final class IdleLease {
                     if (lease == null) {
                         retry(this::start);
                     } else {
-                        strandAFollower(lease.getId());
+                        client.startAfter(AGE_NANOS, () -> strandAFollower(lease.getId()));
                     }
                 });
     }

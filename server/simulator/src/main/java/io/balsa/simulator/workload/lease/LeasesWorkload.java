@@ -5,9 +5,11 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import com.google.protobuf.ByteString;
 
 import io.balsa.simulator.cluster.SimulatedApiClient;
+import io.balsa.simulator.property.lease.Interruptions;
 import io.balsa.simulator.property.lease.KeysVanishWithTheirLease;
 import io.balsa.simulator.property.lease.NoLeaseExpiresEarly;
 import io.balsa.simulator.property.lease.NoLeaseOutlivesItsTtl;
+import io.balsa.simulator.property.lease.OutagesDoNotExpireLeases;
 import io.balsa.simulator.property.lease.RemainingTtlCountsDown;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -31,6 +33,9 @@ public final class LeasesWorkload implements Workload {
 
     private static final long STALL_NANOS = MILLISECONDS.toNanos(STALLED_TTL_MILLIS + 100);
 
+    private static final long OUTAGE_TTL_MILLIS = 2_500;
+    private static final long OUTAGE_NANOS = MILLISECONDS.toNanos(2_200);
+
     private final WorkloadContext context;
     private final List<Long> granted = new ArrayList<>();
     private final @Nullable IdleLease idleLease;
@@ -40,9 +45,12 @@ public final class LeasesWorkload implements Workload {
     public LeasesWorkload(WorkloadContext context) {
         this.context = context;
         context.checking(new NoLeaseExpiresEarly(context.cluster()));
-        context.checking(new NoLeaseOutlivesItsTtl(context.cluster(), context.faults()));
+        context.checking(new OutagesDoNotExpireLeases(context.cluster()));
+        var interruptions = new Interruptions(context.cluster());
+        context.checking(
+                new NoLeaseOutlivesItsTtl(context.cluster(), context.faults(), interruptions));
         context.checking(new KeysVanishWithTheirLease(context.cluster()));
-        context.checking(new RemainingTtlCountsDown(context.cluster()));
+        context.checking(new RemainingTtlCountsDown(context.cluster(), interruptions));
         if (context.oneIn(3)) {
             context.cluster().limitRevocations(1); // So leases end in several steps.
         }
@@ -59,7 +67,25 @@ public final class LeasesWorkload implements Workload {
         }
         if (context.clients() > 2) {
             stallAnExpiry(context.cluster().newClient("holder of a short lease"));
+        } else if (context.oneIn(4)) {
+            pauseAQuorum(context.cluster().newClient("holder of a long lease"));
         }
+    }
+
+    /// Pauses the followers or all members for most of the TTL of a lease.
+    private void pauseAQuorum(SimulatedApiClient client) {
+        RenewedLease.grant(
+                context,
+                client,
+                OUTAGE_TTL_MILLIS,
+                lease -> {
+                    granted.add(lease.id());
+                    lease.abandon();
+                    var spared = context.oneIn(2) ? context.cluster().leader() : null;
+                    context.cluster().members().stream()
+                            .filter(member -> !member.equals(spared))
+                            .forEach(member -> context.faults().pause(member, OUTAGE_NANOS));
+                });
     }
 
     /// Lets a lease become due while the leader rejects all proposals, but stays the leader.

@@ -5,6 +5,7 @@ import io.balsa.kv.store.command.Command.Remaining;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,8 +21,16 @@ import java.util.function.LongSupplier;
 /// Tracks lease deadlines on one member's clock. The store itself has no notion of time.
 ///
 /// Every member sees a grant or renewal when it applies it, which is never before the client
-/// requested it. A new leader therefore knows all deadlines and expires no lease early. The leader
-/// must poll [#due] several times per second and propose the result.
+/// requested it. A new leader therefore knows all deadlines and expires no lease early.
+///
+/// **Only time in which a client could renew counts.** Every member must call [#onContact] several
+/// times per second, and the leader must then poll [#due] and propose the result. A long gap
+/// between two contacts is an *outage*, whatever its cause. It moves all deadlines back by its
+/// length.
+///
+/// After an outage or an election, a lease that is about to expire also gets a *grace period*, in
+/// which its client can reconnect. All grace periods between two renewals add up to at most one
+/// TTL, so no sequence of elections keeps a dead client's lease alive.
 ///
 /// Thread-safe.
 public final class LeaseClock implements LeaseListener {
@@ -32,14 +41,14 @@ public final class LeaseClock implements LeaseListener {
     /// restart of the whole cluster would renew these leases.
     private static final long CHECKPOINT_MILLIS = 300_000;
 
-    /// Grace period after an election in which no lease expires, capped at half the TTL: clients
-    /// could not renew without a leader. A client that renews three times per TTL has retried by
-    /// then.
-    private static final long NEW_LEADER_GRACE_MILLIS = 5_000;
+    /// The shortest grace period, capped at half the TTL. A client that renews three times per TTL
+    /// has retried by then.
+    private static final long GRACE_MILLIS_MIN = 5_000;
 
     private static final int STALE_CHECKS_MAX = 1_000;
 
     private final LongSupplier clock;
+    private final long outageMillisMin;
 
     /// Readable without locking, so that listing many leases blocks no one. Replaced on restore.
     private volatile Map<Long, Expiry> leases = new ConcurrentHashMap<>();
@@ -51,8 +60,11 @@ public final class LeaseClock implements LeaseListener {
     /// Checkpoints that have not been proposed yet.
     private final Queue<Remaining> checkpoint = new ArrayDeque<>();
 
+    /// The latest time at which renewals were known to be possible. A lease expires when this
+    /// passes its deadline, so a leader that has lost its quorum unnoticed proposes no expiry.
+    private volatile long contactAt;
+
     private long term = -1;
-    private long leaderSince;
     private long checkpointAt;
 
     /// @param at when to check; stale unless it equals the lease's [Expiry#checkAt]
@@ -62,6 +74,7 @@ public final class LeaseClock implements LeaseListener {
         volatile Lease lease;
         volatile long deadline;
         long checkAt;
+        long graceUsedMillis;
 
         Expiry(Lease lease, long deadline) {
             this.lease = lease;
@@ -70,22 +83,22 @@ public final class LeaseClock implements LeaseListener {
     }
 
     /// @param clock monotonic time in milliseconds
-    public LeaseClock(LongSupplier clock) {
+    /// @param outageMillisMin the shortest gap between two contacts that is an outage
+    public LeaseClock(LongSupplier clock, long outageMillisMin) {
+        this.outageMillisMin = outageMillisMin;
+        this.contactAt = clock.getAsLong();
         this.clock = clock;
     }
 
     @Override
     public synchronized void onRestored(Collection<Lease> all) {
-        var now = clock.getAsLong();
         var restored = new ConcurrentHashMap<Long, Expiry>();
         for (var lease : all) {
             // A snapshot from the leader does not renew the leases that this member already knows.
             var known = leases.get(lease.id());
-            var deadline = now + lease.remainingMillis();
-            if (known != null && known.lease.renewals() == lease.renewals()) {
-                deadline = Math.min(deadline, known.deadline);
-            }
-            restored.put(lease.id(), new Expiry(lease, deadline));
+            var expiry = known != null ? known : new Expiry(lease, Long.MAX_VALUE);
+            update(expiry, lease);
+            restored.put(lease.id(), expiry);
         }
         leases = restored;
         checks.clear();
@@ -94,21 +107,33 @@ public final class LeaseClock implements LeaseListener {
 
     @Override
     public synchronized void onUpdated(Lease lease) {
-        var deadline = clock.getAsLong() + lease.remainingMillis();
         var expiry = leases.get(lease.id());
         if (expiry == null) {
-            expiry = new Expiry(lease, deadline);
+            expiry = new Expiry(lease, deadlineOf(lease));
             leases.put(lease.id(), expiry);
-            checkAt(expiry, deadline);
+            checkAt(expiry, expiry.deadline);
             return;
         }
-        // A checkpoint holds the time left when it was proposed, so it can only shorten the lease.
-        var isRenewed = lease.renewals() != expiry.lease.renewals();
-        expiry.deadline = isRenewed ? deadline : Math.min(expiry.deadline, deadline);
-        expiry.lease = lease;
+        update(expiry, lease);
         if (expiry.deadline < expiry.checkAt) {
             checkAt(expiry, expiry.deadline);
         }
+    }
+
+    private void update(Expiry expiry, Lease lease) {
+        if (lease.renewals() == expiry.lease.renewals()) {
+            // A checkpoint holds the time left when it was proposed, so it can only shorten the
+            // lease.
+            expiry.deadline = Math.min(expiry.deadline, deadlineOf(lease));
+        } else {
+            expiry.deadline = deadlineOf(lease);
+            expiry.graceUsedMillis = 0;
+        }
+        expiry.lease = lease;
+    }
+
+    private long deadlineOf(Lease lease) {
+        return lease.isRevoked() ? contactAt : clock.getAsLong() + lease.remainingMillis();
     }
 
     @Override
@@ -131,23 +156,52 @@ public final class LeaseClock implements LeaseListener {
         return expiry != null && expiry.checkAt == check.at() ? expiry : null;
     }
 
+    /// Renewals were possible `age` ago, as far as this member knows: it heard from the leader of
+    /// `term` or, as that leader, from a quorum.
+    public synchronized void onContact(long term, Duration age) {
+        var now = clock.getAsLong();
+        var gap = now - age.toMillis() - contactAt;
+        if (gap <= 0) {
+            return;
+        }
+        if (gap >= outageMillisMin || term != this.term) {
+            leases.values().forEach(expiry -> extend(expiry, Duration.ofMillis(gap), now));
+        }
+        if (term != this.term) {
+            this.term = term;
+            checkpoint.clear();
+            checkpointAt = now + CHECKPOINT_MILLIS;
+        }
+        contactAt += gap;
+    }
+
+    /// A client that doubles its backoff may not retry for as long again as the outage has lasted.
+    private static void extend(Expiry expiry, Duration outage, long now) {
+        if (expiry.lease.isRevoked()) {
+            return;
+        }
+        var ttl = expiry.lease.ttlMillis();
+        var left = Math.min(ttl, expiry.deadline + outage.toMillis() - now);
+        var wanted = Math.clamp(outage.toMillis(), Math.min(ttl / 2, GRACE_MILLIS_MIN), ttl);
+        var grace = Math.clamp(wanted - left, 0, ttl - expiry.graceUsedMillis);
+        expiry.graceUsedMillis += grace;
+        expiry.deadline = now + left + grace;
+    }
+
     /// What the leader must propose now with [CheckpointLeases]: expired leases, and periodically
     /// the remaining TTL of long-lived ones. May be empty.
     ///
     /// @param term the term in which this member is the leader
     /// @param max maximum number of leases
     public synchronized List<Remaining> due(long term, int max) {
-        var now = clock.getAsLong();
         if (term != this.term) {
-            this.term = term;
-            leaderSince = now;
-            checkpointAt = now + CHECKPOINT_MILLIS;
+            return List.of();
         }
-        if (now >= checkpointAt) {
-            checkpointAt = now + CHECKPOINT_MILLIS;
-            queueCheckpoints(now);
+        if (contactAt >= checkpointAt) {
+            checkpointAt = contactAt + CHECKPOINT_MILLIS;
+            queueCheckpoints(contactAt);
         }
-        var due = expired(now, max);
+        var due = expired(contactAt, max);
         while (due.size() < max && !checkpoint.isEmpty()) {
             due.add(checkpoint.remove());
         }
@@ -156,11 +210,10 @@ public final class LeaseClock implements LeaseListener {
 
     /// The proposal of what was [#due] has failed. Its expired leases are due again at once.
     public synchronized void onFailed(List<Remaining> proposed) {
-        var now = clock.getAsLong();
         for (var remaining : proposed) {
             var expiry = leases.get(remaining.id());
-            if (expiry != null && expiry.checkAt > now) {
-                checkAt(expiry, now);
+            if (expiry != null && expiry.checkAt > contactAt) {
+                checkAt(expiry, contactAt);
             }
         }
     }
@@ -173,10 +226,8 @@ public final class LeaseClock implements LeaseListener {
                 continue;
             }
             var lease = expiry.lease;
-            var grace = Math.min(lease.ttlMillis() / 2, NEW_LEADER_GRACE_MILLIS);
-            var deadline = lease.isRevoked() ? now : Math.max(expiry.deadline, leaderSince + grace);
-            if (deadline > now) {
-                checkAt(expiry, deadline);
+            if (expiry.deadline > now) {
+                checkAt(expiry, expiry.deadline);
             } else {
                 expired.add(new Remaining(lease.id(), lease.renewals(), 0));
                 checkAt(expiry, now + RETRY_MILLIS);
@@ -209,9 +260,12 @@ public final class LeaseClock implements LeaseListener {
     /// The remaining TTL of a lease, 0 if it has expired; empty if there is no such lease.
     public OptionalLong remainingMillis(long id) {
         var expiry = leases.get(id);
-        return expiry == null
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, expiry.deadline - clock.getAsLong()));
+        if (expiry == null) {
+            return OptionalLong.empty();
+        }
+        // Requests that have waited out an outage are served before the next call of onContact.
+        var now = Math.min(clock.getAsLong(), contactAt + outageMillisMin);
+        return OptionalLong.of(Math.clamp(expiry.deadline - now, 0, expiry.lease.ttlMillis()));
     }
 
     /// The ids of all leases, earliest deadline first. Slow if there are many.

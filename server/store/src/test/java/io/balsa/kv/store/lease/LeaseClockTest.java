@@ -7,18 +7,22 @@ import io.balsa.kv.store.command.Command.Remaining;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
 import java.util.List;
 
 class LeaseClockTest {
     private static final int ALL = 100;
     private static final long TERM = 3;
 
-    private long now;
-    private final LeaseClock clock = new LeaseClock(() -> now);
+    private static final long OUTAGE_MILLIS_MIN = 1_000;
+
+    private long now = -1;
+    private long term = TERM;
+    private final LeaseClock clock = new LeaseClock(() -> now, OUTAGE_MILLIS_MIN);
 
     @BeforeEach
     void lead() {
-        assertThat(expired()).isEmpty();
+        runUntil(0);
     }
 
     @Test
@@ -26,11 +30,11 @@ class LeaseClockTest {
         clock.onUpdated(lease(1, 1_000));
         clock.onUpdated(lease(2, 500));
 
-        now = 499;
+        runUntil(499);
         assertThat(expired()).isEmpty();
-        now = 500;
+        runUntil(500);
         assertThat(expired()).containsExactly(new Remaining(2, 0, 0));
-        now = 1_000;
+        runUntil(1_000);
         assertThat(expired()).containsExactly(new Remaining(1, 0, 0));
     }
 
@@ -38,20 +42,20 @@ class LeaseClockTest {
     void aRenewalResetsTheTtl() {
         var lease = lease(1, 1_000);
         clock.onUpdated(lease);
-        now = 900;
+        runUntil(900);
         clock.onUpdated(lease.renewed());
 
-        now = 1_899;
+        runUntil(1_899);
         assertThat(expired()).isEmpty();
         assertThat(clock.remainingMillis(1)).hasValue(1);
-        now = 1_900;
+        runUntil(1_900);
         assertThat(expired()).containsExactly(new Remaining(1, 1, 0));
     }
 
     @Test
     void aLeaseWhoseExpiryHasFailedIsDueAgainAtOnce() {
         clock.onUpdated(lease(1, 1_000));
-        now = 1_000;
+        runUntil(1_000);
         var due = expired();
 
         clock.onFailed(due);
@@ -63,14 +67,14 @@ class LeaseClockTest {
     @Test
     void reportsALeaseAgainUntilItIsGone() {
         clock.onUpdated(lease(1, 1_000));
-        now = 1_000;
+        runUntil(1_000);
         assertThat(expired()).hasSize(1);
         assertThat(expired()).isEmpty();
 
-        now = 3_000;
+        runUntil(3_000);
         assertThat(expired()).hasSize(1);
         clock.onRemoved(1);
-        now = 9_000;
+        runUntil(9_000);
         assertThat(expired()).isEmpty();
     }
 
@@ -78,12 +82,14 @@ class LeaseClockTest {
     @Test
     void aRevokedLeaseIsDueUntilItsKeysAreDeleted() {
         clock.onUpdated(lease(1, 1_000));
-        now = 1_000;
+        runUntil(1_000);
         assertThat(expired()).hasSize(1);
 
         clock.onUpdated(lease(1, 1_000).withRemaining(0));
 
-        assertThat(clock.due(TERM + 1, ALL)).containsExactly(new Remaining(1, 0, 0));
+        elect(1);
+
+        assertThat(expired()).containsExactly(new Remaining(1, 0, 0));
         assertThat(clock.ids()).isEmpty();
     }
 
@@ -92,26 +98,73 @@ class LeaseClockTest {
         for (var id = 1; id <= 5; id++) {
             clock.onUpdated(lease(id, 10));
         }
-        now = 10;
+        runUntil(10);
 
         assertThat(clock.due(TERM, 3)).hasSize(3);
         assertThat(clock.due(TERM, 3)).hasSize(2);
     }
 
-    /// Clients could not renew while there was no leader.
     @Test
     void givesClientsTimeToRenewAfterAnElection() {
         clock.onUpdated(lease(1, 1_000));
         clock.onUpdated(lease(2, 100_000));
-        now = 100_100;
+        runUntil(999);
+        elect(10);
+        assertThat(clock.remainingMillis(1)).hasValue(500);
+
+        runUntil(100_000);
+        elect(10);
+        assertThat(clock.remainingMillis(2)).hasValue(5_000);
+    }
+
+    @Test
+    void aNewLeaderExpiresNothingBeforeItHasHeardFromAQuorum() {
+        clock.onUpdated(lease(1, 1_000));
+        runUntil(1_000);
 
         assertThat(clock.due(TERM + 1, ALL)).isEmpty();
-        now += 500;
-        assertThat(clock.due(TERM + 1, ALL)).containsExactly(new Remaining(1, 0, 0));
-        now += 4_499;
-        assertThat(clock.due(TERM + 1, ALL)).doesNotContain(new Remaining(2, 0, 0));
-        now += 1;
-        assertThat(clock.due(TERM + 1, ALL)).contains(new Remaining(2, 0, 0));
+    }
+
+    @Test
+    void standsStillDuringAnOutage() {
+        clock.onUpdated(lease(1, 60_000));
+        runUntil(20_000);
+
+        now += 30_000;
+        assertThat(clock.remainingMillis(1)).hasValue(40_000 - OUTAGE_MILLIS_MIN);
+        clock.onContact(term, Duration.ZERO);
+        assertThat(clock.remainingMillis(1)).hasValue(40_000);
+    }
+
+    @Test
+    void theGracePeriodIsAsLongAsTheOutageButAtMostTheTtl() {
+        clock.onUpdated(lease(1, 20_000));
+        clock.onUpdated(lease(2, 40_000));
+        runUntil(19_000);
+
+        elect(30_000);
+
+        assertThat(clock.remainingMillis(2)).hasValue(30_000);
+        runUntil(now + 19_999);
+        assertThat(expired()).isEmpty();
+        runUntil(now + 1);
+        assertThat(expired()).containsExactly(new Remaining(1, 0, 0));
+    }
+
+    @Test
+    void theGracePeriodsBetweenTwoRenewalsAddUpToOneTtl() {
+        var lease = lease(1, 10_000);
+        clock.onUpdated(lease);
+        for (var second = 0; second < 19; second++) {
+            runUntil(now + 1_000);
+            elect(2_000);
+        }
+        assertThat(clock.remainingMillis(1)).hasValue(1_000);
+
+        clock.onUpdated(lease.renewed());
+        runUntil(now + 9_000);
+        elect(2_000);
+        assertThat(clock.remainingMillis(1)).hasValue(5_000);
     }
 
     /// A restarted member replays old entries as if they were new.
@@ -122,7 +175,7 @@ class LeaseClockTest {
         clock.onUpdated(lease.withRemaining(10_000));
         clock.onUpdated(lease.withRemaining(20_000));
 
-        now = 10_000;
+        runUntil(10_000);
         assertThat(expired()).hasSize(1);
     }
 
@@ -130,14 +183,14 @@ class LeaseClockTest {
     void checkpointsTheRemainingTtlPeriodically() {
         clock.onUpdated(lease(1, 900_000));
         clock.onUpdated(lease(2, 300_500));
-        now = 300_000;
+        runUntil(300_000);
 
         var recorded = new Remaining(1, 0, 600_000);
         assertThat(expired()).containsExactlyInAnyOrder(recorded, new Remaining(2, 0, 500));
         clock.onUpdated(lease(1, 900_000).withRemaining(recorded.millis()));
-        now = 599_999;
+        runUntil(599_999);
         assertThat(expired()).containsExactly(new Remaining(2, 0, 0));
-        now = 600_000;
+        runUntil(600_000);
         assertThat(expired()).containsExactly(new Remaining(1, 0, 300_000));
     }
 
@@ -148,7 +201,7 @@ class LeaseClockTest {
 
         assertThat(clock.ids()).containsExactly(3L, 2L);
         assertThat(clock.contains(1)).isFalse();
-        now = 2_000;
+        runUntil(2_000);
         assertThat(expired()).hasSize(2);
     }
 
@@ -157,15 +210,28 @@ class LeaseClockTest {
         clock.onUpdated(lease(1, 1_000));
         clock.onUpdated(lease(2, 1_000));
 
-        now = 900;
+        runUntil(900);
         clock.onRestored(List.of(lease(1, 1_000), lease(2, 1_000).renewed()));
 
         assertThat(clock.remainingMillis(1)).hasValue(100);
         assertThat(clock.remainingMillis(2)).hasValue(1_000);
     }
 
+    /// Lets time pass without an outage.
+    private void runUntil(long end) {
+        while (now < end) {
+            now = Math.min(end, now + OUTAGE_MILLIS_MIN / 2);
+            clock.onContact(term, Duration.ZERO);
+        }
+    }
+
+    private void elect(long outageMillis) {
+        now += outageMillis;
+        clock.onContact(++term, Duration.ZERO);
+    }
+
     private List<Remaining> expired() {
-        return clock.due(TERM, ALL);
+        return clock.due(term, ALL);
     }
 
     private static Lease lease(long id, long ttlMillis) {

@@ -38,6 +38,7 @@ class LeaseServiceTest {
     @Test
     void grantsAndShowsLeasesInMilliseconds() {
         var server = members.alone();
+        members.advance(Duration.ofSeconds(1)); // Past the grace period of the election.
         var granted = grant(server, 123_456, 0);
         var _ = grant(server, 99_999, -7);
         put(server, Put.newBuilder().setLease(-7));
