@@ -29,6 +29,7 @@ public record ClusterSettings(
         var timing = hasLeaseReads ? new SplittableRandom(seed) : random;
         var election = timing.nextLong(ELECTION_MILLIS_MIN, ELECTION_MILLIS_MAX / 2);
         var drawn = new TreeMap<String, Object>();
+        drawn.put("node.name", "m%d.%d".formatted(id, generation));
         drawn.put("raft.heartbeat_interval_ms", timing.nextLong(50, 70));
         drawn.put("raft.election_timeout_ms", election);
         drawn.put("raft.election_timeout_max_ms", 2 * election);

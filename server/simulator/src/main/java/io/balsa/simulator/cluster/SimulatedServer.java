@@ -198,7 +198,9 @@ public final class SimulatedServer {
         var apis = new ClientApis(config, member, urls(), tracing);
         var _ = member.publish(urls().attributes());
         var services = apis.grpc().stream().map(CallErrorInterceptor::around).toList();
-        var started = new Incarnation(process, member, replica, apis, stores.repairs());
+        var started =
+                new Incarnation(
+                        process, member, replica, apis, member.joinRequests(), stores.repairs());
         incarnation = started;
         cluster.clientNetwork().listen(address(), process, services);
         member.onListening();

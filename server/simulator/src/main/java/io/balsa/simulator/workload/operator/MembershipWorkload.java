@@ -8,6 +8,7 @@ import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.simulator.property.operator.JoinersGetTheirOwnId;
 import io.balsa.simulator.property.operator.MembershipChangesAsReported;
 import io.balsa.simulator.property.operator.MembershipChangesAsReported.Outcome;
 import io.balsa.simulator.property.operator.MembershipStep.Kind;
@@ -15,6 +16,7 @@ import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
+import io.balsa.wire.etcd.Member;
 import io.balsa.wire.etcd.MemberAddRequest;
 import io.balsa.wire.etcd.MemberListRequest;
 import io.balsa.wire.etcd.MoveLeaderRequest;
@@ -40,6 +42,7 @@ public final class MembershipWorkload implements Workload {
     private final SimulatedCluster cluster;
     private final CommittedMemberships history;
     private final MembershipChangesAsReported property;
+    private final JoinersGetTheirOwnId joins;
     private final SimulatedApiClient operator;
 
     /// A late `MemberAdd` would add the address of a removed member again, under a new id.
@@ -56,6 +59,7 @@ public final class MembershipWorkload implements Workload {
         this.cluster = context.cluster();
         this.history = cluster.memberships();
         this.property = context.checking(new MembershipChangesAsReported(context.world(), history));
+        this.joins = context.checking(new JoinersGetTheirOwnId(context.world(), history));
         this.operator = cluster.newClient("operator");
     }
 
@@ -79,6 +83,10 @@ public final class MembershipWorkload implements Workload {
         }
         if (context.oneIn(4)) {
             decommissionRetired();
+        }
+        if (mayAddItself() && context.oneIn(6)) {
+            addItself(nextId(history.latest()));
+            return;
         }
         var change = history.latest().isEmpty() ? null : draw(history.latest());
         if (change == null) {
@@ -116,15 +124,15 @@ public final class MembershipWorkload implements Workload {
     }
 
     private @Nullable Supplier<ChangeRequest<?>> addition(Membership present) {
-        var id = MemberId.of(present.members().size() + present.retired().size() + 1L);
+        var id = nextId(present);
         if (id.value() > context.settings().lastId()) {
             return null;
         }
         if (joiner == null || !joiner.id().equals(id)) {
-            joiner = cluster.add(context.settings().of(id.value(), 0));
-            context.world()
-                    .time()
-                    .after(context.oneIn(2) ? 0 : context.drawNanos(300), joiner::start);
+            var machine = cluster.add(context.settings().of(id.value(), 0));
+            joiner = machine;
+            Runnable start = context.oneIn(2) ? machine::start : () -> startAsAdded(machine);
+            context.world().time().after(context.oneIn(2) ? 0 : context.drawNanos(300), start);
         }
         var isVoter = context.oneIn(3);
         var waitMillis = context.oneIn(2) ? 0 : context.random().nextInt(1, 500);
@@ -133,6 +141,10 @@ public final class MembershipWorkload implements Workload {
                         ? ChangeRequest.memberAdd(id, !isVoter)
                         : ChangeRequest.addLearner(id, isVoter, waitMillis);
         return () -> request;
+    }
+
+    private static MemberId nextId(Membership present) {
+        return MemberId.of(present.members().size() + present.retired().size() + 1L);
     }
 
     private @Nullable Supplier<ChangeRequest<?>> removal(MemberId id) {
@@ -144,6 +156,52 @@ public final class MembershipWorkload implements Workload {
         return member != null
                 && !irremovable.contains(id)
                 && cluster.redundancy().allowDeparture(member);
+    }
+
+    // ---- Joining without an id ----
+
+    /// As after `etcdctl member add`. A fault may also start the machine, with its explicit id.
+    private void startAsAdded(SimulatedServer machine) {
+        var own = machine.config().node().advertised();
+        new JoiningProcess(
+                        context,
+                        machine,
+                        join -> join.asAdded(own::equals),
+                        () -> !machine.isUp() && cluster.members().contains(machine))
+                .start(identity -> joins.onJoined(machine, identity), machine::start);
+    }
+
+    /// The simulated peer port is open, so a cluster with users does not allow it.
+    private boolean mayAddItself() {
+        var id = nextId(history.latest());
+        return !history.latest().isEmpty()
+                && cluster.adminToken() == null
+                && id.value() <= context.settings().lastId()
+                && (joiner == null || !joiner.id().equals(id));
+    }
+
+    /// As with `--join`.
+    private void addItself(MemberId id) {
+        var machine = cluster.add(context.settings().of(id.value(), 0));
+        var config = machine.config();
+        var report =
+                property.onRequest(List.of(Kind.ADDITION.of(id)), List.of(Kind.PROMOTION.of(id)));
+        joiner = machine;
+        irremovable.add(id);
+        new JoiningProcess(
+                        context,
+                        machine,
+                        join -> join.add(config.name(), config.node().advertised(), ""),
+                        () -> !machine.isUp() || !history.latest().isMember(id))
+                .start(
+                        identity -> {
+                            joins.onJoined(machine, identity);
+                            report.accept(Outcome.ACKNOWLEDGED);
+                        },
+                        () -> {
+                            machine.start();
+                            pause(this::next);
+                        });
     }
 
     // ---- Making it ----
@@ -257,12 +315,24 @@ public final class MembershipWorkload implements Workload {
                 operator,
                 ClusterGrpc.getMemberListMethod(),
                 request,
-                (_, status) -> {
-                    isDone = status.isOk();
+                (response, _) -> {
+                    isDone =
+                            response != null
+                                    && response.getMembersList().stream()
+                                            .allMatch(this::isPublished);
                     if (!isDone) {
                         pause(this::listMembers);
                     }
                 });
+    }
+
+    /// Whether a member is listed with the name and the URL that it was last started with.
+    private boolean isPublished(Member listed) {
+        var address = SimulatedCluster.clientAddress(listed.getID());
+        var member = cluster.memberAt(address);
+        return member != null
+                && listed.getName().equals(member.config().name())
+                && listed.getClientURLsList().equals(List.of("http://" + address));
     }
 
     @Override

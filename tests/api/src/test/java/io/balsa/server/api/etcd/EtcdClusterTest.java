@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 class EtcdClusterTest {
     /// Longer than any election timeout of these members.
@@ -43,6 +44,7 @@ class EtcdClusterTest {
         var servers = members.three();
         var server = servers.getFirst();
         var cluster = cluster(server);
+        awaitName(server, 1, "member-1");
 
         for (var linearizable : List.of(true, false)) {
             var request = MemberListRequest.newBuilder().setLinearizable(linearizable).build();
@@ -54,6 +56,110 @@ class EtcdClusterTest {
                     .containsExactly("http://" + server.config().node().advertised());
             assertThat(reply.getMembers(0).getClientURLsList())
                     .containsExactly("http://" + server.address());
+        }
+    }
+
+    private Member awaitName(SimulatedServer server, int id, String name) {
+        var cluster = cluster(server);
+        members.await(
+                () -> cluster.memberList(linearizable()).getMembers(id - 1).getName().equals(name));
+        return cluster.memberList(linearizable()).getMembers(id - 1);
+    }
+
+    @Test
+    void publishesANewNameAndNewClientUrlsAtRestart() {
+        var servers = members.three();
+        awaitName(servers.getFirst(), 3, "member-3");
+        var urls = "https://b.example:1,http://a.example:2";
+        var settings = Map.of("node.name", "c", "http.advertise_urls", urls);
+        servers.getLast().configure(VirtualMembers.settings(3, 3, settings));
+
+        members.restart(servers.getLast());
+
+        assertThat(awaitName(servers.getFirst(), 3, "c").getClientURLsList())
+                .containsExactly(urls.split(","));
+    }
+
+    @Test
+    void keepsTheNameOfAStoppedMemberAcrossSnapshots() {
+        var servers = members.three();
+        var server = servers.getFirst();
+        awaitName(server, 3, "member-3");
+        members.stop(servers.getLast());
+        members.await(server.running().member().membership().admin().snapshot());
+
+        members.restart(server);
+        members.awaitLeader(server);
+
+        assertThat(cluster(server).memberList(linearizable()).getMembers(2).getClientURLsList())
+                .containsExactly("http://" + servers.getLast().address());
+    }
+
+    @Test
+    void listsPeerUrlsAsTheyWereGivenUntilTheyAreUpdated() {
+        var servers = members.three();
+        var urls = List.of("https://localhost:1/", "https://10.0.0.9:1");
+        var request = MemberAddRequest.newBuilder().addAllPeerURLs(urls).build();
+
+        var added = cluster(follower(servers)).memberAdd(request).getMember();
+
+        assertThat(added.getPeerURLsList()).isEqualTo(urls);
+        assertThat(added.getIsLearner()).isFalse();
+        assertThat(added.getClientURLsList()).isEmpty();
+        var leader = members.leader(servers);
+        assertThat(cluster(leader).memberList(linearizable()).getMembers(3)).isEqualTo(added);
+        assertThat(leader.state().membership().addresses()).containsValue("10.0.0.9:1");
+        var updated = cluster(leader).memberUpdate(update(4, "http://10.0.0.9:1"));
+        assertThat(updated.getMembers(3).getPeerURLsList()).containsExactly("http://10.0.0.9:1");
+    }
+
+    @Test
+    void forgetsTheNameOfARemovedMember() {
+        var servers = members.three();
+        var server = servers.getFirst();
+        awaitName(server, 3, "member-3");
+
+        cluster(server).memberRemove(MemberRemoveRequest.newBuilder().setID(3).build());
+
+        members.await(
+                () -> !server.running().member().store().members().containsKey(MemberId.of(3)));
+    }
+
+    @Test
+    void addsNoSecondUnstartedVoterToASingleMember() {
+        var cluster = cluster(members.alone());
+        cluster.memberAdd(add("http://10.0.0.2:1").build());
+
+        assertThatThrownBy(() -> cluster.memberAdd(add("http://10.0.0.3:1").build()))
+                .hasMessageEndingWith("due to not enough started members");
+        assertThat(
+                        cluster.memberAdd(add("http://10.0.0.3:1").setIsLearner(true).build())
+                                .getMembersList())
+                .hasSize(3);
+    }
+
+    @Test
+    void addsNoVoterWhileOneOfThreeIsDown() {
+        var servers = members.three();
+        var others = members.followers(servers);
+        members.stop(others.getLast());
+        members.advance(SILENCE);
+
+        assertThatThrownBy(() ->
+                        cluster(others.getFirst()).memberAdd(add("http://10.0.0.4:1").build()))
+                .hasMessage("UNAVAILABLE: etcdserver: unhealthy cluster");
+    }
+
+    @Test
+    void addsVotersToAnUnhealthyClusterWithoutTheStrictCheck() {
+        var servers = members.three(Map.of("cluster.strict_reconfig_check", "false"));
+        var others = members.followers(servers);
+        members.stop(others.getLast());
+        members.advance(SILENCE);
+
+        for (var id = 4; id <= 7; id++) {
+            var request = add("http://" + SimulatedCluster.peerAddress(id)).build();
+            assertThat(cluster(others.getFirst()).memberAdd(request).getMembersList()).hasSize(id);
         }
     }
 

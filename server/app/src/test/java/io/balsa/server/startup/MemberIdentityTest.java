@@ -1,0 +1,101 @@
+package io.balsa.server.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.server.config.ServerConfig;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/// The cases in which no other member is called.
+class MemberIdentityTest {
+    private static final String LIST =
+            "a=http://a:1,b=http://localhost:1,b=http://b:1,c=http://c:1";
+
+    @TempDir private Path directory;
+
+    /// @param more `key=value`, separated by spaces
+    private ServerConfig config(String name, String more) throws Exception {
+        var settings = new HashMap<>(Map.of("node.name", name, "node.data_dir", "" + directory));
+        for (var setting : more.split(" ", -1)) {
+            settings.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
+        }
+        return ConfigReader.withoutFile(settings);
+    }
+
+    private ServerConfig initial(String name, String list) throws Exception {
+        return MemberIdentity.asInitialMember(config(name, "cluster.initial_members=" + list));
+    }
+
+    @Test
+    void initialMembersAgreeWhateverTheOrderOfTheirLists() throws Exception {
+        var a = initial("a", LIST);
+        var b = initial("b", "c=http://c:1,b=http://b:1,a=http://a:1,b=http://localhost:1");
+
+        assertThat(ClusterId.initialMembers(b))
+                .isEqualTo(ClusterId.initialMembers(a))
+                .containsEntry(b.node().id(), "b:1");
+        assertThat(ClusterId.of(b)).isEqualTo(ClusterId.of(a));
+        assertThat(a.cluster().bootstrap()).isTrue();
+        assertThat(b.cluster().bootstrap()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cluster.initial_members=nonsense",
+                "cluster.initial_members=a=http://a:1",
+                "cluster.initial_members=x=https://x:1 cluster.join=true",
+                "cluster.join_addrs=127.0.0.1:1",
+                "cluster.bootstrap=true cluster.name=another"
+            })
+    void aMemberWithDataTakesItsIdsFromThereAndBootstrapsNothing(String more) throws Exception {
+        DataDirectory.open(directory, 77, MemberId.of(5)).close();
+
+        var resolved = MemberIdentity.resolve(config("a", more));
+
+        assertThat(resolved.node().id()).isEqualTo(MemberId.of(5));
+        assertThat(ClusterId.effective(resolved)).isEqualTo(77);
+        assertThat(resolved.cluster().bootstrap()).isFalse();
+    }
+
+    @Test
+    void theFirstMemberStillBootstrapsAfterACrashDuringItsFirstStart() throws Exception {
+        DataDirectory.open(directory, ClusterId.of(initial("a", LIST)), MemberId.of(1)).close();
+
+        var resolved = MemberIdentity.resolve(config("a", "cluster.initial_members=" + LIST));
+
+        assertThat(resolved.cluster().bootstrap()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "cluster.initial_members=y=http://y:1 | but not this member, a",
+                "cluster.initial_members=nonsense | expected a list such as",
+                "cluster.initial_members=a=a:1 | invalid peer URL",
+                "cluster.initial_members=a=http://a:1,b=http://a:1 | two members are at a:1",
+                "cluster.initial_members=a=http://a:1,b=https://b:1 | has no peer certificate",
+                "cluster.initial_members=a=http://a:1 cluster.join=true | no other member is listed",
+                "cluster.join_addrs=127.0.0.1:2380 | no other member is listed",
+                "cluster.join_addrs=10.0.0.1:2380 | could not connect to this one at 127.0.0.1",
+                "cluster.join_addrs=localhost:1 node.node_id=4 | remove node.node_id",
+                "cluster.join_addrs=localhost:1 cluster.discovery_srv=x | set only one of",
+            })
+    void rejectsAFirstStartThatCannotWork(String more, String why) {
+        assertThatThrownBy(() -> MemberIdentity.resolve(config("a", more)))
+                .hasMessageContaining(why);
+    }
+}

@@ -1,0 +1,51 @@
+package io.balsa.simulator.property.operator;
+
+import io.balsa.raft.transport.Identity;
+import io.balsa.server.startup.ClusterId;
+import io.balsa.simulator.cluster.CommittedMemberships;
+import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.simulator.property.Property;
+import io.balsa.simulator.world.World;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A joining member learns the id of its cluster, and an id that a committed membership has for its
+/// address. However often it crashes and retries, it is added only once.
+public final class JoinersGetTheirOwnId implements Property {
+    private final World world;
+    private final CommittedMemberships history;
+    private final List<Join> joins = new ArrayList<>();
+
+    private record Join(SimulatedServer machine, Identity learned) {}
+
+    public JoinersGetTheirOwnId(World world, CommittedMemberships history) {
+        this.world = world;
+        this.history = history;
+    }
+
+    public void onJoined(SimulatedServer machine, Identity learned) {
+        joins.add(new Join(machine, learned));
+    }
+
+    @Override
+    public void check() {
+        for (var join : joins) {
+            var config = join.machine.config();
+            var address = config.node().advertised().toString();
+            var added =
+                    history.entries().stream()
+                            .flatMap(entry -> entry.membership().addresses().entrySet().stream())
+                            .filter(member -> member.getValue().equals(address))
+                            .map(member -> new Identity(ClusterId.of(config), member.getKey()))
+                            .distinct()
+                            .toList();
+            if (!added.equals(List.of(join.learned))) {
+                world.fail(
+                        getClass(),
+                        "the process at %s became %s, but was added as %s"
+                                .formatted(address, join.learned, added));
+            }
+        }
+    }
+}
