@@ -45,11 +45,20 @@ final class SocketChannels {
 
     ManagedChannelBuilder<?> to(Endpoint endpoint) {
         var builder =
-                NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+                builder(endpoint)
                         .channelFactory(socket, InetSocketAddress.class)
                         .eventLoopGroup(loops)
                         .intercept(new ClosedClientInterceptor());
         return tls == null ? builder.usePlaintext() : builder.sslContext(tls.context());
+    }
+
+    /// The alternative to the deprecated method is a resolver for all gRPC channels of the JVM.
+    @SuppressWarnings("deprecation")
+    private static NettyChannelBuilder builder(Endpoint endpoint) {
+        return endpoint.host().contains("_")
+                ? NettyChannelBuilder.forTarget("dns:///" + endpoint)
+                        .nameResolverFactory(HostResolver.factory(endpoint))
+                : NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port());
     }
 
     /// Stops the event loop. Close the connections first.

@@ -17,6 +17,7 @@ import io.netty.channel.ChannelOption;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -108,7 +109,7 @@ public final class GrpcProtocol implements TransportProtocol {
         var connectMillis = TimeUnit.NANOSECONDS.toMillis(sockets.timing().connectNanos());
         var tls = sockets.tls();
         var family = sockets.family();
-        var socket = family.socketOf(address);
+        var socket = withoutName(family.socketOf(address));
         var builder = NettyChannelBuilder.forAddress(socket);
         var secured =
                 tls == null ? builder.usePlaintext() : builder.sslContext(tls.client().context());
@@ -126,6 +127,13 @@ public final class GrpcProtocol implements TransportProtocol {
                 .flowControlWindow(WINDOW_BYTES)
                 .maxInboundMessageSize(RESPONSE_BYTES_MAX)
                 .build();
+    }
+
+    /// gRPC rejects an address whose host name has an underscore, but accepts such an authority.
+    private static SocketAddress withoutName(SocketAddress socket) {
+        return socket instanceof InetSocketAddress tcp && tcp.getHostString().contains("_")
+                ? new InetSocketAddress(tcp.getAddress().getHostAddress(), tcp.getPort())
+                : socket;
     }
 
     private record Listener(Server server) implements Acceptor {

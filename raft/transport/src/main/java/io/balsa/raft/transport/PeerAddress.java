@@ -22,13 +22,14 @@ public record PeerAddress(String host, int port) {
         }
     }
 
-    /// gRPC cannot connect to names that a URI cannot contain, such as those with an underscore.
+    /// A URI allows no underscore in a host name, but the DNS does, and Compose uses them.
     private static boolean isHost(String host) {
         if (host.length() > HOST_LENGTH_MAX) {
             return false;
         }
         try {
-            return new URI(null, null, host, 1, null, null, null).getHost() != null;
+            return new URI(null, null, host.replace('_', 'x'), 1, null, null, null).getHost()
+                    != null;
         } catch (URISyntaxException _) {
             return false;
         }

@@ -25,7 +25,7 @@ class PeerAddressTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"one.example:2380", "10.0.0.1:1", "[::1]:2380"})
+    @ValueSource(strings = {"one.example:2380", "etcd_1.my_net:2380", "10.0.0.1:1", "[::1]:2380"})
     void printsWhatItReads(String text) {
         assertThat(PeerAddress.parse(text)).hasToString(text);
     }
@@ -43,7 +43,6 @@ class PeerAddressTest {
                 "::1:2380",
                 "http://one:2380",
                 "one two:2380",
-                "one_two:2380",
                 "[::1:2380"
             })
     void explainsTheExpectedFormat(String text) {

@@ -3,11 +3,11 @@ package io.balsa.cli.bench;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -53,7 +53,7 @@ final class Connections implements AutoCloseable {
                         .mapToObj(i -> endpoints.get(i % endpoints.size()))
                         .map(endpoint -> {
                             var builder =
-                                    NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+                                    ChannelBuilders.to(endpoint)
                                             .channelType(socket)
                                             .eventLoopGroup(loops)
                                             .directExecutor()

@@ -1,5 +1,6 @@
 package io.balsa.cli.migrate;
 
+import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
@@ -18,7 +19,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.AbstractBlockingStub;
 import io.grpc.stub.MetadataUtils;
 
@@ -164,9 +164,7 @@ final class EtcdConnection implements AutoCloseable {
     }
 
     private ManagedChannel open(Endpoint endpoint) {
-        var builder =
-                NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
-                        .maxInboundMessageSize(Integer.MAX_VALUE);
+        var builder = ChannelBuilders.to(endpoint).maxInboundMessageSize(Integer.MAX_VALUE);
         return switch (security) {
             case ConnectionSecurity.Plaintext() -> builder.usePlaintext().build();
             case ConnectionSecurity.Tls(var credentials) -> {

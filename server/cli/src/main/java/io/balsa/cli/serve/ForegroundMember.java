@@ -43,6 +43,9 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
             Security.setProperty("networkaddress.cache.ttl", NAMES_SECONDS);
             Security.setProperty("networkaddress.cache.negative.ttl", NAMES_SECONDS);
         }
+        // The JDK fails a TLS handshake whose server name has an underscore, or is the path of a
+        // Unix socket. A member has one certificate, so it does not need the name.
+        System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
         var server = start(onLogging);
         ProcessShutdown.onSignal(server);
         ProcessShutdown.onFailure(server);

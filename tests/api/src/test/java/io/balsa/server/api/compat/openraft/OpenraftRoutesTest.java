@@ -127,7 +127,7 @@ class OpenraftRoutesTest {
     /// It could never be removed from the log.
     @Test
     void letsNoBrokenAddressIntoTheLog() {
-        for (var address : new String[] {"nowhere", "h:0", "0.0.0.0:2380", "under_score:1"}) {
+        for (var address : new String[] {"nowhere", "h:0", "0.0.0.0:2380", "two words:1"}) {
             assertThat(http.post(server, "/add-learner", "[2,'%s']".formatted(address)))
                     .as(address)
                     .startsWith("400 invalid address for member 2: ");
