@@ -98,6 +98,12 @@ public final class Server implements AutoCloseable {
         }
     }
 
+    /// Completes when the member can serve a linearizable read for the first time. It may complete
+    /// on a thread that must not be blocked.
+    public CompletableFuture<Void> ready() {
+        return member.readiness().firstReady();
+    }
+
     /// Starts an election now. A caller that knows that all members of a new cluster are up can use
     /// this to skip the election timeout.
     public void campaign() {

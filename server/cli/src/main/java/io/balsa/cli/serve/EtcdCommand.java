@@ -63,18 +63,10 @@ public final class EtcdCommand implements Callable<Integer> {
         var settings = EtcdSettings.of(flags);
         var overrides = settings.overrides(System.getenv());
         var member = new ForegroundMember(null, overrides, spec.commandLine().getErr());
-        Runnable reportDifferences =
-                () -> {
-                    var log = LoggerFactory.getLogger(EtcdCommand.class);
-                    flags.warnings().forEach(log::warn);
-                    settings.notes().forEach(log::info);
-                };
-        return member.run(
-                reportDifferences,
-                () -> {
-                    var log = LoggerFactory.getLogger(EtcdCommand.class);
-                    // Tools that launch etcd wait for this exact line.
-                    log.info("ready to serve client requests");
-                });
+        return member.run(() -> {
+            var log = LoggerFactory.getLogger(EtcdCommand.class);
+            flags.warnings().forEach(log::warn);
+            settings.notes().forEach(log::info);
+        });
     }
 }

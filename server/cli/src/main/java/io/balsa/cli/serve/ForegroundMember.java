@@ -14,6 +14,7 @@ import io.balsa.server.startup.StartException;
 import io.balsa.server.telemetry.logging.LibraryLogging;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -34,11 +35,10 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
     /// Starts the member, and waits until a signal or a failure stops it.
     ///
     /// @param onLogging called once the log is configured, before the member starts
-    /// @param onUp called once it serves clients
     /// @return the exit code
     /// @throws CommandLineFailure if it cannot start, or stops after a fatal error; the message
     ///   says why
-    int run(Runnable onLogging, Runnable onUp) {
+    int run(Runnable onLogging) {
         if (System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty("networkaddress.cache.ttl", NAMES_SECONDS);
             Security.setProperty("networkaddress.cache.negative.ttl", NAMES_SECONDS);
@@ -49,7 +49,7 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
         var server = start(onLogging);
         ProcessShutdown.onSignal(server);
         ProcessShutdown.onFailure(server);
-        onUp.run();
+        announceWhenReady(server);
         try {
             server.termination().join();
             return ExitCode.OK;
@@ -60,6 +60,19 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
         } finally {
             Logging.flush();
         }
+    }
+
+    /// As in etcd, a member is ready when it can serve requests, which takes a quorum.
+    private static void announceWhenReady(Server server) {
+        var systemd = SystemdNotifier.ofProcess();
+        systemd.send("STATUS=waiting for a quorum");
+        Runnable announce =
+                () -> {
+                    // Tools that launch etcd wait for this exact line.
+                    LoggerFactory.getLogger(Server.class).info("ready to serve client requests");
+                    systemd.send("READY=1", "STATUS=");
+                };
+        var _ = server.ready().thenRunAsync(announce, Thread.ofPlatform().daemon()::start);
     }
 
     /// Prints a progress message if start-up takes more than a second.

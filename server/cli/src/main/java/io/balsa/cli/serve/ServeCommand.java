@@ -46,6 +46,6 @@ public final class ServeCommand implements Callable<Integer> {
             ProcessShutdown.followStdin();
         }
         var err = spec.commandLine().getErr();
-        return new ForegroundMember(config, options.overrides(), err).run(() -> {}, () -> {});
+        return new ForegroundMember(config, options.overrides(), err).run(() -> {});
     }
 }

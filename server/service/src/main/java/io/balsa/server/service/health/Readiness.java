@@ -23,6 +23,7 @@ public final class Readiness {
     private final ServiceRuntime runtime;
     private final ReplicatedStore store;
 
+    private final CompletableFuture<Void> firstReady = new CompletableFuture<>();
     private volatile boolean isReady;
 
     // Guarded by this.
@@ -68,10 +69,16 @@ public final class Readiness {
         return isReady;
     }
 
+    /// Completes when a periodic check succeeds for the first time.
+    public CompletableFuture<Void> firstReady() {
+        return firstReady.copy();
+    }
+
     private synchronized void publish(boolean isReadyNow) {
         if (isReadyNow != isReady && !hasEnded) {
             isReady = isReadyNow;
             listener.accept(isReady);
+            firstReady.complete(null); // The first change is always to ready.
         }
     }
 
