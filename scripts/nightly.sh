@@ -29,6 +29,7 @@ etcdctl         | etcd etcdctl     | each tests/compatibility/etcdctl/{commands,
 etcdctl-compare | etcd etcdctl     | each compare tests/compatibility/etcdctl/{auth,lock,watch}.sh
 flags           | etcd             | tests/compatibility/flags/run.sh
 configurations  | etcdctl openssl  | tests/compatibility/configurations/run.sh
+listeners       | etcdctl openssl python3 | tests/compatibility/listeners/run.sh
 go-client       | go openssl       | tests/compatibility/go-client/run.sh
 kubernetes      | go               | tests/compatibility/kubernetes/run.sh
 valkeyrie       | go               | tests/compatibility/valkeyrie/run.sh

@@ -9,6 +9,7 @@ import io.balsa.simulator.cluster.SimulatedServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 
@@ -53,6 +54,18 @@ class HealthRoutesTest {
         assertThat(status.get("role").asText()).isEqualTo("Leader");
         assertThat(status.get("term").asLong()).isEqualTo(server.state().term());
         assertThat(status.get("applied_index").asLong()).isPositive();
+    }
+
+    @Test
+    void firstBecomesReadyWhenAQuorumHasStarted() {
+        var settings = VirtualMembers.settingsOfThree(Map.of());
+        var ready = members.start(settings.getFirst()).running().member().readiness().firstReady();
+        members.advance(Duration.ofSeconds(10));
+        assertThat(ready).isNotDone();
+
+        settings.stream().skip(1).forEach(members::start);
+
+        members.await(ready::isDone);
     }
 
     @Test
