@@ -41,6 +41,7 @@ public final class Server implements AutoCloseable {
     private final List<BindableService> services;
     private final Address clientAddress;
     private final Address peerAddress;
+    private final CompletableFuture<Void> ready;
 
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
@@ -55,6 +56,7 @@ public final class Server implements AutoCloseable {
         this.services = opened.services();
         this.clientAddress = opened.clientAddress();
         this.peerAddress = opened.peerAddress();
+        this.ready = opened.ready();
     }
 
     /// Starts a member. On return it is listening, but may not know a leader yet.
@@ -98,10 +100,10 @@ public final class Server implements AutoCloseable {
         }
     }
 
-    /// Completes when the member can serve a linearizable read for the first time. It may complete
-    /// on a thread that must not be blocked.
+    /// Completes when the member can serve a linearizable read for the first time, and the cluster
+    /// has its name and URLs. It may complete on a thread that must not be blocked.
     public CompletableFuture<Void> ready() {
-        return member.readiness().firstReady();
+        return ready.copy();
     }
 
     /// Starts an election now. A caller that knows that all members of a new cluster are up can use

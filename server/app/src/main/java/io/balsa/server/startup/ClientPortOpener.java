@@ -69,7 +69,7 @@ record ClientPortOpener(
         var clientPort = 0;
         for (var listener : listeners) {
             var url = listen(port, listener, requireNonNull(handlers.get(listener.purpose())), tls);
-            LOG.info("listening for {} at {}", listener.purpose(), url);
+            LOG.info("listening on {} for {}", url, listener.purpose());
             if (clientPort == 0 && listener.purpose() == Purpose.CLIENTS && !url.isUnix()) {
                 clientPort = url.address().port();
             }

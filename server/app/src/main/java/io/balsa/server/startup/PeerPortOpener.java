@@ -58,7 +58,8 @@ public final class PeerPortOpener {
             advertise(transport, config, ports);
             return transport;
         } catch (IOException failure) {
-            throw new StartException(String.valueOf(failure.getMessage()), failure);
+            var hint = " See node.listen_addr and node.listen_urls.";
+            throw new StartException(failure.getMessage() + hint, failure);
         }
     }
 

@@ -66,13 +66,15 @@ public final class StartupSequence {
     /// @param services its gRPC services for clients
     /// @param clientAddress its client address, with the bound port; 0 for none
     /// @param peerAddress its peer listen address; the port is 0 for none
+    /// @param ready completes when it can serve requests, and lists its own name and URLs
     public record OpenedMember(
             Member member,
             SocketTransport transport,
             OpenResources clientPorts,
             List<BindableService> services,
             Address clientAddress,
-            Address peerAddress) {
+            Address peerAddress,
+            CompletableFuture<Void> ready) {
         public OpenedMember {
             services = List.copyOf(services);
         }
@@ -175,9 +177,10 @@ public final class StartupSequence {
         }
         clientPorts.release(apis);
         clientPorts.add(apis); // Its streams must end before the port drains.
-        var _ = member.publish(urls.attributes());
+        var published = member.publish(urls.attributes());
+        var ready = CompletableFuture.allOf(published, member.readiness().firstReady());
         return new OpenedMember(
-                member, transport, clientPorts, grpc, clientAddress.get(), peerAddress);
+                member, transport, clientPorts, grpc, clientAddress.get(), peerAddress, ready);
     }
 
     private Observer observer(ServerMetrics metrics) {
