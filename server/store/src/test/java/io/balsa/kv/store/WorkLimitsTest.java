@@ -101,13 +101,23 @@ class WorkLimitsTest {
         for (var key : List.of("large/1", "large/2")) {
             apply(new Put(Bytes.of(key), Bytes.of("v".repeat(500_000)), false), WorkLimits.DEFAULT);
         }
-        var query = RangeQuery.of(KeyRange.prefix(Bytes.of("large/"))).limited(1);
+        var query = RangeQuery.of(KeyRange.prefix(Bytes.of("large/"))).projected(Projection.KEYS);
         var sorted = query.sorted(SortBy.VALUE, Order.ASCENDING);
 
         assertThat(store.read(query, WorkLimits.DEFAULT)).isInstanceOf(RangeResult.class);
+
         assertThat(List.of(sorted, sorted.at(store.revision() - 1)))
                 .allMatch(each ->
                         store.read(each, WorkLimits.DEFAULT) instanceof LazyResult.Deferred);
+    }
+
+    @Test
+    void aLargeValueIsNotCopiedOnTheApplyThreadEvenIfItIsCached() {
+        var key = Bytes.of("large");
+        apply(new Put(key, Bytes.of("v".repeat(100_000)), false), WorkLimits.DEFAULT);
+
+        assertThat(store.read(RangeQuery.of(KeyRange.of(key)), WorkLimits.DEFAULT))
+                .isInstanceOf(LazyResult.Deferred.class);
     }
 
     @Test

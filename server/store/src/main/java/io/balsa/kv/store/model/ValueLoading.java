@@ -25,17 +25,21 @@ public final class ValueLoading {
     /// A result with more bytes of values is streamed from the files instead of being loaded.
     public static final long LOADED_BYTES_MAX = 1 << 20;
 
+    /// More bytes are not copied from the cache at once. The copy would hold up the apply thread,
+    /// and then wait for a worker to encode it, with any number of others and outside every budget.
+    private static final long COPIED_BYTES_MAX = 64 << 10;
+
     private ValueLoading() {}
 
-    /// The result with its values if they are all cached. Otherwise a deferred result, which loads
-    /// them unless they exceed [#LOADED_BYTES_MAX]. Never reads the disk itself.
+    /// The result with its values if they are few and cached. Otherwise a deferred result, which
+    /// loads them unless they exceed [#LOADED_BYTES_MAX]. Never reads the disk itself.
     public static LazyResult of(LazyResult lazy) {
         if (lazy instanceof KvResult result) {
             var bytes = valueBytes(result);
             var cached =
                     bytes == 0
                             ? result
-                            : bytes > LOADED_BYTES_MAX ? null : map(result, KeyValue::ifLoaded);
+                            : bytes > COPIED_BYTES_MAX ? null : map(result, KeyValue::ifLoaded);
             if (cached != null) {
                 return cached;
             }
