@@ -4,6 +4,7 @@ module io.balsa.tls {
     requires transitive io.netty.buffer;
     requires transitive io.netty.handler;
     requires io.netty.codec.http2;
+    requires java.naming;
     requires org.bouncycastle.provider;
     requires org.slf4j;
 

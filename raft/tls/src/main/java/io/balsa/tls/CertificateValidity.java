@@ -29,6 +29,23 @@ record CertificateValidity(Part part, Path file, String name, Duration period, I
         return new CertificateValidity(part, file, name, Duration.between(first, last), last);
     }
 
+    /// @throws TlsException if it is not valid at `now`
+    void check(Instant now) throws TlsException {
+        var first = last.minus(period);
+        if (now.isAfter(last)) {
+            throw new TlsException(
+                    part,
+                    "%s: the certificate of %s expired at %s: renew it".formatted(file, name, last),
+                    null);
+        } else if (now.isBefore(first)) {
+            throw new TlsException(
+                    part,
+                    "%s: the certificate of %s is not valid before %s: check this machine's clock"
+                            .formatted(file, name, first),
+                    null);
+        }
+    }
+
     /// When the first of them expires; empty if there are none.
     static Optional<Instant> expiry(List<CertificateValidity> certificates) {
         return certificates.stream().map(CertificateValidity::last).min(Instant::compareTo);

@@ -21,7 +21,8 @@ import javax.net.ssl.SSLContext;
 ///
 /// The files are polled. New content is used for new connections once two consecutive polls have
 /// found it unchanged; open connections are unaffected. If the new files are invalid, a warning is
-/// logged once and the old ones stay in use.
+/// logged once and the old ones stay in use. The revocation list is the exception: while it is
+/// invalid, every certificate is rejected, because the old list may lack a revocation.
 ///
 /// Each reload creates a new [SSLContext] with an empty session cache, so a session whose
 /// certificate is no longer trusted cannot be resumed.
@@ -37,7 +38,10 @@ public final class Credentials implements AutoCloseable {
     private final ScheduledExecutorService watch;
     private final ExpiryWarnings warnings;
     private volatile LoadedCredentials loaded;
+    private volatile SSLContext context;
     private TlsFileContents lastLoaded;
+    private RevocationList revocations;
+    private @Nullable RevocationList seenRevocations;
     private @Nullable TlsFileContents seen;
     private @Nullable String unreadable;
 
@@ -47,6 +51,9 @@ public final class Credentials implements AutoCloseable {
         this.clock = clock;
         this.lastLoaded = TlsFileContents.read(files);
         this.loaded = LoadedCredentials.of(lastLoaded, clock.instant());
+        this.revocations = RevocationList.read(files.revocations());
+        this.context = loaded.newContext(revocations);
+        warnOfDefect();
         this.warnings = new ExpiryWarnings(name);
         // Its thread starts with its first task.
         this.watch = Executors.newSingleThreadScheduledExecutor(Credentials::daemon);
@@ -93,7 +100,12 @@ public final class Credentials implements AutoCloseable {
 
     /// The context for new connections.
     public SSLContext context() {
-        return loaded.context();
+        return context;
+    }
+
+    /// Which protocols and certificates are accepted.
+    public TlsPolicy policy() {
+        return files.policy();
     }
 
     /// The earliest expiry in this process's certificate chain; empty if it has no certificate.
@@ -109,6 +121,7 @@ public final class Credentials implements AutoCloseable {
     /// Checks the files for changes and the certificates for expiry.
     synchronized void poll() {
         pollFiles();
+        pollRevocations();
         var now = clock.instant();
         var used = loaded;
         warnings.poll(
@@ -141,12 +154,42 @@ public final class Credentials implements AutoCloseable {
             var loaded = LoadedCredentials.of(found, clock.instant());
             warnOfRisks(this.loaded.peer(), loaded.peer());
             this.loaded = loaded;
+            context = loaded.newContext(revocations);
+            warnOfDefect();
             LOG.info(
                     "reloaded the TLS files for {}{}",
                     name,
                     expiry().map(expiry -> ", the certificate expires at " + expiry).orElse(""));
         } catch (TlsException broken) {
             keep(String.valueOf(broken.getMessage()));
+        }
+    }
+
+    private void pollRevocations() {
+        RevocationList found;
+        try {
+            found = RevocationList.read(files.revocations());
+        } catch (TlsException broken) {
+            found = RevocationList.unusable(broken);
+        }
+        if (found.equals(seenRevocations) && !found.equals(revocations)) {
+            revocations = found;
+            context = loaded.newContext(found);
+            if (found.problem() == null) {
+                LOG.info("reloaded the revocation list for {}", name);
+            } else {
+                LOG.warn(
+                        "{} rejects all certificates until this is fixed: {}",
+                        name,
+                        found.problem());
+            }
+        }
+        seenRevocations = found;
+    }
+
+    private void warnOfDefect() {
+        if (loaded.defect() != null) {
+            LOG.warn("{} uses a certificate that may not work: {}", name, loaded.defect());
         }
     }
 

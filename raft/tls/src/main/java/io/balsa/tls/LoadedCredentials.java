@@ -2,14 +2,16 @@ package io.balsa.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.balsa.tls.PresentedCertificates.KeyedChain;
 import io.balsa.tls.TlsFiles.Part;
+import io.balsa.tls.TlsPolicy.Verification;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
@@ -17,61 +19,113 @@ import java.security.SignatureException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 
 /// TLS files that were loaded and validated.
 ///
-/// @param context presents the certificate and trusts the CAs
-/// @param presented this process's certificate chain; empty if it has none
+/// @param own the certificates that this process presents; null if it has none
+/// @param verifier verifies the other side's; null if any is accepted
+/// @param presented this process's certificate chains; empty if it has none
 /// @param trusted the trusted CAs; empty if they are the JDK's defaults
-/// @param peer the certificate as other members see it; null unless these are a peer's files
+/// @param peer the certificate as other members see it; null unless they verify and accept it
+/// @param defect why others would reject a certificate that is used anyway; null if they would not
 record LoadedCredentials(
-        SSLContext context,
+        @Nullable PresentedCertificates own,
+        @Nullable CertificateVerifier verifier,
         List<CertificateValidity> presented,
         List<CertificateValidity> trusted,
-        @Nullable PeerCertificate peer) {
+        @Nullable PeerCertificate peer,
+        @Nullable String defect) {
     private static final byte[] PROBE = "does the key fit?".getBytes(US_ASCII);
 
     /// @throws TlsException if they are invalid, or expired at `now`
     static LoadedCredentials of(TlsFileContents files, Instant now) throws TlsException {
-        var chain = List.<X509Certificate>of();
-        KeyManager[] keys = null;
-        if (files.has(Part.CERTIFICATE)) {
-            chain = certificates(files, Part.CERTIFICATE);
-            checkPeriod(files, chain, now);
-            var key = key(files);
-            checkKeyMatches(files, chain.get(0).getPublicKey(), key);
-            keys = new KeyManager[] {new PresentedCertificate(chain, key)};
+        var policy = files.source().policy();
+        var own = files.has(Part.CERTIFICATE) ? own(files) : null;
+        var presented = new ArrayList<CertificateValidity>();
+        for (var each : own == null ? List.<KeyedChain>of() : own.all()) {
+            presented.addAll(CertificateValidity.of(files, each.part(), each.chain()));
         }
         var authorities = List.<X509Certificate>of();
-        TrustManager[] trusted = null;
+        var trusted = List.<CertificateValidity>of();
         if (files.has(Part.AUTHORITIES)) {
             authorities = certificates(files, Part.AUTHORITIES);
-            trusted = trustManagers(authorities);
+            trusted = CertificateValidity.of(files, Part.AUTHORITIES, authorities);
         }
-        var peer =
-                files.isPeer() && keys != null && trusted != null
-                        ? PeerCertificate.checked(files, chain, (X509TrustManager) trusted[0])
-                        : null;
+        var verifier =
+                files.source().isPeer() && policy.verification() == Verification.NONE
+                        ? null
+                        : CertificateVerifier.of(authorities, policy.names());
         try {
-            var context = SSLContext.getInstance("TLS");
-            context.init(keys, trusted, null);
+            for (var certificate : presented) {
+                certificate.check(now);
+            }
+            var peer =
+                    files.source().isPeer() && own != null && verifier != null && !trusted.isEmpty()
+                            ? PeerCertificate.checked(files, own, verifier)
+                            : null;
+            return new LoadedCredentials(own, verifier, presented, trusted, peer, null);
+        } catch (TlsException rejected) {
+            if (policy.checksOwnCertificate()) {
+                throw rejected;
+            }
             return new LoadedCredentials(
-                    context,
-                    CertificateValidity.of(files, Part.CERTIFICATE, chain),
-                    CertificateValidity.of(files, Part.AUTHORITIES, authorities),
-                    peer);
-        } catch (GeneralSecurityException broken) {
+                    own, verifier, presented, trusted, null, rejected.getMessage());
+        }
+    }
+
+    /// A context with an empty session cache, which presents the certificates and trusts the CAs.
+    SSLContext newContext(RevocationList revocations) {
+        try {
+            var keys = own == null && verifier == null ? generated() : own;
+            var context = SSLContext.getInstance("TLS");
+            context.init(
+                    keys == null ? null : new KeyManager[] {keys},
+                    verifier == null
+                            ? InsecureTrustManagerFactory.INSTANCE.getTrustManagers()
+                            : new TrustManager[] {verifier.with(revocations)},
+                    null);
+            return context;
+        } catch (GeneralSecurityException | IOException broken) {
             throw new IllegalStateException("this JVM does not support TLS", broken);
         }
+    }
+
+    /// For members that do not verify each other, so neither its name nor its expiry matters.
+    private static PresentedCertificates generated() throws GeneralSecurityException, IOException {
+        var own = new SelfSignedCertificate(List.of("localhost"), Duration.ofDays(365)).generate();
+        return new PresentedCertificates(own, own);
+    }
+
+    private static PresentedCertificates own(TlsFileContents files) throws TlsException {
+        var inbound = keyedChain(files, Part.CERTIFICATE, Part.KEY);
+        return new PresentedCertificates(
+                inbound,
+                files.has(Part.OUTBOUND_CERTIFICATE)
+                        ? keyedChain(files, Part.OUTBOUND_CERTIFICATE, Part.OUTBOUND_KEY)
+                        : inbound);
+    }
+
+    private static KeyedChain keyedChain(TlsFileContents files, Part chainPart, Part keyPart)
+            throws TlsException {
+        var chain = certificates(files, chainPart);
+        var key = key(files, keyPart);
+        if (!matches(chain.get(0).getPublicKey(), key)) {
+            throw new TlsException(
+                    keyPart,
+                    ("the key in %s does not match the certificate in %s: use the key"
+                                    + " that the certificate was issued for")
+                            .formatted(files.file(keyPart), files.file(chainPart)),
+                    null);
+        }
+        return new KeyedChain(chainPart, chain, key);
     }
 
     private static List<X509Certificate> certificates(TlsFileContents files, Part part)
@@ -94,52 +148,15 @@ record LoadedCredentials(
                 + " CERTIFICATE-----";
     }
 
-    private static void checkPeriod(TlsFileContents files, List<X509Certificate> chain, Instant now)
-            throws TlsException {
-        var file = files.file(Part.CERTIFICATE);
-        for (var certificate : chain) {
-            var name = certificate.getSubjectX500Principal().getName();
-            var first = certificate.getNotBefore().toInstant();
-            var last = certificate.getNotAfter().toInstant();
-            if (now.isAfter(last)) {
-                throw new TlsException(
-                        Part.CERTIFICATE,
-                        "%s: the certificate of %s expired at %s: renew it"
-                                .formatted(file, name, last),
-                        null);
-            } else if (now.isBefore(first)) {
-                throw new TlsException(
-                        Part.CERTIFICATE,
-                        ("%s: the certificate of %s is not valid before %s: check this"
-                                        + " machine's clock")
-                                .formatted(file, name, first),
-                        null);
-            }
-        }
-    }
-
-    private static PrivateKey key(TlsFileContents files) throws TlsException {
+    private static PrivateKey key(TlsFileContents files, Part part) throws TlsException {
         try {
-            return Pem.privateKey(files.bytes(Part.KEY));
+            return Pem.privateKey(files.bytes(part));
         } catch (InvalidKeySpecException unusable) {
-            throw new TlsException(
-                    Part.KEY, files.file(Part.KEY) + " " + unusable.getMessage(), unusable);
+            throw new TlsException(part, files.file(part) + " " + unusable.getMessage(), unusable);
         }
     }
 
     /// Checks with a test signature that the key belongs to the certificate.
-    private static void checkKeyMatches(TlsFileContents files, PublicKey presented, PrivateKey key)
-            throws TlsException {
-        if (!presented.getAlgorithm().equals(key.getAlgorithm()) || !matches(presented, key)) {
-            throw new TlsException(
-                    Part.KEY,
-                    ("the key in %s does not match the certificate in %s: use the key"
-                                    + " that the certificate was issued for")
-                            .formatted(files.file(Part.KEY), files.file(Part.CERTIFICATE)),
-                    null);
-        }
-    }
-
     private static boolean matches(PublicKey presented, PrivateKey key) {
         var algorithm =
                 switch (key.getAlgorithm()) {
@@ -159,21 +176,6 @@ record LoadedCredentials(
             return false;
         } catch (GeneralSecurityException broken) {
             throw new IllegalStateException("this JVM does not support " + algorithm, broken);
-        }
-    }
-
-    private static TrustManager[] trustManagers(List<X509Certificate> authorities) {
-        try {
-            var store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            for (var authority : authorities) {
-                store.setCertificateEntry("authority-" + store.size(), authority);
-            }
-            var factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(store);
-            return Stream.of(factory.getTrustManagers()).toArray(TrustManager[]::new);
-        } catch (GeneralSecurityException | IOException broken) {
-            throw new IllegalStateException("this JVM cannot create a trust store", broken);
         }
     }
 }

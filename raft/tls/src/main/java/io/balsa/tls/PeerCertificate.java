@@ -1,18 +1,15 @@
 package io.balsa.tls;
 
+import io.balsa.tls.CertificateVerifier.Purpose;
 import io.balsa.tls.TlsFiles.Part;
 
 import org.jspecify.annotations.Nullable;
 
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
-
-import javax.net.ssl.X509TrustManager;
 
 /// A member's certificate, validated as the other members will validate it.
 ///
@@ -20,38 +17,47 @@ import javax.net.ssl.X509TrustManager;
 /// the next restart. The member's own CAs are used in place of the others': a new CA is added
 /// everywhere before it signs any certificate in use.
 ///
-/// @param hosts the host names and addresses in the certificate
-record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<String> hosts) {
-    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
-    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
-    private static final String ANY_USAGE = "2.5.29.37.0";
-
-    /// The kinds of subject alternative names that name a host: `dNSName` and `iPAddress`.
-    private static final Set<Integer> HOST_KINDS = Set.of(2, 7);
-
+/// @param chain the certificate that it presents as a server
+/// @param hosts the host names and addresses in that certificate
+record PeerCertificate(List<X509Certificate> chain, CertificateVerifier trust, List<String> hosts) {
     /// What the JDK passes to a trust manager in a TLS 1.3 handshake.
     private static final String KEY_EXCHANGE = "UNKNOWN";
 
-    /// @throws TlsException if a member that trusts the same CAs would reject `chain`
+    /// @throws TlsException if a member with the same CAs and policy would reject a certificate
     static PeerCertificate checked(
-            TlsFileContents files, List<X509Certificate> chain, X509TrustManager trust)
+            TlsFileContents files, PresentedCertificates own, CertificateVerifier trust)
+            throws TlsException {
+        var chain = own.inbound().chain();
+        var hosts = check(files, own.inbound(), Purpose.SERVER, trust).hosts();
+        if (files.source().policy().verification().isMutual()) {
+            check(files, own.outbound(), Purpose.CLIENT, trust);
+        }
+        return new PeerCertificate(chain, trust, hosts);
+    }
+
+    private static CertificateNames check(
+            TlsFileContents files,
+            PresentedCertificates.KeyedChain own,
+            Purpose purpose,
+            CertificateVerifier trust)
             throws TlsException {
         try {
-            var usages = chain.get(0).getExtendedKeyUsage();
-            if (usages != null
-                    && !usages.contains(ANY_USAGE)
-                    && !usages.containsAll(List.of(SERVER_AUTH, CLIENT_AUTH))) {
-                throw rejected(
-                        files,
-                        "a member is both server and client, so issue a certificate with"
-                                + " extendedKeyUsage=serverAuth,clientAuth",
-                        null);
+            if (!purpose.isServedBy(own.chain().get(0))) {
+                var usage =
+                        files.has(Part.OUTBOUND_CERTIFICATE)
+                                ? "issue a certificate with extendedKeyUsage=" + purpose.keyword()
+                                : "a member is both server and client, so issue a certificate with"
+                                        + " extendedKeyUsage=serverAuth,clientAuth";
+                throw rejected(files, own.part(), usage, null);
             }
-            verify(chain, trust);
-            return new PeerCertificate(chain, trust, hosts(chain.get(0)));
+            verify(own.chain(), purpose, trust);
+            return CertificateNames.of(own.chain().get(0));
+        } catch (RejectedCertificateException disallowed) {
+            throw rejected(files, own.part(), reason(disallowed), disallowed);
         } catch (CertificateException invalid) {
             throw rejected(
                     files,
+                    own.part(),
                     ("it does not verify against %s (%s). Use a certificate"
                                     + " from a CA in that file, or first add its CA to that"
                                     + " file on all members")
@@ -65,14 +71,14 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
     List<String> risksAfter(PeerCertificate previous) {
         var risks = new ArrayList<String>();
         try {
-            verify(chain, previous.trust);
+            verify(chain, Purpose.SERVER, previous.trust);
         } catch (CertificateException untrusted) {
             risks.add(
                     "its CA was not trusted until now. Add it to the trusted CAs of"
                             + " all other members");
         }
         var dropped = new TreeSet<>(previous.hosts);
-        dropped.removeAll(hosts);
+        hosts.forEach(dropped::remove);
         if (!dropped.isEmpty()) {
             risks.add(
                     "it no longer names %s. It must name the host that they connect to"
@@ -81,25 +87,14 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
         return risks;
     }
 
-    private static void verify(List<X509Certificate> chain, X509TrustManager trust)
+    private static void verify(
+            List<X509Certificate> chain, Purpose purpose, CertificateVerifier trust)
             throws CertificateException {
         var certificates = chain.toArray(X509Certificate[]::new);
-        trust.checkServerTrusted(certificates, KEY_EXCHANGE);
-        trust.checkClientTrusted(certificates, KEY_EXCHANGE);
-    }
-
-    private static Set<String> hosts(X509Certificate certificate)
-            throws CertificateParsingException {
-        var hosts = new TreeSet<String>();
-        var names = certificate.getSubjectAlternativeNames();
-        if (names != null) {
-            for (var name : names) {
-                if (name.get(0) instanceof Integer kind && HOST_KINDS.contains(kind)) {
-                    hosts.add(String.valueOf(name.get(1)));
-                }
-            }
+        switch (purpose) {
+            case SERVER -> trust.checkServerTrusted(certificates, KEY_EXCHANGE);
+            case CLIENT -> trust.checkClientTrusted(certificates, KEY_EXCHANGE);
         }
-        return hosts;
     }
 
     private static String reason(Throwable failure) {
@@ -108,10 +103,8 @@ record PeerCertificate(List<X509Certificate> chain, X509TrustManager trust, Set<
     }
 
     private static TlsException rejected(
-            TlsFileContents files, String why, @Nullable Exception cause) {
+            TlsFileContents files, Part part, String why, @Nullable Exception cause) {
         return new TlsException(
-                Part.CERTIFICATE,
-                "other members would reject %s: %s".formatted(files.file(Part.CERTIFICATE), why),
-                cause);
+                part, "other members would reject %s: %s".formatted(files.file(part), why), cause);
     }
 }

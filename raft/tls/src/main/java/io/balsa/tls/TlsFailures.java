@@ -26,7 +26,9 @@ public final class TlsFailures {
         for (var cause = failure;
                 cause != null && depth < DEPTH_MAX;
                 cause = cause.getCause(), depth++) {
-            if (cause instanceof CertificateExpiredException) {
+            if (cause instanceof RejectedCertificateException) {
+                return Optional.of(String.valueOf(cause.getMessage()));
+            } else if (cause instanceof CertificateExpiredException) {
                 return Optional.of("its certificate has expired: renew it");
             } else if (cause instanceof CertificateNotYetValidException) {
                 return Optional.of(
@@ -79,6 +81,7 @@ public final class TlsFailures {
                     "unsupported_certificate" ->
                     "it rejected the presented certificate (%s)".formatted(alert);
             case "certificate_expired" -> "it rejected the presented certificate as expired";
+            case "protocol_version" -> "it accepts none of the offered TLS versions";
             default -> "it aborted the TLS handshake (%s)".formatted(alert);
         };
     }

@@ -16,9 +16,9 @@ import java.util.Map;
 
 /// The content of the files at one instant. Two are equal if no byte has changed.
 ///
-/// @param contents the content of each part
-/// @param isPeer see [TlsFiles#isPeer]
-record TlsFileContents(Map<Part, Content> contents, boolean isPeer) {
+/// @param contents the content of each part, except for the revocation list
+/// @param source where it was read from
+record TlsFileContents(Map<Part, Content> contents, TlsFiles source) {
     /// Larger than any certificate chain or CA bundle.
     static final int BYTES_MAX = 4 << 20;
 
@@ -32,14 +32,21 @@ record TlsFileContents(Map<Part, Content> contents, boolean isPeer) {
             contents.put(Part.CERTIFICATE, read(Part.CERTIFICATE, own.certificate()));
             contents.put(Part.KEY, read(Part.KEY, own.key()));
         }
+        var outbound = files.outbound();
+        if (outbound != null) {
+            contents.put(
+                    Part.OUTBOUND_CERTIFICATE,
+                    read(Part.OUTBOUND_CERTIFICATE, outbound.certificate()));
+            contents.put(Part.OUTBOUND_KEY, read(Part.OUTBOUND_KEY, outbound.key()));
+        }
         var authorities = files.authorities();
         if (authorities != null) {
             contents.put(Part.AUTHORITIES, read(Part.AUTHORITIES, authorities));
         }
-        return new TlsFileContents(contents, files.isPeer());
+        return new TlsFileContents(contents, files);
     }
 
-    private static Content read(Part part, Path file) throws TlsException {
+    static Content read(Part part, Path file) throws TlsException {
         try (InputStream in = Files.newInputStream(file)) {
             var bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {

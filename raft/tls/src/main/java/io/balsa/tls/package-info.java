@@ -5,7 +5,8 @@
 /// The peer transports, the client port and the Java client all use it. [TlsFailures] explains why
 /// a handshake failed.
 ///
-/// [Pem] reads keys for other purposes. TLS for Netty is in [io.balsa.tls.netty].
+/// [TlsPolicy] restricts protocols and certificates, and [Pem] reads keys for other purposes. TLS
+/// for Netty is in [io.balsa.tls.netty].
 @NullMarked
 package io.balsa.tls;
 

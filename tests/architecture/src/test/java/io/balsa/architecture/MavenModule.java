@@ -49,6 +49,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             with(
                                     "org.slf4j..",
                                     "javax.net.ssl",
+                                    "javax.naming..",
                                     "javax.security.auth.x500",
                                     "org.bouncycastle.asn1..",
                                     "io.netty..")),

@@ -314,11 +314,11 @@ public final class RaftMemberBuilder<R> {
     private SocketTransport openTransport(MemberId self) throws IOException {
         var options = secret == null ? transportOptions : transportOptions.with(secret);
         var listen = address(self, null);
-        if (options.credentials() == null && options.secret() == null && !isLocal(listen)) {
+        if (!options.authenticatesPeers() && !isLocal(listen)) {
             LOG.warn(
-                    "INSECURE: peer traffic is plaintext and unauthenticated, so"
+                    "INSECURE: peer traffic is unauthenticated, so"
                             + " anyone who can reach {} can impersonate a member and change all"
-                            + " data. Configure TLS or a shared secret on all members, or"
+                            + " data. Configure mutual TLS or a shared secret on all members, or"
                             + " listen on 127.0.0.1",
                     listen);
         }

@@ -1,6 +1,7 @@
 package io.balsa.tls.netty;
 
 import io.balsa.tls.Credentials;
+import io.balsa.tls.TlsPolicy.Protocols;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -11,10 +12,13 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProtocols;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 
@@ -26,7 +30,11 @@ public final class NettyTls {
     /// HTTP/1.1, as named in the ALPN extension.
     public static final String HTTP_1_1 = "http/1.1";
 
-    private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
+    private static final List<String> SUITES_OF_TLS_1_3 =
+            List.of(
+                    "TLS_AES_128_GCM_SHA256",
+                    "TLS_AES_256_GCM_SHA384",
+                    "TLS_CHACHA20_POLY1305_SHA256");
 
     private final Credentials credentials;
     private final boolean isClient;
@@ -90,16 +98,34 @@ public final class NettyTls {
     }
 
     private Wrapped wrap(SSLContext source) {
+        var allowed = credentials.policy().protocols();
         return new Wrapped(
                 source,
                 new JdkSslContext(
                         source,
                         isClient,
-                        Http2SecurityUtil.CIPHERS,
+                        cipherSuites(allowed),
                         SupportedCipherSuiteFilter.INSTANCE,
                         protocols,
                         clientAuth,
-                        VERSIONS,
+                        versions(allowed),
                         false));
+    }
+
+    private static List<String> cipherSuites(Protocols allowed) {
+        return allowed.cipherSuites().isEmpty()
+                ? Http2SecurityUtil.CIPHERS
+                : Stream.concat(SUITES_OF_TLS_1_3.stream(), allowed.cipherSuites().stream())
+                        .toList();
+    }
+
+    private static String[] versions(Protocols allowed) {
+        return EnumSet.range(allowed.min(), allowed.max()).stream()
+                .map(version ->
+                        switch (version) {
+                            case TLS_1_2 -> SslProtocols.TLS_v1_2;
+                            case TLS_1_3 -> SslProtocols.TLS_v1_3;
+                        })
+                .toArray(String[]::new);
     }
 }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param timing its timeouts
 /// @param credentials for mutual TLS: both sides of every connection must present a certificate
 ///   from a CA that the other side trusts, and the accepting member's must be valid for its host
-///   name. Null for plaintext. The caller closes them, after the transport
+///   name, unless their policy relaxes that. Null for plaintext. The caller closes them, after the
+///   transport
 /// @param secret a secret that all members share, with or without TLS; null for none. With neither
 ///   TLS nor a secret, anyone can impersonate a member
 /// @param applicationVersion the application's feature version, which increases with its releases.
@@ -29,6 +30,12 @@ public record TransportOptions(
     public TransportOptions(
             TransportLimits limits, TransportTiming timing, @Nullable Credentials credentials) {
         this(limits, timing, credentials, null, 0);
+    }
+
+    /// Whether a connecting member must prove that it is one, by a certificate or the secret.
+    public boolean authenticatesPeers() {
+        return secret != null
+                || (credentials != null && credentials.policy().verification().isMutual());
     }
 
     /// A copy with mutual TLS.

@@ -114,7 +114,7 @@ public final class ConfigReader {
         var snapshots = new SnapshotConfigReader(settings);
         var storage = new StorageConfigReader(settings).storage();
         var metrics = new Metrics(settings.flag("metrics.enabled", true));
-        var security = new SecurityConfigReader(settings).security();
+        var security = new SecurityConfigReader(settings).security(node.dataDirectory());
         var config =
                 new ServerConfig(
                         node,

@@ -23,6 +23,7 @@ import io.balsa.tls.TlsFiles;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -311,19 +312,30 @@ public record ServerConfig(
     /// How connections are protected.
     ///
     /// @param clients TLS on the client port; null for none
-    /// @param peers mutual TLS between members; null for none
+    /// @param peers TLS between members; null for none
     /// @param secret the secret that members share; null for none
     public record Security(
             @Nullable ClientTls clients,
             @Nullable TlsFiles peers,
             @Nullable SharedSecret secret,
-            Admin admin) {}
+            Admin admin) {
+        /// Whether a connecting member must prove that it is one, by a certificate or the secret.
+        public boolean authenticatesPeers() {
+            return secret != null || (peers != null && peers.policy().verification().isMutual());
+        }
+    }
 
     /// TLS on the client port.
     ///
     /// @param demandsCertificate whether to reject clients without a trusted certificate
     /// @param commonNameIsUser whether a client certificate's common name authenticates that user
-    public record ClientTls(TlsFiles files, boolean demandsCertificate, boolean commonNameIsUser) {}
+    /// @param autoValidity the validity of a certificate that the member generates; null if the
+    ///   operator provides it
+    public record ClientTls(
+            TlsFiles files,
+            boolean demandsCertificate,
+            boolean commonNameIsUser,
+            @Nullable Duration autoValidity) {}
 
     /// Which clients may administer the cluster. If neither is set, every client may.
     ///

@@ -11,6 +11,8 @@ import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,6 +75,25 @@ final class Settings {
         recordValue(
                 key, '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"');
         return text;
+    }
+
+    /// Null if it is not set.
+    @Nullable Path path(String key) {
+        if (!has(key)) {
+            recordValue(key, "");
+            return null;
+        }
+        var text = text(key, "");
+        if (text.isBlank()) {
+            addError(key, key + " cannot be empty: specify a file, or remove the key");
+            return null;
+        }
+        try {
+            return Path.of(text);
+        } catch (InvalidPathException invalid) {
+            addError(key, "%s is not a valid path: %s".formatted(key, invalid.getMessage()));
+            return null;
+        }
     }
 
     boolean flag(String key, boolean defaultValue) {

@@ -103,6 +103,7 @@ record ClientPortOpener(
         if (tls == null) {
             return null;
         }
+        CertificateLoader.generateIfAuto(config, tls);
         var credentials = CertificateLoader.open(parts, "the client port", tls.files());
         metrics.bindExpiry("client", credentials);
         var demand = ClientAuth.NONE;

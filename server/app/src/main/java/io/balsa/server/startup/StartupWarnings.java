@@ -43,10 +43,16 @@ public final class StartupWarnings {
                     + " peer_tls.cert_file, peer_tls.key_file and"
                     + " peer_tls.trusted_ca_file";
 
+    private static final String UNVERIFIED_PEERS =
+            "UNAUTHENTICATED: peer traffic is encrypted, but anyone who can reach %s can"
+                    + " impersonate a member and modify all data. Give the members certificates"
+                    + " from a CA (peer_tls.trusted_ca_file), or at least set cluster.secret_file";
+
     private StartupWarnings() {}
 
     public static void logAll(ServerConfig config, RaftNode<?> node) {
         plaintext(config).forEach(LOG::warn);
+        unauthenticatedPeers(config).forEach(LOG::warn);
         warnOfSmallHeap(config.limits().store().quota().indexBytes());
         var idle = config.storage().unusedKeys();
         if (!idle.isEmpty()) {
@@ -120,6 +126,15 @@ public final class StartupWarnings {
             }
         }
         return warnings;
+    }
+
+    /// One warning for each peer listener that other machines can reach, whose TLS admits anyone.
+    static List<String> unauthenticatedPeers(ServerConfig config) {
+        return config.listeners().stream()
+                .filter(each -> each.purpose() == Purpose.PEERS && each.url().isTls())
+                .filter(each -> !config.security().authenticatesPeers() && isReachable(each.url()))
+                .map(each -> UNVERIFIED_PEERS.formatted(each.url().location()))
+                .toList();
     }
 
     private static List<Listener> plaintext(ServerConfig config, Purpose... purposes) {

@@ -86,6 +86,31 @@ class SecurityTest {
         expect(words);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "tls.min_version | 1.1 | must be \"1.2\" or \"1.3\"",
+                "tls.cipher_suites | TLS_RSA_WITH_AES_128_CBC_SHA | with forward secrecy",
+                "tls.auto | true | tls.auto has no effect with tls.cert_file",
+                "peer_tls.verify | none | peer_tls.trusted_ca_file has no effect",
+                "peer_tls.allowed_common_names | other | other members would reject",
+            })
+    void reportsContradictoryTlsSettings(String key, String value, String words) {
+        settings.put(key, value);
+
+        expect(words);
+    }
+
+    @Test
+    void rejectsARestrictionForCertificatesThatAreNotRequested() {
+        settings.remove("tls.client_cert_auth");
+        settings.remove("admin.client_cert_auth");
+        settings.put("tls.allowed_hosts", "one.example");
+
+        expect("tls.allowed_hosts has no effect without tls.client_cert_auth");
+    }
+
     @Test
     void rejectsAWeakSecret() throws Exception {
         Files.writeString(directory.resolve("secret"), "balsa\n");

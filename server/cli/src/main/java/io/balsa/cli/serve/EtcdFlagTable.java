@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 ///
 /// A flag that restricts access is never `ignored`, unless Balsa is at least as strict anyway.
 final class EtcdFlagTable {
+    private static final String NO_GATEWAY_CLIENT =
+            "etcd's JSON gateway connects to its own member with it, and Balsa's needs no"
+                    + " connection";
     private static final String NOT_YET = "Balsa does not implement it yet";
     private static final String NO_BBOLT = "Balsa does not store its data in bbolt";
     private static final String PURGED = "files are deleted once a snapshot replaces them";
@@ -172,25 +175,25 @@ final class EtcdFlagTable {
                 translated("trusted-ca-file", TEXT),
                 translated("client-cert-auth", SWITCH),
                 translated("auto-tls", SWITCH),
-                refused("client-cert-file", TEXT, NOT_YET),
-                refused("client-key-file", TEXT, NOT_YET),
-                refused("client-crl-file", TEXT, NOT_YET),
-                refused("client-cert-allowed-hostname", LIST, NOT_YET),
+                ignored("client-cert-file", TEXT, NO_GATEWAY_CLIENT),
+                ignored("client-key-file", TEXT, NO_GATEWAY_CLIENT),
+                translated("client-crl-file", TEXT),
+                translated("client-cert-allowed-hostname", LIST),
                 // etcd has it only in its configuration file.
-                refused("client-cert-allowed-cn", LIST, NOT_YET),
+                translated("client-cert-allowed-cn", LIST),
                 translated("peer-cert-file", TEXT),
                 translated("peer-key-file", TEXT),
                 translated("peer-trusted-ca-file", TEXT),
                 translated("peer-client-cert-auth", SWITCH),
                 translated("peer-auto-tls", SWITCH),
-                refused("peer-client-cert-file", TEXT, NOT_YET),
-                refused("peer-client-key-file", TEXT, NOT_YET),
-                refused("peer-crl-file", TEXT, NOT_YET),
-                refused("peer-cert-allowed-cn", LIST, NOT_YET),
-                refused("peer-cert-allowed-hostname", LIST, NOT_YET),
-                ignored("peer-skip-client-san-verification", SWITCH, NOT_YET),
-                ignored("self-signed-cert-validity", NUMBER, NOT_YET),
-                refused("cipher-suites", LIST, NOT_YET),
+                translated("peer-client-cert-file", TEXT),
+                translated("peer-client-key-file", TEXT),
+                translated("peer-crl-file", TEXT),
+                translated("peer-cert-allowed-cn", LIST),
+                translated("peer-cert-allowed-hostname", LIST),
+                translated("peer-skip-client-san-verification", SWITCH),
+                translated("self-signed-cert-validity", NUMBER),
+                translated("cipher-suites", LIST),
                 translated("tls-min-version", TEXT),
                 translated("tls-max-version", TEXT),
                 // HTTP.

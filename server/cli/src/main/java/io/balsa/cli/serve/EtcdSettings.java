@@ -13,7 +13,6 @@ import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -74,8 +73,9 @@ final class EtcdSettings {
         var own = flags.take("initial-advertise-peer-urls", PEER_URL);
         cluster(name, own);
         var advertised = List.of(EtcdUrls.parse("initial-advertise-peer-urls", own));
-        security.peers(listenForPeers(own), advertised);
-        security.clients(listenForClients(), Path.of(directory));
+        var tls = new EtcdTls(flags, settings);
+        tls.peers(listenForPeers(own), advertised);
+        tls.clients(listenForClients());
         put("http.health_details", "false");
         new EtcdWebAccess(flags, settings, notes).translate();
         new EtcdTelemetry(flags, settings, notes).translate();

@@ -106,7 +106,6 @@ class EtcdCommandIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--peer-auto-tls | --peer-auto-tls: not supported",
                 "--discovery=x | --discovery: not supported",
                 "--listen-client-urls=tcp://x:1 | expected http://host:port",
                 "--initial-cluster-state=old | must be new or existing",
@@ -166,20 +165,11 @@ class EtcdCommandIT {
                         "--listen-peer-urls=http://127.0.0.1:0",
                         "--listen-client-urls=https://127.0.0.1:0")) {
             var client = member.await("clients at ([^ ,]+)").group(1);
-            var trusted = directory.resolve("data-tls").resolve("cert.pem").toString();
+            var trusted = directory.resolve("data/fixtures/client/cert.pem").toString();
 
             assertThat(CliRunner.run("put", "-e", client, "a", "b").exitCode()).isNotZero();
             assertThat(CliRunner.run("put", "-e", client, "--cacert", trusted, "a", "b").exitCode())
                     .isZero();
         }
-    }
-
-    @Test
-    void keepsItsCertificate() throws Exception {
-        var made = SelfSignedCertificate.in(directory, List.of("localhost"));
-        var content = Files.readString(made.certificate());
-
-        assertThat(SelfSignedCertificate.in(directory, List.of("localhost"))).isEqualTo(made);
-        assertThat(made.certificate()).hasContent(content);
     }
 }

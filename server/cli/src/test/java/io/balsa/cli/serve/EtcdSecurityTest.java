@@ -4,21 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
 class EtcdSecurityTest {
     private static final String TLS = "--listen-client-urls=https://a:1 --cert-file=c --key-file=k";
-
-    @TempDir private Path directory;
 
     private static Map<String, String> settings(String arguments) {
         return EtcdSettings.of(EtcdFlags.of(List.of(arguments.split(" ", -1)), Map.of())).values();
@@ -109,35 +103,12 @@ class EtcdSecurityTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "--client-crl-file=f",
-                "--peer-crl-file=f",
-                "--client-cert-allowed-hostname=h",
-                "--peer-cert-allowed-cn=n",
-                "--peer-cert-allowed-hostname=h",
-                "--cipher-suites=TLS_AES_256_GCM_SHA384",
-                "--tls-min-version=TLS1.3",
-                "--tls-max-version=TLS1.2",
                 "--auth-token=jwt,priv-key=k",
                 "--auth-token-ttl=299",
                 "--proxy=readonly",
-                "--peer-client-cert-file=c",
             })
     void rejectsARestrictionThatItCannotEnforce(String flag) {
         assertThatThrownBy(() -> settings(flag))
                 .hasMessageContaining(flag.replaceFirst("=.*", ": not supported"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "cipher-suites: [TLS_AES_256_GCM_SHA384]",
-                "peer-transport-security: {allowed-cn: [a, b]}",
-                "client-transport-security: {allowed-hostname: [a]}",
-            })
-    void rejectsSuchARestrictionInTheConfigFile(String yaml) throws IOException {
-        var file = Files.writeString(directory.resolve("etcd.yml"), yaml);
-
-        assertThatThrownBy(() -> settings("--config-file=" + file))
-                .hasMessageContaining("not supported");
     }
 }

@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The addresses of other members, from the most to the least reliable source: the memberships in
 /// the groups' logs, the configuration, and what a member advertised when it connected. The last
@@ -77,6 +79,13 @@ final class AddressBook {
     boolean names(MemberId member) {
         return configured.containsKey(member)
                 || memberships.values().stream().anyMatch(known -> known.containsKey(member));
+    }
+
+    /// The hosts in the logs and in the configuration.
+    List<String> hosts() {
+        return Stream.concat(logged().values().stream(), configured.values().stream())
+                .map(PeerAddress::host)
+                .toList();
     }
 
     /// The addresses of all members to connect to. As long as no group has a log, these are the

@@ -7,6 +7,7 @@ import io.balsa.raft.transport.protocol.ProtocolDetector;
 import io.balsa.raft.transport.protocol.ProtocolDetector.Verdict;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.tls.TlsFailures;
+import io.balsa.tls.TlsPolicy.Verification;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -16,9 +17,11 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Filters new connections at the listening socket, and rejects those that do not begin with the
 /// peer protocol: port scanners, browsers, and clients that use the wrong port. With TLS, it also
@@ -28,21 +31,24 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     private final ConnectionLimiter connections;
     private final long timeoutNanos;
     private final @Nullable PeerTls tls;
-    private final Counters counters;
-    private final RateLimitedLog rateLimitedLog;
+    private final SourceAddressCheck addresses;
+    private final Rejections rejections;
+
+    /// Where rejections are counted and logged.
+    record Rejections(Counters counters, RateLimitedLog log) {}
 
     ConnectionFilter(
             ProtocolDetector detector,
             ConnectionLimiter connections,
             SocketSettings sockets,
-            Counters counters,
-            RateLimitedLog rateLimitedLog) {
+            SourceAddressCheck addresses,
+            Rejections rejections) {
         this.detector = detector;
         this.connections = connections;
         this.timeoutNanos = sockets.timing().connectNanos();
         this.tls = sockets.tls();
-        this.counters = counters;
-        this.rateLimitedLog = rateLimitedLog;
+        this.addresses = addresses;
+        this.rejections = rejections;
     }
 
     /// Called for each accepted connection.
@@ -57,6 +63,13 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
         if (tls != null) {
             var handler = tls.server().handler(connection.alloc(), timeoutNanos);
             connection.pipeline().addLast(handler);
+            if (tls.verification() == Verification.ADDRESS
+                    && connection.remoteAddress() instanceof InetSocketAddress source) {
+                Consumer<String> onRejected = why -> reject(connection, "address", why);
+                connection
+                        .pipeline()
+                        .addLast(new SourceAddressGate(addresses, source.getAddress(), onRejected));
+            }
         }
         connection.pipeline().addLast(new PrefaceCheck());
         context.fireChannelRead(connection);
@@ -81,8 +94,8 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
     }
 
     private void reject(Channel connection, String subject, String why) {
-        counters.connectionsRejected.increment();
-        rateLimitedLog.warn(
+        rejections.counters.connectionsRejected.increment();
+        rejections.log.warn(
                 subject,
                 "closed a connection to the peer port from "
                         + connection.remoteAddress()

@@ -11,6 +11,7 @@ import io.balsa.raft.transport.protocol.FrameStream;
 import io.balsa.raft.transport.protocol.InboundStreams;
 import io.balsa.raft.transport.protocol.ProtocolDetector;
 import io.balsa.raft.transport.protocol.SocketSettings;
+import io.balsa.raft.transport.socket.SourceAddressCheck.Resolver;
 import io.netty.channel.ChannelHandler;
 
 import java.io.IOException;
@@ -53,8 +54,9 @@ final class InboundConnections implements InboundStreams {
 
     @Override
     public ChannelHandler connectionFilter(ProtocolDetector detector, SocketSettings sockets) {
-        return new ConnectionFilter(
-                detector, connections, sockets, context.counters(), rateLimitedLog);
+        var addresses = new SourceAddressCheck(context.loop(), Resolver.SYSTEM, routes::hosts);
+        var rejections = new ConnectionFilter.Rejections(context.counters(), rateLimitedLog);
+        return new ConnectionFilter(detector, connections, sockets, addresses, rejections);
     }
 
     /// The nonce for a caller's proof. If a proxy may share connections, it is constant for this

@@ -12,6 +12,7 @@ import io.balsa.raft.transport.protocol.TrafficKind;
 import org.jspecify.annotations.Nullable;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -121,9 +122,15 @@ final class MemberRoutes {
 
     /// Whether `member` is in a log or the configuration, or all peers are authenticated anyway.
     synchronized boolean isKnown(MemberId member) {
+        var tls = context.sockets().tls();
         return context.handshake().secret() != null
-                || context.sockets().tls() != null
+                || (tls != null && tls.verification().isMutual())
                 || book.names(member);
+    }
+
+    /// The hosts of the members in a log or the configuration.
+    synchronized List<String> hosts() {
+        return book.hosts();
     }
 
     synchronized void close() {

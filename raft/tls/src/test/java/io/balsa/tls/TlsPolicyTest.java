@@ -1,0 +1,346 @@
+package io.balsa.tls;
+
+import static io.balsa.tls.TlsPolicy.Version.TLS_1_2;
+import static io.balsa.tls.TlsPolicy.Version.TLS_1_3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.tls.TlsFiles.CertificateAndKey;
+import io.balsa.tls.TlsPolicy.AllowedNames;
+import io.balsa.tls.TlsPolicy.Protocols;
+import io.balsa.tls.TlsPolicy.Verification;
+import io.balsa.tls.netty.NettyTls;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.CertificateBuilder.KeyUsage;
+import io.netty.pkitesting.X509Bundle;
+
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Runs handshakes in memory.
+class TlsPolicyTest {
+    private static final String ACCEPTED = "accepted";
+    private static final String HOST = "one.example";
+    private static final String GCM = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
+    private static final String CBC = "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA";
+
+    @TempDir private Path directory;
+
+    private X509Bundle authority;
+    private Path trusted;
+    private TlsFiles member;
+
+    @BeforeEach
+    void writeFiles() throws Exception {
+        authority = newAuthority();
+        trusted = Files.writeString(directory.resolve("ca.pem"), authority.getCertificatePEM());
+        member = files(certificate("CN=member", HOST));
+    }
+
+    @Test
+    void rejectsAVersionOutsideTheRange() throws Exception {
+        var old = with(new Protocols(TLS_1_2, TLS_1_2, List.of()));
+        var recent = with(new Protocols(TLS_1_3, TLS_1_3, List.of()));
+
+        assertThat(connect(member, old)).isEqualTo(ACCEPTED);
+        assertThat(connect(member, recent)).isEqualTo(ACCEPTED);
+        assertThat(connect(old, recent)).contains("TLSv1.2");
+        assertThat(connect(recent, old)).contains("TLSv1.3");
+    }
+
+    @Test
+    void rejectsACipherSuiteThatIsNotListed() throws Exception {
+        var server = with(new Protocols(TLS_1_2, TLS_1_3, List.of(CBC)));
+
+        assertThat(connect(with(new Protocols(TLS_1_2, TLS_1_2, List.of(GCM))), server))
+                .contains("no cipher suites in common");
+        assertThat(connect(with(new Protocols(TLS_1_2, TLS_1_2, List.of(GCM, CBC))), server))
+                .isEqualTo(ACCEPTED);
+        assertThat(connect(with(new Protocols(TLS_1_3, TLS_1_3, List.of())), server))
+                .isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void rejectsAnotherCommonNameInBothDirections() throws Exception {
+        var strict = with(new AllowedNames(List.of("first", "member"), List.of()));
+        var other = files(certificate("CN=other", HOST));
+
+        assertThat(connect(member, strict)).isEqualTo(ACCEPTED);
+        assertThat(connect(other, strict)).contains("common name [other]");
+        assertThat(connect(strict, other)).contains("common name [other]");
+        assertThat(connect(files(certificate("CN=member,CN=other", HOST)), strict))
+                .contains("common name");
+        assertThat(connect(files(certificate("O=member", HOST)), strict))
+                .contains("common name []");
+    }
+
+    @Test
+    void rejectsACertificateForAnotherHost() throws Exception {
+        var strict = with(new AllowedNames(List.of(), List.of("Two.example", "::1")));
+
+        assertThat(connect(files(certificate("CN=a", "two.example")), strict)).isEqualTo(ACCEPTED);
+        assertThat(connect(files(certificate("CN=a", "*.example")), strict)).isEqualTo(ACCEPTED);
+        assertThat(connect(files(certificate("CN=a", "::1")), strict)).isEqualTo(ACCEPTED);
+        assertThat(connect(files(certificate("CN=two.example", HOST)), strict))
+                .contains("is valid for [one.example]");
+        assertThat(connect(files(certificate("CN=a", "*.two.example")), strict))
+                .contains("are allowed");
+    }
+
+    @Test
+    void rejectsACertificateOnceItIsRevoked() throws Exception {
+        var list = revoke();
+        var client = open(member);
+        var server = open(files(certificate("CN=server", HOST)).withRevocations(list));
+        assertThat(connect(client, server, HOST)).isEqualTo(ACCEPTED);
+
+        revoke(member);
+        server.poll();
+        server.poll();
+
+        assertThat(connect(client, server, HOST)).contains("is revoked");
+        assertThat(connect(server, client, HOST)).contains("is revoked");
+        assertThat(connect(open(files(certificate("CN=other", HOST))), server, HOST))
+                .isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void followsTheRevocationListWhileOtherFilesAreBroken() throws Exception {
+        var own = files(certificate("CN=server", HOST));
+        var server = open(own.withRevocations(revoke()));
+
+        Files.writeString(own.own().certificate(), "hello");
+        revoke(member);
+        server.poll();
+        server.poll();
+
+        assertThat(connect(open(member), server, HOST)).contains("is revoked");
+    }
+
+    @Test
+    void rejectsEveryCertificateWhileTheRevocationListIsBroken() throws Exception {
+        var list = revoke();
+        var server = open(member.withRevocations(list));
+
+        Files.writeString(list, "");
+        server.poll();
+        server.poll();
+        assertThat(connect(open(member), server, HOST)).contains("cannot be checked");
+        assertThatThrownBy(member.withRevocations(list)::check)
+                .hasMessageContaining("contains no certificate revocation list");
+
+        revoke();
+        server.poll();
+        server.poll();
+        assertThat(connect(open(member), server, HOST)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void presentsASeparateCertificateAsAClient() throws Exception {
+        var server = files(certificate("CN=a", HOST).addExtendedKeyUsageServerAuth());
+        var client = files(certificate("CN=a", HOST).addExtendedKeyUsageClientAuth());
+        var both = server.withOutbound(client.own()).asPeer();
+
+        assertThat(connect(both, both)).isEqualTo(ACCEPTED);
+        assertThat(connect(server, both)).contains("Extended key usage");
+        assertThatThrownBy(both.withOutbound(server.own())::check)
+                .hasMessageContaining("extendedKeyUsage=clientAuth");
+    }
+
+    @Test
+    void acceptsAKeyUsageWithoutSignaturesAndChecksTheRest() throws Exception {
+        var recipe = certificate("CN=a", HOST).setKeyUsage(true, KeyUsage.keyEncipherment);
+        var unusual = files(recipe).asPeer();
+
+        assertThat(connect(unusual, unusual)).isEqualTo(ACCEPTED);
+        assertThat(connect(open(member), open(unusual), "two.example")).contains("not valid for");
+        assertThat(connect(files(recipe.buildIssuedBy(newAuthority())), member))
+                .contains("not signed by a trusted CA");
+        assertThat(connect(files(recipe.copy().addExtendedKeyUsageServerAuth()), member))
+                .contains("lacks extendedKeyUsage=clientAuth");
+        assertThat(connect(lenient(files(expired(recipe))), member)).contains("has expired");
+    }
+
+    @Test
+    void verifiesAHostNameWithAnUnderscore() throws Exception {
+        var server = open(files(certificate("CN=a", "shop_etcd_1")));
+        var untrusted = files(certificate("CN=a", "shop_etcd_1").buildIssuedBy(newAuthority()));
+
+        assertThat(connect(open(member), server, "shop_etcd_1")).isEqualTo(ACCEPTED);
+        assertThat(connect(open(member), server, "shop_etcd_2")).contains("not valid for");
+        assertThat(connect(open(member), open(untrusted), "shop_etcd_1"))
+                .contains("not signed by a trusted CA");
+    }
+
+    @Test
+    void acceptsEd25519() throws Exception {
+        var edwards =
+                files(certificate("CN=a", HOST).algorithm(CertificateBuilder.Algorithm.ed25519));
+
+        assertThat(connect(edwards, edwards)).isEqualTo(ACCEPTED);
+    }
+
+    @Test
+    void usesAnExpiredCertificateOnlyIfToldToAndOthersRejectIt() throws Exception {
+        var expired = files(expired(certificate("CN=a", HOST)));
+
+        assertThatThrownBy(expired::check).hasMessageContaining("expired");
+        assertThat(connect(member, lenient(expired))).contains("has expired");
+    }
+
+    @Test
+    void generatesACertificateForMembersThatVerifyNothing() throws Exception {
+        var policy = new TlsPolicy(Protocols.DEFAULT, AllowedNames.ANY, Verification.NONE, true);
+        var auto = new TlsFiles(null, null).asPeer().with(policy);
+
+        assertThat(connect(auto, auto)).isEqualTo(ACCEPTED);
+        assertThat(connect(member, auto)).contains("not signed by a trusted CA");
+    }
+
+    @Test
+    void keepsASelfSignedCertificateUntilItExpires() throws Exception {
+        var own = new CertificateAndKey(directory.resolve("a/cert"), directory.resolve("a/key"));
+        var hosts = List.of(HOST, "10.0.0.1", "::1");
+        new SelfSignedCertificate(hosts, Duration.ofMinutes(-1)).writeIfUnusable(own);
+        var certificate = new SelfSignedCertificate(hosts, Duration.ofDays(1));
+
+        certificate.writeIfUnusable(own);
+        var content = Files.readString(own.certificate());
+        certificate.writeIfUnusable(own);
+
+        assertThat(own.certificate()).hasContent(content);
+        assertThat(Files.getPosixFilePermissions(own.key()))
+                .allMatch(permission -> permission.name().startsWith("OWNER"));
+        var server = open(new TlsFiles(own, trusted));
+        var client = open(new TlsFiles(member.own(), own.certificate()));
+        assertThat(hosts).allMatch(host -> connect(client, server, host).equals(ACCEPTED));
+        assertThat(connect(client, server, "two.example")).contains("not valid for");
+    }
+
+    private static X509Bundle newAuthority() throws Exception {
+        return new CertificateBuilder()
+                .subject("CN=authority")
+                .setIsCertificateAuthority(true)
+                .buildSelfSigned();
+    }
+
+    /// The builder's own method takes neither wildcards nor underscores.
+    private static CertificateBuilder certificate(String subject, String host) throws Exception {
+        var kind = host.contains(":") ? GeneralName.iPAddress : GeneralName.dNSName;
+        var names = new GeneralNames(new GeneralName(kind, host)).getEncoded();
+        return new CertificateBuilder()
+                .subject(subject)
+                .addExtensionOctetString(Extension.subjectAlternativeName.getId(), false, names);
+    }
+
+    private static CertificateBuilder expired(CertificateBuilder certificate) {
+        return certificate.copy().notAfter(Instant.now().minusSeconds(60));
+    }
+
+    private TlsFiles files(CertificateBuilder certificate) throws Exception {
+        return files(certificate.buildIssuedBy(authority));
+    }
+
+    private TlsFiles files(X509Bundle issued) throws Exception {
+        var file = Files.createTempFile(directory, null, null);
+        Files.writeString(file, issued.getCertificatePEM() + issued.getPrivateKeyPEM());
+        return new TlsFiles(new CertificateAndKey(file, file), trusted);
+    }
+
+    private TlsFiles with(Protocols protocols) {
+        return member.with(new TlsPolicy(protocols, AllowedNames.ANY, Verification.MUTUAL, true));
+    }
+
+    private TlsFiles with(AllowedNames names) {
+        return member.with(new TlsPolicy(Protocols.DEFAULT, names, Verification.MUTUAL, true));
+    }
+
+    private static TlsFiles lenient(TlsFiles files) {
+        return files.with(
+                new TlsPolicy(Protocols.DEFAULT, AllowedNames.ANY, Verification.MUTUAL, false));
+    }
+
+    /// Writes a revocation list.
+    private Path revoke(TlsFiles... revoked) throws Exception {
+        var list = new JcaX509v2CRLBuilder(authority.getCertificate(), new Date(0));
+        for (var files : revoked) {
+            var chain = Pem.certificates(Files.readAllBytes(files.own().certificate()));
+            list.addCRLEntry(chain.getFirst().getSerialNumber(), new Date(0), 0);
+        }
+        var signer =
+                new JcaContentSignerBuilder("SHA256withECDSA")
+                        .build(authority.getKeyPair().getPrivate());
+        return Files.write(directory.resolve("revoked.crl"), list.build(signer).getEncoded());
+    }
+
+    private static Credentials open(TlsFiles files) throws TlsException {
+        return Credentials.unwatched("a test", files, Clock.systemUTC());
+    }
+
+    private static String connect(TlsFiles client, TlsFiles server) throws TlsException {
+        return connect(open(client), open(server), HOST);
+    }
+
+    /// Returns [#ACCEPTED], or what the two sides report.
+    private static String connect(Credentials client, Credentials server, String host) {
+        var dialling = new EmbeddedChannel();
+        var listening = new EmbeddedChannel();
+        var clientAuth =
+                server.policy().verification().isMutual() ? ClientAuth.REQUIRE : ClientAuth.NONE;
+        var inbound =
+                NettyTls.forServer(server, clientAuth, List.of())
+                        .context()
+                        .newHandler(listening.alloc());
+        var outbound =
+                NettyTls.forClient(client, List.of())
+                        .context()
+                        .newHandler(dialling.alloc(), host, 2380);
+        var parameters = outbound.engine().getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        outbound.engine().setSSLParameters(parameters);
+        listening.pipeline().addLast(inbound);
+        dialling.pipeline().addLast(outbound);
+        while (deliver(dialling, listening) | deliver(listening, dialling)) {}
+        return outcome(inbound, outbound);
+    }
+
+    /// Returns whether there was anything to deliver.
+    private static boolean deliver(EmbeddedChannel from, EmbeddedChannel to) {
+        var message = from.outboundMessages().poll();
+        if (message != null) {
+            to.pipeline().fireChannelRead(message).fireChannelReadComplete();
+        }
+        return message != null;
+    }
+
+    private static String outcome(SslHandler... sides) {
+        var handshakes = Stream.of(sides).map(SslHandler::handshakeFuture).toList();
+        if (handshakes.stream().allMatch(handshake -> handshake.isSuccess())) {
+            return ACCEPTED;
+        }
+        return handshakes.stream()
+                .flatMap(handshake -> Stream.ofNullable(handshake.cause()))
+                .flatMap(failure -> TlsFailures.explain(failure).stream())
+                .toList()
+                .toString();
+    }
+}
