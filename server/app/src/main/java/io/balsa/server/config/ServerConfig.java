@@ -67,7 +67,8 @@ public record ServerConfig(
     /// Whether every caller on the peer port must prove that it belongs to the cluster.
     public boolean authenticatesPeers() {
         return security.secret != null
-                || listenUrls(Listener.Purpose.PEERS).stream().allMatch(ListenUrl::isTls);
+                || (security.hasMutualPeerTls()
+                        && listenUrls(Listener.Purpose.PEERS).stream().allMatch(ListenUrl::isTls));
     }
 
     /// Whether the first TCP listener for clients has TLS.
@@ -319,9 +320,9 @@ public record ServerConfig(
             @Nullable TlsFiles peers,
             @Nullable SharedSecret secret,
             Admin admin) {
-        /// Whether a connecting member must prove that it is one, by a certificate or the secret.
-        public boolean authenticatesPeers() {
-            return secret != null || (peers != null && peers.policy().verification().isMutual());
+        /// Whether a member that connects with TLS must present a trusted certificate.
+        public boolean hasMutualPeerTls() {
+            return peers != null && peers.policy().verification().isMutual();
         }
     }
 

@@ -130,10 +130,12 @@ public final class StartupWarnings {
 
     /// One warning for each peer listener that other machines can reach, whose TLS admits anyone.
     static List<String> unauthenticatedPeers(ServerConfig config) {
-        return config.listeners().stream()
-                .filter(each -> each.purpose() == Purpose.PEERS && each.url().isTls())
-                .filter(each -> !config.security().authenticatesPeers() && isReachable(each.url()))
-                .map(each -> UNVERIFIED_PEERS.formatted(each.url().location()))
+        if (config.security().secret() != null || config.security().hasMutualPeerTls()) {
+            return List.of();
+        }
+        return config.listenUrls(Purpose.PEERS).stream()
+                .filter(url -> url.isTls() && isReachable(url))
+                .map(url -> UNVERIFIED_PEERS.formatted(url.location()))
                 .toList();
     }
 

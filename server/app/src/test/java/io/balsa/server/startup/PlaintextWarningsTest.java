@@ -23,6 +23,22 @@ class PlaintextWarningsTest {
 
     @TempDir private Path directory = Path.of("");
 
+    /// Such a port also gives no right to join.
+    @Test
+    void warnsOfPeerTlsThatAdmitsAnyone() throws Exception {
+        var config =
+                ConfigReader.withoutFile(
+                        Map.of(
+                                "node.listen_addr", "192.0.2.1:2380",
+                                "peer_tls.auto", "true"));
+
+        assertThat(config.authenticatesPeers()).isFalse();
+        assertThat(StartupWarnings.unauthenticatedPeers(config))
+                .singleElement()
+                .asString()
+                .contains("anyone who can reach 192.0.2.1:2380");
+    }
+
     @Test
     void doesNotWarnAboutLoopback() throws Exception {
         assertThat(warnings(Map.of())).isEmpty();

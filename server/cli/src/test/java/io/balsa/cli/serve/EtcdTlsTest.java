@@ -88,7 +88,7 @@ class EtcdTlsTest {
                                 + " --peer-client-cert-auth --peer-trusted-ca-file=@ca.pem");
 
         assertThat(security.clients().autoValidity()).isEqualTo(Duration.ofDays(730));
-        assertThat(security.authenticatesPeers()).isFalse();
+        assertThat(security.hasMutualPeerTls()).isFalse();
         assertThat(warnings).hasSize(2).allMatch(warning -> warning.contains("has no effect"));
     }
 
@@ -153,7 +153,7 @@ class EtcdTlsTest {
     void startsWithACertificateThatOthersWouldReject() throws Exception {
         authority.issue("member", Duration.ofDays(-1)).write(directory, "own");
 
-        assertThat(security(MUTUAL).authenticatesPeers()).isTrue();
+        assertThat(security(MUTUAL).hasMutualPeerTls()).isTrue();
     }
 
     @Test
