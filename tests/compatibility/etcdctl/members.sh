@@ -43,11 +43,20 @@ add() {
   output=$(ctl "$through" member add "new-$new" --peer-urls "http://$(peer "$new")" "$@") || true
   prints "Member $(printf %16x "$new") added to cluster"
   prints "new-$new=http://$(peer "$new")"
+  grep '^ETCD_' <<<"$output" >"$work_dir/member-$new.env" || true
 }
 
-# Starts a member that was added.
+# Starts a member that was added, with the variables that etcdctl has printed.
 start_added() {
-  start "$1" --set cluster.join=true --set "cluster.peers=$(others 0 1 2 3)" --set "raft.election_timeout_ms=$election_millis"
+  (
+    set -a
+    # shellcheck source=/dev/null
+    . "$work_dir/member-$1.env"
+    exec "$balsa" etcd --data-dir "$work_dir/member-$1" --election-timeout "$election_millis" \
+      --listen-peer-urls "http://$(peer "$1")" --listen-client-urls "http://$(client "$1")" \
+      --advertise-client-urls "http://$(client "$1")"
+  ) >>"$work_dir/member-$1.log" 2>&1 9>&- &
+  pids[$1]=$!
 }
 
 # A condition for await: lists THROUGH PATTERN
@@ -64,9 +73,9 @@ start_three
 
 step 'Add members, then start them'
 add "$(follower)"
-await 'it has not started' lists "$leader" "^$new, unstarted, , http://$(peer "$new"), , true"
+await 'it has not started' lists "$leader" "^$new, unstarted, , http://$(peer "$new"), , false"
 start_added "$new"
-await 'it votes' lists "$(follower)" "^$new, started, member-$new, http://$(peer "$new"), http://$(client "$new"), false"
+await 'it votes' lists "$(follower)" "^$new, started, new-$new, http://$(peer "$new"), http://$(client "$new"), false"
 add "$leader" --learner
 output=$(ctl "$(follower)" member promote "$new") || true
 prints 'can only promote a learner member which is in sync with leader'
@@ -96,7 +105,7 @@ await 'the new one votes' lists "$leader" "^$new, started, .*, false"
 step 'Kill the leader while members are added'
 through=$(follower)
 for number in 1 2 3 4 5 6; do
-  ctl "$through" member add "late-$number" --peer-urls "http://127.0.0.1:$number" >"$work_dir/add-$number.txt" &
+  ctl "$through" member add "late-$number" --learner --peer-urls "http://127.0.0.1:$number" >"$work_dir/add-$number.txt" &
   adding=$!
   [ "$number" != 3 ] || kill_member "$leader"
   wait "$adding" || true

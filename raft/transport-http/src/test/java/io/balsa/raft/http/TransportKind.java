@@ -26,7 +26,7 @@ enum TransportKind {
         return SocketTransport.open(protocol(), identity, HERE, others, options);
     }
 
-    private TransportProtocol protocol() {
+    TransportProtocol protocol() {
         return switch (this) {
             case GRPC -> new GrpcProtocol();
             case HTTP -> new HttpProtocol();

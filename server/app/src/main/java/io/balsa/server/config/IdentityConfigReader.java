@@ -34,10 +34,11 @@ final class IdentityConfigReader {
 
     MemberAttributes advertised() {
         var name = settings.text("node.name", "");
-        if (name.length() > NAME_LENGTH_MAX) {
+        if (name.length() > NAME_LENGTH_MAX || name.chars().anyMatch(Character::isISOControl)) {
             settings.addError(
                     "node.name",
-                    "node.name must have at most %d characters".formatted(NAME_LENGTH_MAX));
+                    "node.name must have at most %d printable characters"
+                            .formatted(NAME_LENGTH_MAX));
         }
         return new MemberAttributes(name, clientUrls(), peerUrls());
     }

@@ -101,10 +101,7 @@ public final class ConsoleRoutes {
     private final AtomicReference<String> version = new AtomicReference<>("unknown");
 
     private ConsoleRoutes(
-            ConsoleMode mode,
-            String cluster,
-            Supplier<? extends Collection<String>> members,
-            Executor loader) {
+            ConsoleMode mode, Supplier<? extends Collection<String>> members, Executor loader) {
         this.members = members;
         this.loader = loader;
         var version = ConsoleRoutes.class.getPackage().getImplementationVersion();
@@ -113,7 +110,6 @@ public final class ConsoleRoutes {
                         .objectNode()
                         .put("changes", mode == ConsoleMode.ON)
                         .put("version", version == null ? "" : version)
-                        .put("cluster", cluster)
                         .toString();
         files.put(
                 SETTINGS,
@@ -123,19 +119,17 @@ public final class ConsoleRoutes {
 
     /// Adds the console's routes.
     ///
-    /// @param cluster the cluster name
     /// @param members the members' origins, such as `http://10.0.0.1:*`
     /// @param loader reads and compresses a file on its first request, off the event loop
     public static void addTo(
             HttpApi routes,
             ConsoleMode mode,
-            String cluster,
             Supplier<? extends Collection<String>> members,
             Executor loader) {
         if (mode == ConsoleMode.OFF) {
             return;
         }
-        var console = new ConsoleRoutes(mode, cluster, members, loader);
+        var console = new ConsoleRoutes(mode, members, loader);
         routes.onHandler(HttpMethod.GET, "/", _ -> redirect("console/"));
         routes.onHandler(HttpMethod.GET, "/console", _ -> redirect("console/"));
         routes.onHandler(HttpMethod.GET, "/console/{+file}", console::file);

@@ -163,7 +163,6 @@ public final class ClientApis implements AutoCloseable {
         ConsoleRoutes.addTo(
                 api,
                 config.console(),
-                self.cluster(),
                 () -> urls.reachable(members.get()),
                 member.environment().runtime().background());
         var pages =

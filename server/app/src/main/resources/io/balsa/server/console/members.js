@@ -1,7 +1,7 @@
 /** Membership: adding, promoting and removing members, leadership transfer, and backups. */
 import {html, useRef, useState} from './preact.js';
 import {Change, Commands, Copy, download, quoted} from './actions.js';
-import {change, connection, get, stream} from './api.js';
+import {change, connection, stream} from './api.js';
 import {ofText, toArray} from './bytes.js';
 import {Health, MemberTable, loadMembers} from './overview.js';
 import {Dialog, Failure, Field, Title, useLive} from './components.js';
@@ -33,30 +33,23 @@ function peerAddress({peerURLs}) {
     return peerURLs[0].replace(/^\w+:\/\//, '');
 }
 
-/** The other members reject a member that lacks the cluster's name and id. */
-function startCommand({header, member, members}, name) {
-    const address = quoted(peerAddress(member));
-    const id = BigInt(header.cluster_id).toString(16);
-    const peers = members
-        .filter(({ID, peerURLs}) => ID !== member.ID && peerURLs)
-        .map(each => `${each.ID}=${peerAddress(each)}`);
-    return `balsa serve --node-id ${member.ID} --listen-addr ${address} --set cluster.join=true`
-        + ` --set cluster.name=${quoted(ofText(name))} --set cluster.id=${id}`
-        + ` --set cluster.peers=${quoted(peers.join(','))}`;
+/** It gets its id from the others, which recognize it by its address. */
+function startCommand({member, members}) {
+    const peers = members.filter(({ID}) => ID !== member.ID).map(peerAddress);
+    return `balsa serve --name member-${member.ID} --listen-addr ${quoted(peerAddress(member))}`
+        + ` --join ${quoted(peers.join(','))}`;
 }
 
 /** How to start the member that was added. */
 function Added({response, onClose}) {
-    const {value: settings, error} = useLive(signal => get('console/settings.json', signal), []);
-    const command = settings && startCommand(response, settings.cluster);
+    const command = startCommand(response);
     return html`
         <${Dialog} title=${t('Member {0} was added', response.member.ID)} onClose=${onClose}>
             <p>${t('Start it on its host:')}</p>
-            <${Failure} error=${error} />
-            ${command && html`<pre>${command}</pre>`}
+            <pre>${command}</pre>
             <p>${t('Also set its client address, and the same transport, secret and TLS settings as on the other members.')}</p>
             <div class="buttons">
-                ${command && html`<${Copy} text=${command} />`}
+                <${Copy} text=${command} />
                 <button class="main" onClick=${onClose}>${t('Done')}</button>
             </div>
         <//>`;

@@ -171,7 +171,7 @@ export function Health({members}) {
 export function MemberTable({members, more = []}) {
     const columns = [
         {name: t('Member'), kind: 'word', cell: ({ID, name, address}) => html`
-            <strong>${ID}</strong> <small>${address ? new URL(address).host : name || t('not started yet')}</small>`},
+            <strong>${ID}</strong> <small>${name || t('not started yet')} ${address && new URL(address).host}</small>`},
         {name: t('Role'), kind: 'word', cell: member => html`
             <span class=${member.status ? isLeader(member) && 'leader' : 'bad'}>${role(member)}</span>`},
         {name: t('Lag'), kind: 'number', cell: member => {

@@ -106,7 +106,8 @@ class ConsoleMembersIT {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         settings.remove("cluster.bootstrap");
         var options =
-                command.replace("--node-id ", "--set node.node_id=")
+                command.replace("--name ", "--set node.name=")
+                        .replace("--join ", "--set cluster.join_addrs=")
                         .replace("--listen-addr ", "--set node.listen_addr=");
         Pattern.compile("--set ([^=]+)=(\\S+)")
                 .matcher(options)

@@ -53,9 +53,11 @@ final class MembershipFormatter {
     ///
     /// @param leader the leader whose status this is; 0 if unknown
     static String members(Membership membership, long leader) {
-        var table = new Table("member", "type", "address", "matched", "last contact", "state");
+        var table =
+                new Table("member", "type", "address", "matched", "last contact", "state", "name");
         for (var member : membership.getMembersList()) {
             var id = member.getAddress().getId();
+            var name = member.getAddress().getName();
             var seen = member.hasFollower();
             table.row(
                     Long.toString(id),
@@ -63,7 +65,8 @@ final class MembershipFormatter {
                     member.getAddress().getPeerAddress(),
                     seen ? Long.toString(member.getFollower().getMatchedIndex()) : "-",
                     seen ? lastContact(member.getFollower()) : "-",
-                    seen ? phase(member.getFollower()) : id == leader ? "leader" : "-");
+                    seen ? phase(member.getFollower()) : id == leader ? "leader" : "-",
+                    name.isEmpty() ? "-" : name);
         }
         return table.text();
     }
@@ -104,6 +107,7 @@ final class MembershipFormatter {
             var object =
                     members.addObject()
                             .put("member", member.getAddress().getId())
+                            .put("name", member.getAddress().getName())
                             .put("address", member.getAddress().getPeerAddress())
                             .put("voter", member.getVoter())
                             .put("learner", member.getLearner());

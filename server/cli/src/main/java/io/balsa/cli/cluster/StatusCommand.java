@@ -117,6 +117,7 @@ public final class StatusCommand implements Callable<Integer> {
             switch (report) {
                 case Report.Known(_, var status) -> {
                     member.put("member", status.getSelf().getId());
+                    member.put("name", status.getSelf().getName());
                     member.put("role", MembershipFormatter.role(status.getRole()));
                     if (status.hasLeader()) {
                         member.put("leader", status.getLeader().getId());

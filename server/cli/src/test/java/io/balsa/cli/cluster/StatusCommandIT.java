@@ -35,7 +35,8 @@ class StatusCommandIT {
                 .anyMatch(line -> line.matches(up + "\\|1\\|Leader\\|1(\\|\\d+){4}\\|(yes|no)"))
                 .contains(down + "|-|connection refused|-|-|-|-|-|-")
                 .contains("Members as the leader sees them:")
-                .anyMatch(line -> line.matches("1\\|voter\\|127.0.0.1:\\d+\\|-\\|-\\|leader"));
+                .anyMatch(line ->
+                        line.matches("1\\|voter\\|127.0.0.1:\\d+\\|-\\|-\\|leader\\|(-|member-1)"));
     }
 
     @Test

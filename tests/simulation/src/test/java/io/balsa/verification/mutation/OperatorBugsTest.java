@@ -1,6 +1,7 @@
 package io.balsa.verification.mutation;
 
 import io.balsa.simulator.property.operator.HealthChecksAreTruthful;
+import io.balsa.simulator.property.operator.JoinersGetTheirOwnId;
 import io.balsa.simulator.property.operator.MembershipChangesAsReported;
 import io.balsa.simulator.property.operator.VersionWaitsForAllMembers;
 import io.balsa.verification.mutation.PlantedBug.Change;
@@ -29,6 +30,18 @@ class OperatorBugsTest {
                         "membership/MembershipChanges",
                         new Change("learners.add(member);", "")),
                 MembershipChangesAsReported.class);
+    }
+
+    @Test
+    void aJoiningMemberTakesTheIdOfAnother() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a joining member takes the id of any member that has not started",
+                        "join/ClusterJoin",
+                        new Change(
+                                "isOwn.test(Address.parse(member.getPeerAddress()))",
+                                "member.getName().isEmpty()")),
+                JoinersGetTheirOwnId.class);
     }
 
     @Test

@@ -123,8 +123,8 @@ record Handshake(
     /// Why a process that is not a member may not send a request; null if it may, once it has
     /// proven that it knows the secret.
     @Nullable String requestRejectionReason(Hello hello) {
-        if (secret != null && !SharedSecret.isNonce(hello.getNonce())) {
-            return "the cluster requires a shared secret: " + SECRET_REMEDY;
+        if ((secret != null) != SharedSecret.isNonce(hello.getNonce())) {
+            return "only one side has a shared secret: " + SECRET_REMEDY;
         }
         return protocolMismatch(hello);
     }

@@ -83,6 +83,25 @@ class CommandFormatTest {
     }
 
     @Test
+    void commandsForMembersHaveTheirBytes() throws MalformedCommandException {
+        var member = MemberId.of(3);
+        var commands =
+                Map.of(
+                        "02100602610402620263",
+                        new Command.PublishMember(member, "a", List.of("b", "c")),
+                        "021106020262",
+                        new Command.SetPeerUrls(member, List.of("b")),
+                        "021206",
+                        new Command.ForgetMember(member));
+
+        for (var command : commands.entrySet()) {
+            assertThat(HexFormat.of().formatHex(CommandFormat.encode(command.getValue()).array()))
+                    .isEqualTo(command.getKey());
+            assertThat(read(command.getKey())).isEqualTo(command.getValue());
+        }
+    }
+
+    @Test
     void commandsForLeasesHaveTheirBytes() throws MalformedCommandException {
         var commands =
                 Map.of(

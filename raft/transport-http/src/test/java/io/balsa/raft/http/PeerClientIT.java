@@ -1,0 +1,73 @@
+package io.balsa.raft.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import com.google.protobuf.ByteString;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.transport.Identity;
+import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.transport.PeerListener;
+import io.balsa.raft.transport.SharedSecret;
+import io.balsa.raft.transport.TransportOptions;
+import io.balsa.raft.transport.socket.PeerClient;
+
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Checks the requests of processes that are not members, for each protocol.
+@Timeout(120)
+class PeerClientIT {
+    private static final TransportOptions OPEN = TransportOptions.DEFAULT;
+    private static final TransportOptions SECRET = OPEN.with(SharedSecret.of("0123456789abcdef"));
+    private static final TransportOptions OTHER = OPEN.with(SharedSecret.of("fedcba9876543210"));
+
+    private final AtomicInteger executions = new AtomicInteger();
+
+    @ParameterizedTest
+    @EnumSource
+    void executesARequestOnceAndDeliversALateResponse(TransportKind kind) throws IOException {
+        assertThat(call(kind, OPEN, OPEN)).isEqualTo("abab");
+        assertThat(call(kind, SECRET, SECRET)).isEqualTo("abab");
+        assertThat(executions).hasValue(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void executesNothingWithoutTheSecret(TransportKind kind) {
+        assertThatThrownBy(() -> call(kind, OPEN, SECRET)).hasMessageContaining("shared secret");
+        assertThatThrownBy(() -> call(kind, OTHER, SECRET)).hasMessageContaining("shared secret");
+        assertThat(executions).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void distrustsAMemberThatRequiresNoSecret(TransportKind kind) {
+        assertThatThrownBy(() -> call(kind, SECRET, OPEN)).hasMessageContaining("shared secret");
+        assertThat(executions).hasValue(0);
+    }
+
+    private String call(TransportKind kind, TransportOptions ofCaller, TransportOptions ofMember)
+            throws IOException {
+        var plaintext = new PeerListener(PeerAddress.parse("127.0.0.1:0"), false, false);
+        try (var member = kind.open(new Identity(1, MemberId.of(1)), Map.of(), ofMember);
+                var client = new PeerClient(kind.protocol(), plaintext, ofCaller)) {
+            member.serve(request -> {
+                executions.incrementAndGet();
+                return new CompletableFuture<ByteString>()
+                        .completeOnTimeout(request.concat(request), 120, MILLISECONDS);
+            });
+            var address = new PeerAddress("127.0.0.1", member.port());
+            return client.call(address, ByteString.copyFromUtf8("ab")).join().toStringUtf8();
+        }
+    }
+}
