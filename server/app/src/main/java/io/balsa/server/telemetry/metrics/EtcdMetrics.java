@@ -11,6 +11,7 @@ import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Subscription;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.StoreUsage;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;

@@ -19,6 +19,7 @@ import io.balsa.server.service.member.Member;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.RequestListener.Access;
+import io.balsa.server.service.store.StoreUsage;
 import io.balsa.server.service.watch.WatchStatistics;
 import io.balsa.tls.Credentials;
 import io.micrometer.core.instrument.FunctionCounter;

@@ -3,6 +3,7 @@ package io.balsa.server.telemetry.metrics;
 import io.balsa.server.service.compaction.CompactionLog;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.StoreUsage;
 import io.balsa.server.service.upkeep.UpkeepTask;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

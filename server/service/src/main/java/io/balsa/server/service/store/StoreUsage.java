@@ -1,4 +1,4 @@
-package io.balsa.server.telemetry.metrics;
+package io.balsa.server.service.store;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreSpace.KeyStats;
