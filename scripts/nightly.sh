@@ -31,6 +31,7 @@ flags           | etcd             | tests/compatibility/flags/run.sh
 configurations  | etcdctl openssl  | tests/compatibility/configurations/run.sh
 listeners       | etcdctl openssl python3 | tests/compatibility/listeners/run.sh
 tls             | etcdctl openssl  | tests/compatibility/tls/run.sh
+metrics         | etcd etcdctl python3 | tests/compatibility/metrics/run.sh
 go-client       | go openssl       | tests/compatibility/go-client/run.sh
 kubernetes      | go               | tests/compatibility/kubernetes/run.sh
 valkeyrie       | go               | tests/compatibility/valkeyrie/run.sh

@@ -17,8 +17,8 @@ measure() {
   restart_member 2
   await_ready "$lagging"
   http "http://$lagging/metrics" |
-    awk -v title="$1" -v millis=$(($(millis) - start)) '$1 == "etcd_network_peer_received_bytes_total" {
-      printf "%-14s %6.1f MB received, caught up %d ms after starting\n", title, $2 / 1e6, millis }'
+    awk -v title="$1" -v millis=$(($(millis) - start)) '/^etcd_network_peer_received_bytes_total/ { bytes += $2 }
+      END { printf "%-14s %6.1f MB received, caught up %d ms after starting\n", title, bytes / 1e6, millis }'
 }
 
 main() {

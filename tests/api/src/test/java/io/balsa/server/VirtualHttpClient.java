@@ -54,7 +54,9 @@ public final class VirtualHttpClient {
     /// Gives a member the meters that its routes need, before its first start.
     void measure(SimulatedServer member) {
         member.measureWith(() -> {
-            metrics.put(member, new ServerMetrics(member.id()));
+            metrics.put(
+                    member,
+                    new ServerMetrics(member.id(), member.config().metrics().isExtensive()));
             return metrics.get(member);
         });
     }

@@ -113,7 +113,10 @@ public final class ConfigReader {
         var cluster = identity.cluster(node);
         var snapshots = new SnapshotConfigReader(settings);
         var storage = new StorageConfigReader(settings).storage();
-        var metrics = new Metrics(settings.flag("metrics.enabled", true));
+        var metrics =
+                new Metrics(
+                        settings.flag("metrics.enabled", true),
+                        settings.flag("metrics.extensive", false));
         var security = new SecurityConfigReader(settings).security(node.dataDirectory());
         var config =
                 new ServerConfig(

@@ -308,7 +308,8 @@ public record ServerConfig(
     /// Prometheus metrics.
     ///
     /// @param enabled whether to serve them
-    public record Metrics(boolean enabled) {}
+    /// @param isExtensive whether to add those of etcd's `--metrics=extensive`
+    public record Metrics(boolean enabled, boolean isExtensive) {}
 
     /// How connections are protected.
     ///

@@ -54,7 +54,7 @@ public final class ClientPort implements AutoCloseable {
     private final ClientPortLimits limits;
     private final ClientConnection.Shared shared;
     private final CompletableFuture<Throwable> failure;
-    private final CallCounts calls = new CallCounts();
+    private final CallCounts calls;
     private final AtomicBoolean isClosing = new AtomicBoolean();
 
     /// What a listener serves.
@@ -74,7 +74,9 @@ public final class ClientPort implements AutoCloseable {
     /// Starts the event loops of a port that has no listeners yet.
     ///
     /// @param classifier decides whose share of the limits a request uses
-    public ClientPort(ClientPortLimits limits, CallClassifier classifier) {
+    /// @param calls counts its gRPC calls
+    public ClientPort(ClientPortLimits limits, CallClassifier classifier, CallCounts calls) {
+        this.calls = calls;
         this.limits = limits;
         this.shared = ClientConnection.Shared.of(classifier, limits);
         this.failure = shared.memory().exhaustion();
@@ -122,13 +124,10 @@ public final class ClientPort implements AutoCloseable {
                 .toList();
     }
 
-    private static ServerServiceDefinition definition(BindableService service) {
-        return LargeUnaryMethods.redeclared(CallErrorInterceptor.around(service));
-    }
-
-    /// The gRPC calls of clients.
-    public CallCounts calls() {
-        return calls;
+    private ServerServiceDefinition definition(BindableService service) {
+        var definition = LargeUnaryMethods.redeclared(CallErrorInterceptor.around(service));
+        calls.declare(definition);
+        return definition;
     }
 
     /// Completes with the cause when the port can no longer serve: it is out of memory, or one of

@@ -4,6 +4,7 @@ import io.balsa.server.net.large.GrpcEncoding;
 import io.balsa.server.net.large.MessageEncoding;
 import io.balsa.server.net.large.MessagePieces.Piece;
 import io.balsa.server.net.large.MessageSink;
+import io.grpc.ServerCall;
 import io.grpc.StatusException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -14,15 +15,15 @@ import java.util.concurrent.CompletableFuture;
 final class FrameSink implements MessageSink {
     private final FrameWriter frames;
     private final CallMemory memory;
-    private final boolean isUnary;
+    private final ServerCall<?, ?> call;
 
     /// Completes when the latest piece has left.
     private CompletableFuture<Boolean> latest = CompletableFuture.completedFuture(true);
 
-    FrameSink(FrameWriter frames, CallMemory memory, boolean isUnary) {
+    FrameSink(FrameWriter frames, CallMemory memory, ServerCall<?, ?> call) {
         this.frames = frames;
         this.memory = memory;
-        this.isUnary = isUnary;
+        this.call = call;
     }
 
     @Override
@@ -40,6 +41,7 @@ final class FrameSink implements MessageSink {
     public Runnable reserve(long bytes) throws StatusException {
         var reservation = memory.responses().reservation();
         if (!reservation.add(bytes)) {
+            var isUnary = call.getMethodDescriptor().getType().serverSendsOneMessage();
             throw memory.responsesFull(bytes, isUnary).asException();
         }
         return reservation::release;
@@ -55,6 +57,9 @@ final class FrameSink implements MessageSink {
         } catch (StatusException full) {
             data.release();
             throw full;
+        }
+        if (piece.isLast()) {
+            frames.counts(call).onResponses(1);
         }
         var previous = latest;
         var sent = new CompletableFuture<Boolean>();

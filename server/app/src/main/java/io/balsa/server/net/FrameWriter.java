@@ -1,6 +1,7 @@
 package io.balsa.server.net;
 
 import io.grpc.Attributes;
+import io.grpc.ServerCall;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -39,6 +40,11 @@ final class FrameWriter {
     /// The stream id of the call that is starting. Must be called from gRPC's `startCall`.
     int lastStream() {
         return grpc.connection().remote().lastStreamCreated();
+    }
+
+    /// Where to count the messages of `call` that are written here, which gRPC does not see.
+    CallCounts.Method counts(ServerCall<?, ?> call) {
+        return calls.of(call.getMethodDescriptor());
     }
 
     /// Writes data on a stream. Thread-safe.

@@ -66,8 +66,7 @@ public final class GrpcCalls {
     public static MessageSink sink(ServerCall<?, ?> call, RequestMemory memory) {
         var frames = call.getAttributes().get(FrameWriter.KEY);
         if (frames != null) {
-            var isUnary = call.getMethodDescriptor().getType().serverSendsOneMessage();
-            return new FrameSink(frames, (CallMemory) memory, isUnary);
+            return new FrameSink(frames, (CallMemory) memory, call);
         }
         var own = call.getAttributes().get(MessageSink.KEY);
         return own != null ? own : new AssemblingSink<>(call);

@@ -31,6 +31,7 @@ public final class MessageBatches {
 
     private final ServerCall<?, ?> call;
     private final FrameWriter frames;
+    private final CallCounts.Method counts;
     private final int stream;
     private final Runnable onSent;
     private final Reservation memory;
@@ -47,6 +48,7 @@ public final class MessageBatches {
     private MessageBatches(ServerCall<?, ?> call, FrameWriter frames, Runnable onSent) {
         this.call = call;
         this.frames = frames;
+        this.counts = frames.counts(call);
         this.stream = frames.lastStream();
         this.onSent = onSent;
         this.memory = ((CallMemory) GrpcCalls.MEMORY.get()).responses().reservation();
@@ -110,6 +112,7 @@ public final class MessageBatches {
                 messages.writeBytes(part);
             }
         }
+        counts.onResponses(batch.size());
         batch.clear();
         batchBytes = 0;
         unsent.addAndGet(bytes);

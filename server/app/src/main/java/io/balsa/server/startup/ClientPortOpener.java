@@ -63,8 +63,7 @@ record ClientPortOpener(
             return 0;
         }
         var tls = tls(metrics);
-        var port = parts.add(new ClientPort(limits(), classifier));
-        metrics.bindCalls(port.calls());
+        var port = parts.add(new ClientPort(limits(), classifier, metrics.calls()));
         var _ = port.failure().thenAccept(failure::complete);
         var clientPort = 0;
         for (var listener : listeners) {

@@ -83,7 +83,8 @@ public final class StartupSequence {
     public OpenedMember open() throws StartException {
         var loading = ClientPortOpener.loadLibraries();
         var disks = StorageOpener.open(config, parts);
-        var metrics = parts.add(new ServerMetrics(config.node().id()));
+        var metrics =
+                parts.add(new ServerMetrics(config.node().id(), config.metrics().isExtensive()));
         var transport = PeerPortOpener.open(config, parts, metrics, disks.cluster(), ports);
         var member = startMember(disks, transport, metrics);
         var _ = member.failure().thenAccept(failure::complete);

@@ -205,6 +205,7 @@ class EveryFieldTest {
                         logging.retention_days = 2
                         logging.retention_files = 3
                         metrics.enabled = false
+                        metrics.extensive = true
                         metrics.listen_addr = "0.0.0.0:9090"
                         """);
 
@@ -216,7 +217,7 @@ class EveryFieldTest {
                                 Audit.CHANGES,
                                 List.of("stdout", "balsa.log"),
                                 new LogRotation(1, 2, 3)));
-        assertThat(config.metrics()).isEqualTo(new Metrics(false));
+        assertThat(config.metrics()).isEqualTo(new Metrics(false, true));
         assertThat(config.listenUrls(Listener.Purpose.METRICS)).isEmpty();
     }
 
@@ -244,7 +245,7 @@ class EveryFieldTest {
                                 Audit.OFF,
                                 List.of("stderr"),
                                 new LogRotation(0, 0, 0)));
-        assertThat(config.metrics()).isEqualTo(new Metrics(true));
+        assertThat(config.metrics()).isEqualTo(new Metrics(true, false));
         assertThat(config.storage().log()).isEqualTo(LogKind.SEGMENTED);
         assertThat(config.storage().unusedKeys()).isEmpty();
     }

@@ -94,7 +94,7 @@ class FairSharingIT {
             call.start(new ClientCall.Listener<>() {}, new Metadata());
             call.sendMessage(text);
             var sentBytes = (i + 1L) * text.length();
-            await("it has arrived", () -> port.calls().receivedBytes() >= sentBytes);
+            await("it has arrived", () -> fixture.calls.receivedBytes() >= sentBytes);
         }
 
         assertThat(stream(grpc(port, "mallory"), method, text + text)).startsWith("UNAVAILABLE");
@@ -236,7 +236,7 @@ class FairSharingIT {
         await(
                 "all have arrived",
                 () ->
-                        port.calls().methods().stream().mapToLong(CallCounts.Method::started).sum()
+                        fixture.calls.methods().stream().mapToLong(CallCounts.Method::started).sum()
                                 == 650);
     }
 

@@ -221,7 +221,7 @@ class MemoryLimitsIT {
         var calls = say(channel, text, 2);
         await("the service has them", () -> turn.getNumberOfDependents() == 2);
         calls.forEach(call -> call.cancel(true));
-        await("the port knows", () -> port.calls().cancelled() == 2);
+        await("the port knows", () -> fixture.calls.cancelled() == 2);
 
         assertThatThrownBy(() -> EchoService.say(channel, text))
                 .hasMessageStartingWith("RESOURCE_EXHAUSTED")

@@ -55,6 +55,9 @@ final class PortFixture implements AfterEachCallback {
                             true,
                             Reserve.NONE);
 
+    /// The calls of all its ports.
+    final CallCounts calls = new CallCounts();
+
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
     ClientPort port(HttpHandler handler) throws IOException {
@@ -68,14 +71,14 @@ final class PortFixture implements AfterEachCallback {
     ClientPort port(EchoService service, HttpHandler handler, ClientPortLimits limits)
             throws IOException {
         var handlers = new ClientPort.Handlers(List.of(service), handler);
-        return listen(new ClientPort(limits, BY_ADDRESS), handlers, null);
+        return listen(new ClientPort(limits, BY_ADDRESS, calls), handlers, null);
     }
 
     /// A port that takes the owner from the token.
     ClientPort portByToken(BindableService service, HttpHandler handler, ClientPortLimits limits)
             throws IOException {
         var handlers = new ClientPort.Handlers(List.of(service), handler);
-        return listen(new ClientPort(limits, BY_TOKEN), handlers, null);
+        return listen(new ClientPort(limits, BY_TOKEN, calls), handlers, null);
     }
 
     /// Adds a listener on any free port.

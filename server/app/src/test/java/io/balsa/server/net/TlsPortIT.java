@@ -186,7 +186,8 @@ class TlsPortIT {
                 };
         var tls = NettyTls.forServer(credentials(server), demand, ClientPort.PROTOCOLS);
         var services = List.of(new EchoService());
-        var port = new ClientPort(ClientPortLimits.defaults(), PortFixture.BY_ADDRESS);
+        var port =
+                new ClientPort(ClientPortLimits.defaults(), PortFixture.BY_ADDRESS, fixture.calls);
         return fixture.listen(port, new ClientPort.Handlers(services, handler), tls);
     }
 

@@ -208,7 +208,7 @@ final class EtcdFlagTable {
 
     private static List<EtcdFlag> observability() {
         return List.of(
-                ignored("metrics", TEXT, NOT_YET),
+                translated("metrics", TEXT),
                 ignored("enable-pprof", SWITCH, "profile the JVM with Java Flight Recorder"),
                 ignored("logger", TEXT, "there is one logger"),
                 translated("log-level", TEXT),

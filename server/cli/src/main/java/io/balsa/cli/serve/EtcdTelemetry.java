@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Translates etcd's flags for logging and tracing.
+/// Translates etcd's flags for logging, metrics and tracing.
 final class EtcdTelemetry {
     private static final String ROTATION = "log-rotation-config-json";
     private static final long ROTATION_MEBIBYTES = 100;
@@ -33,6 +33,9 @@ final class EtcdTelemetry {
         level();
         format();
         outputs();
+        if (flags.take("metrics", "basic").equals("extensive")) {
+            settings.put("metrics.extensive", "true");
+        }
         if (flags.takeSwitch("enable-log-rotation", false)) {
             rotation();
         }

@@ -40,6 +40,8 @@ class EtcdSettingsTest {
                     --log-format=console              | logging.format               | text
                     --log-outputs=default             | logging.outputs              | stderr
                     --log-output=stdout,a.log         | logging.outputs              | stdout,a.log
+                    --metrics=extensive               | metrics.extensive            | true
+                    --metrics=basic                   | metrics.extensive            |
                     --auto-compaction-retention=2     | history.retention_secs       | 7200
                     --auto-compaction-retention=10ms  | history.retention_secs       | 1
                     --auto-compaction-retention=0s    | history.retention_secs       |

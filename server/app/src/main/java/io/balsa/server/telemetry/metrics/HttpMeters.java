@@ -39,6 +39,12 @@ final class HttpMeters implements HttpRoutes.Listener {
                 .increment();
     }
 
+    /// The responses to `GET route` with this status.
+    long responses(String route, int status) {
+        var counter = requests.get(new Kind(HttpMethod.GET.name(), route, status));
+        return counter == null ? 0 : Math.round(counter.count());
+    }
+
     private Counter counter(Kind kind) {
         return Counter.builder("http_requests")
                 .description("HTTP requests handled")

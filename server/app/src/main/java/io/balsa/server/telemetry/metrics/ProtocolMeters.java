@@ -6,6 +6,9 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.SnapshotMerge;
+import io.balsa.raft.node.metrics.SnapshotSave;
+import io.balsa.raft.node.metrics.TransferStep;
+import io.balsa.server.telemetry.metrics.etcd.SnapshotMetrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,11 +26,17 @@ final class ProtocolMeters implements Observer {
     private final MeterRegistry registry;
     private final MemberId self;
     private final SnapshotMeters snapshots;
+    private final SnapshotMetrics etcdSnapshots;
     private final DistributionSummary elections;
     private final Map<MemberId, Peer> peers = new HashMap<>();
     private long campaignBegan = NEVER;
 
-    ProtocolMeters(MeterRegistry registry, MemberId self, SnapshotMeters snapshots) {
+    ProtocolMeters(
+            MeterRegistry registry,
+            MemberId self,
+            SnapshotMeters snapshots,
+            SnapshotMetrics etcdSnapshots) {
+        this.etcdSnapshots = etcdSnapshots;
         this.registry = registry;
         this.snapshots = snapshots;
         this.self = self;
@@ -84,10 +93,22 @@ final class ProtocolMeters implements Observer {
         for (var effect : effects) {
             if (effect instanceof Effect.Blank) {
                 onWon();
+            } else if (effect instanceof Effect.Restore(var snapshot)) {
+                etcdSnapshots.onRestoring(snapshot.last().index());
             } else if (campaignBegan == NEVER && isCampaign(effect)) {
                 campaignBegan = System.nanoTime();
             }
         }
+    }
+
+    @Override
+    public void onSaved(SnapshotSave save) {
+        etcdSnapshots.onSaved(save);
+    }
+
+    @Override
+    public void onTransfer(MemberId peer, TransferStep step) {
+        etcdSnapshots.onTransfer(peer, step, System.nanoTime());
     }
 
     @Override

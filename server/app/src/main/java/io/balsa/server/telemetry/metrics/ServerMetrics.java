@@ -21,6 +21,8 @@ import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.RequestListener.Access;
 import io.balsa.server.service.store.StoreUsage;
 import io.balsa.server.service.watch.WatchStatistics;
+import io.balsa.server.telemetry.metrics.etcd.EtcdMetrics;
+import io.balsa.server.telemetry.metrics.etcd.SnapshotMetrics;
 import io.balsa.tls.Credentials;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -46,6 +48,9 @@ public final class ServerMetrics implements AutoCloseable {
     private final ProtocolMeters observer;
     private final StoreMeters storeMeters;
     private final HttpMeters httpMeters;
+    private final boolean isExtensive;
+    private final CallCounts calls = new CallCounts();
+    private final SnapshotMetrics etcdSnapshots = new SnapshotMetrics();
     private final RecentMetrics recent = new RecentMetrics();
     private final RevisionTimes revisionTimes = new RevisionTimes();
     private final AtomicReference<StoreUsage> usage = new AtomicReference<>(StoreUsage.EMPTY);
@@ -57,14 +62,18 @@ public final class ServerMetrics implements AutoCloseable {
     private final AtomicReference<RaftMeters> raftMeters = new AtomicReference<>();
     private final AtomicReference<EtcdMetrics> etcdMetrics = new AtomicReference<>();
 
-    public ServerMetrics(MemberId member) {
+    /// @param isExtensive see [EtcdMetrics.Sources]
+    public ServerMetrics(MemberId member, boolean isExtensive) {
+        this.isExtensive = isExtensive;
         registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         registry.config().commonTags("node_id", member.toString());
         snapshotMeters = new SnapshotMeters(registry);
-        observer = new ProtocolMeters(registry, member, snapshotMeters);
+        observer = new ProtocolMeters(registry, member, snapshotMeters, etcdSnapshots);
         storeMeters = new StoreMeters(registry);
         httpMeters = new HttpMeters(registry);
-        ProcessMemory.bindTo(registry);
+        FunctionCounter.builder("grpc_calls_cancelled", calls, CallCounts::cancelled)
+                .description("gRPC calls cancelled by clients")
+                .register(registry);
     }
 
     /// Measures what the member does.
@@ -82,6 +91,11 @@ public final class ServerMetrics implements AutoCloseable {
         return httpMeters;
     }
 
+    /// Measures gRPC calls.
+    public CallCounts calls() {
+        return calls;
+    }
+
     /// Adds the meters of a running member.
     ///
     /// @param peers its peer traffic statistics
@@ -93,10 +107,10 @@ public final class ServerMetrics implements AutoCloseable {
         raftMeters.set(meters);
         MemberGauges.bind(registry, node, () -> usage.get().keys());
         new StorageMeters(registry).bind(member, usage::get);
-        var etcd =
-                new EtcdMetrics(node, usage::get, storeMeters::failedWrites, peers, member.store());
-        registry.getPrometheusRegistry().register(etcd);
-        etcdMetrics.set(etcd);
+        var sources =
+                new EtcdMetrics.Sources(
+                        peers, calls, httpMeters::responses, etcdSnapshots, isExtensive);
+        etcdMetrics.set(new EtcdMetrics(member, sources));
         bindRecent(node);
         bindWatches(member.watches()::statistics);
         var backups = member.backups();
@@ -138,14 +152,6 @@ public final class ServerMetrics implements AutoCloseable {
     /// The approximate times of revisions.
     public RevisionTimes revisionTimes() {
         return revisionTimes;
-    }
-
-    /// Adds metrics of the gRPC calls of clients.
-    public void bindCalls(CallCounts calls) {
-        registry.getPrometheusRegistry().register(new GrpcMetrics(calls));
-        FunctionCounter.builder("grpc_calls_cancelled", calls, CallCounts::cancelled)
-                .description("gRPC calls cancelled by clients")
-                .register(registry);
     }
 
     /// Adds the metrics of watches: `watch_streams`, `watch_watchers`, `watch_watchers_behind` and
@@ -233,7 +239,9 @@ public final class ServerMetrics implements AutoCloseable {
 
     /// All metrics in Prometheus' format. Takes milliseconds. Call [#refresh] first.
     public String scrape() {
-        return ReservedMeterNames.restored(registry.scrape());
+        var own = ReservedMeterNames.restored(registry.scrape());
+        var etcd = etcdMetrics.get();
+        return etcd == null ? own : own + etcd.scrape(usage.get());
     }
 
     @Override

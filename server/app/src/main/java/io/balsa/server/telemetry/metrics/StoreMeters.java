@@ -44,16 +44,6 @@ final class StoreMeters implements RequestListener {
         return counter == null ? 0 : counter.count();
     }
 
-    /// The writes that were rejected or failed.
-    long failedWrites() {
-        return Math.round(errors(Access.WRITE) + errors(Access.DELETE));
-    }
-
-    private double errors(Access access) {
-        var counter = errors.get(access);
-        return counter == null ? 0 : counter.count();
-    }
-
     @Override
     public void onEnd(Access access, boolean succeeded) {
         var counter = (succeeded ? successes : errors).get(access);

@@ -26,6 +26,7 @@ import io.balsa.server.service.backup.ScheduledBackups;
 import io.balsa.server.service.compaction.AutomaticCompaction;
 import io.balsa.server.service.compaction.CompactionLog;
 import io.balsa.server.service.health.ApplyProbe;
+import io.balsa.server.service.health.CheckResults;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.health.LeaderPresence;
 import io.balsa.server.service.health.Readiness;
@@ -86,6 +87,7 @@ public final class Member implements AutoCloseable {
     private final BackupRequests backupRequests;
     private final DiskProbe diskProbe;
     private final ApplyProbe applyProbe;
+    private final CheckResults checkResults = new CheckResults();
     private final @Nullable ScheduledBackups backups;
     private final CompactionLog compactions;
     private final UpkeepTask upkeep;
@@ -420,6 +422,10 @@ public final class Member implements AutoCloseable {
 
     public ApplyProbe applyProbe() {
         return applyProbe;
+    }
+
+    public CheckResults checkResults() {
+        return checkResults;
     }
 
     public CompactionLog compactions() {

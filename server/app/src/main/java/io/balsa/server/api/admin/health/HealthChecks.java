@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.service.health.CheckResults;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,9 @@ import java.util.function.Supplier;
 ///
 /// `?verbose` always includes the lines, and `?exclude=a,b` skips checks. A route with `{check}`
 /// runs only that check.
-record HealthChecks(List<Check> checks) implements HttpHandler {
+///
+/// @param probe the name under which `counts` records the results
+record HealthChecks(String probe, List<Check> checks, CheckResults counts) implements HttpHandler {
     /// One check.
     ///
     /// @param problem supplies the failure, or empty if the check passes. Never completes
@@ -53,6 +56,7 @@ record HealthChecks(List<Check> checks) implements HttpHandler {
                         results.thenCombine(
                                 check.problem.get(),
                                 (all, problem) -> {
+                                    counts.record(probe, check.name, problem.isEmpty());
                                     all.add(new Result(check.name, problem));
                                     return all;
                                 });

@@ -29,14 +29,19 @@ public final class HealthRoutes {
         var apply = member.applyProbe();
         var health = new HealthRoute(member, showsDetails);
         var localRead = new Check("serializable_read", apply::problem);
-        var isAlive = new HealthChecks(List.of(new Check("disk", health::problem), localRead));
+        var counts = member.checkResults();
+        var isAlive =
+                new HealthChecks(
+                        "livez", List.of(new Check("disk", health::problem), localRead), counts);
         var isReady =
                 new HealthChecks(
+                        "readyz",
                         List.of(
                                 new Check("data_corruption", () -> divergence(store)),
                                 localRead,
                                 new Check("linearizable_read", () -> readProblem(readiness)),
-                                new Check("non_learner", () -> learnerProblem(store))));
+                                new Check("non_learner", () -> learnerProblem(store))),
+                        counts);
         routes.onHandler(GET, "/health", health)
                 .onHandler(GET, "/healthz", _ -> apply.problem().thenApply(HealthRoutes::healthz))
                 .onHandler(GET, "/ready", new ReadyRoute(self, readiness))
