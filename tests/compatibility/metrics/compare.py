@@ -30,9 +30,13 @@ grpc_server_started_total{grpc_type="unary"} grpc_server_started_total{grpc_type
 grpc_server_handled_total{grpc_code="OK",grpc_type="unary"}
 grpc_server_handled_total{grpc_code="NotFound"}
 grpc_server_handling_seconds_count{grpc_type="unary"}
-grpc_server_msg_received_total grpc_server_msg_sent_total{grpc_type="unary"}
+grpc_server_msg_received_total{grpc_type="unary"} grpc_server_msg_sent_total{grpc_method="Put"}
+grpc_server_msg_received_total{grpc_method="Watch"}
 grpc_server_msg_sent_total{grpc_method="LeaseKeepAlive"}
 """.split()
+
+# Each etcd member reads a key to learn the revision for its response to a compaction.
+ETCD_ONLY = {"etcd_mvcc_range_total": 3}
 
 # What the alerts and the dashboard of etcd's mixin select or group by. It must exist from the start.
 MIXIN = """
@@ -116,6 +120,7 @@ def compare_values(directory):
             sum(after.select(selector)) - sum(before.select(selector))
             for before, after in stages.values()
         )
+        etcd -= ETCD_ONLY.get(selector, 0)
         print(f"   {etcd:5g} {balsa:5g}  {selector}")
         if etcd != balsa or not stages["balsa"][1].select(selector):
             yield f"{selector} changed by {etcd:g} in etcd, but by {balsa:g} in Balsa"

@@ -12,7 +12,8 @@ root=$(cd "$here/../../.." && pwd -P)
 
 # Starts a member of the current server: start_member ID
 start_member() {
-  local cluster="m1=http://$(peer 1),m2=http://$(peer 2),m3=http://$(peer 3)"
+  local cluster
+  cluster="m1=http://$(peer 1),m2=http://$(peer 2),m3=http://$(peer 3)"
   "${command[@]}" --name "m$1" --data-dir "$work_dir/$server-$1" --initial-cluster "$cluster" \
     --listen-client-urls "http://$(client "$1")" --advertise-client-urls "http://$(client "$1")" \
     --listen-peer-urls "http://$(peer "$1")" --initial-advertise-peer-urls "http://$(peer "$1")" \
@@ -63,7 +64,7 @@ use_keys() {
   ctl del k/c
   ctl del missing --prev-kv
   ctl txn <<<$'version("k/a") = "2"\n\nput k/d 1\n\nget k/a\n'
-  ctl txn <<<$'version("k/a") = "9"\n\nput k/d 2\n\nput k/e 1\ndel k/d\nget k/b\n'
+  ctl txn <<<$'version("k/a") = "9"\n\nput k/d 2\n\nput k/e 1\ndel k/d\n'
   ctl txn <<<$'version("k/a") = "2"\n\nget k/a\nget k/b\n\n'
   request 1 /v3/kv/put --data '{"key":"ay9m","value":"MQ=="}'
 }

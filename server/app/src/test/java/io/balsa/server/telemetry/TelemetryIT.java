@@ -55,18 +55,20 @@ class TelemetryIT {
     }
 
     @Test
-    void measuresPeerRoundTripTime() throws Exception {
+    void measuresTheTrafficWithEachPeer() throws Exception {
         var server = members.three().getFirst();
         var name = "etcd_network_peer_round_trip_time_seconds";
 
-        TestMembers.await(() -> number(metrics(server), name + "_count") > 0);
+        TestMembers.await(() -> value(server, name + "_count", "To=\"2\"") > 0);
 
-        assertThat(number(metrics(server), name + "_sum")).isPositive();
+        assertThat(value(server, name + "_sum", "To=\"2\"")).isPositive();
+        assertThat(value(server, "etcd_network_active_peers", "Remote=\"2\"")).isEqualTo(1);
+        assertThat(value(server, "etcd_network_peer_sent_bytes_total", "To=\"2\"")).isPositive();
     }
 
     @Test
     void countsGrpcCallsAsServersInGoDo() throws Exception {
-        var server = members.alone();
+        var server = members.alone(Map.of("metrics.extensive", "true"));
         var store = KVGrpc.newBlockingStub(members.channel(server));
         var put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"";
         var _ = store.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build());

@@ -9,8 +9,6 @@ import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedServer;
-import io.balsa.wire.etcd.KVGrpc;
-import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.etcd.WatchGrpc;
 import io.balsa.wire.etcd.WatchRequest;
@@ -225,43 +223,8 @@ class ServerMetricsTest {
         assertThat(value(server, "raft_entries_applied_total", "")).isNotNegative();
     }
 
-    /// The names that the dashboards and alerts in etcd's repository read.
-    @Test
-    void hasTheNamesOfEtcd() {
-        var server = members.alone(Map.of("limits.store_bytes_max", "10000000"));
-        var before = metrics(server);
-        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
-        var _ = KVGrpc.newBlockingStub(members.channel(server)).put(put);
-
-        // The member proposes its quota soon after its start, so the put need not be the last.
-        members.await(() -> number(metrics(server), "etcd_server_proposals_pending") == 0);
-        var after = metrics(server);
-        assertThat(number(after, "etcd_server_has_leader")).isEqualTo(1);
-        assertThat(number(after, "etcd_server_is_leader")).isEqualTo(1);
-        assertThat(number(after, "etcd_server_leader_changes_seen_total")).isEqualTo(1);
-        assertThat(number(after, "etcd_server_proposals_applied_total"))
-                .isGreaterThan(number(before, "etcd_server_proposals_applied_total"));
-        assertThat(number(after, "etcd_server_proposals_failed_total")).isZero();
-        assertThat(number(after, "etcd_server_quota_backend_bytes")).isEqualTo(10_000_000);
-        assertThat(number(after, "etcd_mvcc_db_total_size_in_bytes")).isPositive();
-        assertThat(number(after, "etcd_disk_wal_fsync_duration_seconds_count"))
-                .isEqualTo(
-                        number(after, "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\"}"))
-                .isGreaterThan(number(before, "etcd_disk_wal_fsync_duration_seconds_count"));
-        assertThat(number(after, "etcd_network_peer_sent_failures_total")).isZero();
-    }
-
     private String metrics(SimulatedServer server) {
         return http.get(server, "/metrics");
-    }
-
-    /// The value of a metric without further labels.
-    private static double number(String metrics, String name) {
-        return metrics.lines()
-                .filter(line -> line.startsWith(name + " "))
-                .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no " + name));
     }
 
     /// The value of the first line of this name whose labels contain `labels`.

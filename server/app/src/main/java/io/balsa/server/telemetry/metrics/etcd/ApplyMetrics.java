@@ -90,6 +90,7 @@ final class ApplyMetrics implements CommandListener {
             case Command.CheckpointLeases _ -> "LeaseCheckpoint";
             case Command.RejectPuts _ -> "Alarm";
             case Command.RaiseVersion _ -> "ClusterVersionSet";
+            case Command.ChangeMember _ -> "ClusterMemberAttrSet";
             case Command.SetQuota _ -> "QuotaSet";
             case Command.ChangeAuth _ -> "Auth";
             case Command.OnBehalfOf(_, var inner) -> operation(inner);
