@@ -16,8 +16,9 @@ issue() {
 }
 
 make_certificates() {
-  printf '[ca]\ndefault_ca=own\n[own]\ndatabase=index\ndefault_md=sha256\ndefault_crl_days=1\n' >ca.conf
+  printf '[ca]\ndefault_ca=own\n[own]\ndatabase=index\ndefault_md=sha256\ncrlnumber=number\n' >ca.conf
   : >index
+  echo 01 >number
   openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=authority -keyout ca.key -out ca.crt &&
     issue server member 'subjectAltName=DNS:*.etcd.local,IP:127.0.0.1' extendedKeyUsage=serverAuth &&
     issue peer member subjectAltName=DNS:localhost extendedKeyUsage=clientAuth keyUsage=keyEncipherment &&
@@ -32,7 +33,7 @@ make_certificates() {
 revoke() {
   local ca=(openssl ca -config ca.conf -cert ca.crt -keyfile ca.key)
   [ $# -eq 0 ] || "${ca[@]}" -revoke "$1.crt"
-  "${ca[@]}" -gencrl | openssl crl -outform der -out revoked.new && mv revoked.new revoked.crl
+  "${ca[@]}" -gencrl -crldays 1 | openssl crl -outform der -out revoked.new && mv revoked.new revoked.crl
 }
 
 # start_member ID FLAG...

@@ -36,6 +36,8 @@ public record CertificateNames(
         addresses = List.copyOf(addresses);
     }
 
+    /// The names in `certificate`.
+    ///
     /// @throws CertificateParsingException if a name is malformed
     public static CertificateNames of(X509Certificate certificate)
             throws CertificateParsingException {

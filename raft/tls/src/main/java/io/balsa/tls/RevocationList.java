@@ -30,7 +30,7 @@ record RevocationList(Set<BigInteger> serials, @Nullable String problem) {
         if (file == null) {
             return EMPTY;
         }
-        var bytes = TlsFileContents.read(Part.REVOCATIONS, file).bytes().array();
+        var bytes = TlsFileContents.read(Part.REVOCATIONS, file).toArray();
         try {
             return new RevocationList(serials(bytes), null);
         } catch (GeneralSecurityException broken) {

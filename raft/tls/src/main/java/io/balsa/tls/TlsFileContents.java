@@ -23,7 +23,13 @@ record TlsFileContents(Map<Part, Content> contents, TlsFiles source) {
     static final int BYTES_MAX = 4 << 20;
 
     /// A file with its content.
-    record Content(Path file, ByteBuffer bytes) {}
+    record Content(Path file, ByteBuffer bytes) {
+        byte[] toArray() {
+            var copy = new byte[bytes.remaining()];
+            bytes.duplicate().get(copy);
+            return copy;
+        }
+    }
 
     static TlsFileContents read(TlsFiles files) throws TlsException {
         var contents = new EnumMap<Part, Content>(Part.class);
@@ -86,9 +92,6 @@ record TlsFileContents(Map<Part, Content> contents, TlsFiles source) {
     }
 
     byte[] bytes(Part part) {
-        var content = requireNonNull(contents.get(part)).bytes.duplicate();
-        var bytes = new byte[content.remaining()];
-        content.get(bytes);
-        return bytes;
+        return requireNonNull(contents.get(part)).toArray();
     }
 }

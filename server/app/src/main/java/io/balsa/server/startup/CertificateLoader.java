@@ -51,8 +51,9 @@ final class CertificateLoader {
                         .map(Listener::url)
                         .filter(url -> !url.isUnix())
                         .map(ListenUrl::address);
+        var advertised = Stream.of(config.node().advertised(), config.clientAddress(0));
         var named =
-                Stream.concat(listening, Stream.of(config.node().advertised()))
+                Stream.concat(listening, advertised)
                         .filter(address -> !address.isWildcard())
                         .map(Address::host);
         return Stream.concat(Stream.of("localhost", "127.0.0.1"), named).distinct().toList();

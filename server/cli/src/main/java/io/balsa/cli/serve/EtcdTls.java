@@ -275,9 +275,10 @@ final class EtcdTls {
 
         void warnOfPlaintext(EtcdUrls urls) {
             if (!given.isEmpty()) {
-                var warning =
-                        "PLAINTEXT: --%s has no https:// URL, so its TLS flags have no effect";
-                flags.warnings().add(warning.formatted(urls.flag()));
+                flags.warnings()
+                        .add(
+                                "PLAINTEXT: --%s has no https:// URL, so its TLS flags have no effect"
+                                        .formatted(urls.flag()));
             }
         }
 

@@ -83,12 +83,11 @@ final class SourceAddressCheck {
     }
 
     private boolean keepBriefly(Claim claim, boolean isMatch) {
+        Runnable forget = () -> lookups.keySet().remove(claim);
         if (isMatch) {
-            var _ =
-                    loop.schedule(
-                            () -> lookups.remove(claim), MATCH_KEPT_SECONDS, TimeUnit.SECONDS);
+            var _ = loop.schedule(forget, MATCH_KEPT_SECONDS, TimeUnit.SECONDS);
         } else {
-            var _ = lookups.remove(claim);
+            forget.run();
         }
         return isMatch;
     }
