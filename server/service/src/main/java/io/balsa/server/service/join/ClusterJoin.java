@@ -42,13 +42,10 @@ import java.util.stream.Collectors;
 /// the scheduler thread. Futures fail with a [JoinFailure].
 public final class ClusterJoin {
     /// Long enough for an election, and for tools that start a member just before they add it.
-    static final long ADDED_TIMEOUT_NANOS = SECONDS.toNanos(10);
+    private static final long ADDED_TIMEOUT_NANOS = SECONDS.toNanos(10);
 
     /// Members that are started together may have to wait for the first one.
-    static final long ADD_TIMEOUT_NANOS = SECONDS.toNanos(60);
-
-    /// The other members of a new cluster are usually not running yet.
-    private static final long PROBE_TIMEOUT_NANOS = SECONDS.toNanos(1);
+    private static final long ADD_TIMEOUT_NANOS = SECONDS.toNanos(60);
 
     private static final long RETRY_NANOS = MILLISECONDS.toNanos(250);
 
@@ -168,12 +165,12 @@ public final class ClusterJoin {
         return response.getMembersList().stream().map(JoinResponse.Member::getPeerAddress).toList();
     }
 
-    /// Calls each member once. Empty if none gives a result in time.
+    /// Calls each member once. Empty if none gives a result.
     private <T> CompletableFuture<Optional<T>> probe(Reader<T> reader) {
         var request = JoinRequest.newBuilder().setAction(Action.DESCRIBE).build();
         var search = new Search<>(request, response -> Optional.of(reader.read(response)));
         clock.execute(() -> search.callAll(() -> search.result.complete(Optional.empty())));
-        return clock.completeOnTimeout(search.result, Optional.empty(), PROBE_TIMEOUT_NANOS);
+        return search.result;
     }
 
     private <T> CompletableFuture<T> retry(JoinRequest request, Reader<T> reader, long nanos) {
