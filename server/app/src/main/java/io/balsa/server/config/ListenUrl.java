@@ -28,6 +28,8 @@ public record ListenUrl(Scheme scheme, String location) {
         }
     }
 
+    /// Reads one URL.
+    ///
     /// @throws IllegalArgumentException if `text` is invalid; the message gives the syntax
     public static ListenUrl parse(String text) {
         var match = URL.matcher(text);
@@ -63,6 +65,8 @@ public record ListenUrl(Scheme scheme, String location) {
         return scheme == Scheme.UNIX || scheme == Scheme.UNIXS;
     }
 
+    /// The host and the port.
+    ///
     /// @throws IllegalArgumentException for a Unix socket whose name is not `host:port`
     public Address address() {
         return Address.parse(location);

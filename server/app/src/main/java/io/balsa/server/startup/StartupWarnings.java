@@ -23,10 +23,6 @@ public final class StartupWarnings {
     /// A cluster may be bootstrapped long after its members have started.
     private static final Duration TIMEOUT = Duration.ofDays(365);
 
-    private static final String OPEN_CLIENTS =
-            "PLAINTEXT: anyone who can reach %s can read and modify all data, and anyone on the"
-                    + " network path can eavesdrop. Set tls.cert_file and tls.key_file, or listen"
-                    + " on 127.0.0.1 (%s)";
     private static final String TLS_BYPASSED =
             "PLAINTEXT: anyone who can reach %s needs no certificate, because its URL in %s has no"
                     + " TLS. Use https:// or unixs:// if that is not intended";
@@ -111,7 +107,11 @@ public final class StartupWarnings {
         for (var listener : plaintext(config, Purpose.CLIENTS, Purpose.HTTP_CLIENTS)) {
             var place = listener.url().location();
             if (tls == null && isReachable(listener.url())) {
-                warnings.add(OPEN_CLIENTS.formatted(place, listener.key()));
+                warnings.add(
+                        ("PLAINTEXT: anyone who can reach %s can read and modify all data, and"
+                                        + " anyone on the network path can eavesdrop. Set tls.cert_file and"
+                                        + " tls.key_file, or listen on 127.0.0.1 (%s)")
+                                .formatted(place, listener.key()));
             } else if (tls != null && (tls.demandsCertificate() || isReachable(listener.url()))) {
                 warnings.add(TLS_BYPASSED.formatted(place, listener.key()));
             }
