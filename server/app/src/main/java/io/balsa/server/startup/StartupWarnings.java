@@ -108,9 +108,10 @@ public final class StartupWarnings {
             var place = listener.url().location();
             if (tls == null && isReachable(listener.url())) {
                 warnings.add(
-                        ("PLAINTEXT: anyone who can reach %s can read and modify all data, and"
-                                        + " anyone on the network path can eavesdrop. Set tls.cert_file and"
-                                        + " tls.key_file, or listen on 127.0.0.1 (%s)")
+                        ("PLAINTEXT: anyone who can reach %s can read and modify all data,"
+                                        + " and anyone on the network path can eavesdrop. Set"
+                                        + " tls.cert_file and tls.key_file, or listen on"
+                                        + " 127.0.0.1 (%s)")
                                 .formatted(place, listener.key()));
             } else if (tls != null && (tls.demandsCertificate() || isReachable(listener.url()))) {
                 warnings.add(TLS_BYPASSED.formatted(place, listener.key()));
