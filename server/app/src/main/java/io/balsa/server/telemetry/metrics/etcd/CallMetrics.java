@@ -55,11 +55,11 @@ record CallMetrics(CallCounts calls, boolean isExtensive) {
 
     /// Every series exists from the start, so that the first error shows as an increase.
     private void writeHandled(Exposition out) {
+        var methods = calls.methods();
         var handled = out.counter("grpc_server_handled_total", "Calls completed.");
         for (var code : Status.Code.values()) {
             var ofCode = Labels.of("grpc_code", name(code));
-            calls.methods()
-                    .forEach(method -> handled.set(labels(ofCode, method), method.ended(code)));
+            methods.forEach(method -> handled.set(labels(ofCode, method), method.ended(code)));
         }
     }
 

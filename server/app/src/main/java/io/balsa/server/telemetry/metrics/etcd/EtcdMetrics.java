@@ -71,7 +71,7 @@ public final class EtcdMetrics implements AutoCloseable {
         var version = EtcdMaintenance.VERSION;
         out.gauge("etcd_server_version", "The etcd version that this member reports.")
                 .set(Labels.of("server_version", version), 1);
-        out.gauge("etcd_cluster_version", "Its major and minor version.")
+        out.gauge("etcd_cluster_version", "The etcd version, without its patch level.")
                 .set(Labels.of("cluster_version", version.replaceFirst("[.][^.]*$", "")), 1);
     }
 

@@ -61,7 +61,7 @@ final class Exposition {
     }
 
     /// A family of histograms.
-    final class Histograms {
+    static final class Histograms {
         private final Family family;
         private final Buckets buckets;
 

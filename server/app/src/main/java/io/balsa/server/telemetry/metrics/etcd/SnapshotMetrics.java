@@ -119,7 +119,11 @@ public final class SnapshotMetrics {
                 successes.set(labels.apply(peer), all.successes.histogram().count()));
         var failures = out.counter(prefix + "_failures", "Snapshot transfers that failed.");
         transfers.forEach((peer, all) -> failures.set(labels.apply(peer), all.failures));
-        var times = out.histogram(prefix + "_total_duration_seconds", TRANSFERS, "Their duration.");
+        var times =
+                out.histogram(
+                        prefix + "_total_duration_seconds",
+                        TRANSFERS,
+                        "Duration of completed snapshot transfers.");
         transfers.forEach(
                 (peer, all) -> times.set(labels.apply(peer), seconds(all.successes.histogram())));
     }

@@ -32,7 +32,7 @@ record StoreMetrics(Member member, StoreUsage usage) {
                 .set(usage.keys().keys());
         out.gauge("etcd_debugging_mvcc_current_revision", "The latest revision.")
                 .set(usage.revision());
-        out.gauge("etcd_debugging_mvcc_compact_revision", "That of the last compaction, or -1.")
+        out.gauge("etcd_debugging_mvcc_compact_revision", "The compacted revision, or -1.")
                 .set(usage.compactedRevision());
         out.gauge("etcd_debugging_auth_revision", "The revision of the users and roles.")
                 .set(store.auth().revision());
