@@ -44,7 +44,7 @@ start_etcd() {
   pids[id]=$!
 }
 
-is_up() { grep -q ' is up: ' "member-$1.log"; }
+is_up() { grep -qs ' is up: ' "member-$1.log"; }
 is_ready() { grep -q 'ready to serve client requests' "member-$1.log"; }
 notified() { [ "$(grep -ac READY=1 notifications)" = "$1" ]; }
 
@@ -59,7 +59,7 @@ prints() {
 stop_both() {
   kill_member 1
   kill_member 2
-  rm -rf member-[12]
+  rm -rf member-[12]{,.log}
 }
 
 ready=0
@@ -77,7 +77,7 @@ for protocol in "$@"; do
   prints OK etcdctl --endpoints "unix://etcd_1:${client_ports[1]}" put key value
   kill_member 2
   start_etcd 2 unix
-  await 'member 2 has replaced its stale sockets' is_ready 2
+  await 'member 2 has replaced its stale sockets' notified $((ready += 1))
   prints value etcdctl --endpoints "unix://etcd_2:${client_ports[2]}" get key
   prints "unix://etcd_1:${peer_ports[1]}" etcdctl --endpoints "unix://etcd_2:${client_ports[2]}" member list
   stop_both
@@ -85,7 +85,7 @@ for protocol in "$@"; do
   step "TLS and host names with an underscore, $protocol"
   start_etcd 1 https "${tls[@]}"
   start_etcd 2 https "${tls[@]}"
-  await 'both have notified systemd' notified $((ready += 3))
+  await 'both have notified systemd' notified $((ready += 2))
   prints '"health":"true"' curl --silent --show-error --noproxy '*' --cacert cert.pem \
     --resolve "etcd_1:${client_ports[1]}:$host" "https://etcd_1:${client_ports[1]}/health"
   prints OK etcdctl --endpoints "https://$(client 1)" --cacert cert.pem put key value
