@@ -30,7 +30,7 @@ final class LoginInterceptor implements ClientInterceptor {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-    /// Members accept a token for five minutes.
+    /// By default, members accept a token for at least five minutes.
     private static final long USED_NANOS_MAX = Duration.ofMinutes(4).toNanos();
 
     /// All calls to a member wait for the same login, so it must end even if its request is lost.

@@ -104,6 +104,17 @@ public final class Pem {
         }
     }
 
+    /// The public key that belongs to a private one.
+    ///
+    /// @throws InvalidKeySpecException if the key is corrupt
+    public static PublicKey publicKeyOf(PrivateKey key) throws InvalidKeySpecException {
+        try {
+            return fromX509(PublicKeys.derive(key.getEncoded()));
+        } catch (IllegalArgumentException corrupt) {
+            throw unusable(corrupt);
+        }
+    }
+
     private static PublicKey fromX509(byte[] der) throws InvalidKeySpecException {
         return decode(factory -> factory.generatePublic(new X509EncodedKeySpec(der)));
     }

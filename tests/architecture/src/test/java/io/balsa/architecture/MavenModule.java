@@ -51,7 +51,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "javax.net.ssl",
                                     "javax.naming..",
                                     "javax.security.auth.x500",
-                                    "org.bouncycastle.asn1..",
+                                    "org.bouncycastle..",
                                     "io.netty..")),
                     module(
                             "raft/transport",

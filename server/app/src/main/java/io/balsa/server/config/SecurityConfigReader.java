@@ -26,7 +26,12 @@ final class SecurityConfigReader {
         var admitsCertificates = settings.flag("admin.client_cert_auth", false);
         var clients = TlsConfigReader.clients(settings, dataDirectory, admitsCertificates);
         var peers = TlsConfigReader.peers(settings);
-        return new Security(clients, peers, secret(), new Admin(token(), admitsCertificates));
+        return new Security(
+                clients,
+                peers,
+                secret(),
+                new Admin(token(), admitsCertificates),
+                new TokenConfigReader(settings).tokens());
     }
 
     private @Nullable SharedSecret secret() {

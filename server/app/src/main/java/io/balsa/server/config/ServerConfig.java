@@ -13,6 +13,7 @@ import io.balsa.raft.transport.SharedSecret;
 import io.balsa.server.console.ConsoleMode;
 import io.balsa.server.net.ClientPortLimits;
 import io.balsa.server.process.TokenFile;
+import io.balsa.server.service.auth.TokenSettings;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.membership.Address;
@@ -320,7 +321,8 @@ public record ServerConfig(
             @Nullable ClientTls clients,
             @Nullable TlsFiles peers,
             @Nullable SharedSecret secret,
-            Admin admin) {
+            Admin admin,
+            TokenSettings tokens) {
         /// Whether a member that connects with TLS must present a trusted certificate.
         public boolean hasMutualPeerTls() {
             return peers != null && peers.policy().verification().isMutual();

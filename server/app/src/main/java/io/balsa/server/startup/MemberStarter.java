@@ -58,6 +58,7 @@ public record MemberStarter(ServerConfig config) {
                 limits.store().leasesMax(),
                 config.backups(),
                 new MemberSettings.Access(
+                        config.security().tokens(),
                         config.security().admin().admitsCertificates(),
                         tls == null || tls.commonNameIsUser(),
                         tls != null && tls.demandsCertificate(),

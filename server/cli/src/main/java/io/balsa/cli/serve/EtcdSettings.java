@@ -9,7 +9,6 @@ import io.balsa.cli.serve.EtcdFlag.Translated;
 import io.balsa.cli.serve.EtcdFlags.Given;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.server.config.Overrides;
-import io.balsa.server.service.membership.Address;
 
 import org.jspecify.annotations.Nullable;
 
@@ -68,8 +67,7 @@ final class EtcdSettings {
         var name = flags.take("name", "default");
         var directory = flags.take("data-dir", name + ".etcd");
         settings.put("node.data_dir", directory);
-        var security = new EtcdSecurity(flags, settings, notes);
-        security.restrictions();
+        new EtcdTokens(flags, settings, notes).translate();
         var own = flags.take("initial-advertise-peer-urls", PEER_URL);
         cluster(name, own);
         var advertised = List.of(EtcdUrls.parse("initial-advertise-peer-urls", own));

@@ -103,8 +103,6 @@ class EtcdSecurityTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "--auth-token=jwt,priv-key=k",
-                "--auth-token-ttl=299",
                 "--proxy=readonly",
             })
     void rejectsARestrictionThatItCannotEnforce(String flag) {

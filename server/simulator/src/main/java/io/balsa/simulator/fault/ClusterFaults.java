@@ -34,6 +34,7 @@ public final class ClusterFaults {
     private final Partitions partitions;
     private Consumer<SimulatedServer> bitRotListener = _ -> {};
     private boolean hasDeposedALeader;
+    private boolean hasSetAWallClock;
     private boolean hasEnded;
 
     public ClusterFaults(SimulatedCluster cluster) {
@@ -98,6 +99,11 @@ public final class ClusterFaults {
     /// Whether [#deposeLeaderUnnoticed] has struck.
     public boolean hasDeposedALeader() {
         return hasDeposedALeader;
+    }
+
+    /// Whether a member has had the wrong time of day.
+    public boolean hasSetAWallClock() {
+        return hasSetAWallClock;
     }
 
     /// Cuts a member off from the others, unless the faults have ended.
@@ -374,6 +380,7 @@ public final class ClusterFaults {
     }
 
     private Runnable jumpWallClock(SimulatedServer member, SplittableRandom random) {
+        hasSetAWallClock = true;
         member.narrate("has the wrong time of day");
         member.host().offsetWallClock(random.nextLong(-JUMP_NANOS_MAX, JUMP_NANOS_MAX));
         return () -> member.host().offsetWallClock(0);

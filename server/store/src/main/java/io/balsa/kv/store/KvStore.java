@@ -15,6 +15,7 @@ import io.balsa.kv.store.command.Command.ChangeMember;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Compact;
 import io.balsa.kv.store.command.Command.Execute;
+import io.balsa.kv.store.command.Command.ExtendTokens;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
@@ -242,6 +243,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                     case RenewLeases(var leases) -> leaseCommands.renew(leases);
                     case CheckpointLeases(var leases) -> leaseCommands.checkpoint(leases);
                     case ChangeAuth(var change) -> changeAuth(change);
+                    case ExtendTokens extension -> extendTokens(extension);
                     case OnBehalfOf _ ->
                             throw new IllegalStateException("nested OnBehalfOf passed validation");
                 };
@@ -265,7 +267,13 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
             case ChangeAuth(var change) -> new AuthEdit(auth).apply(change);
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
-            case Compact _, GrantLease _, RevokeLease _, RejectPuts _, ChangeMember _ -> null;
+            case Compact _,
+                    GrantLease _,
+                    RevokeLease _,
+                    RejectPuts _,
+                    ExtendTokens _,
+                    ChangeMember _ ->
+                    null;
             case SetQuota _, RaiseVersion _, RenewLeases _, CheckpointLeases _ -> null;
         };
     }
@@ -385,6 +393,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         if (change instanceof AuthChange.DeleteUser(var name)) {
             sessions.retainUsers(owner -> !owner.equals(name));
         }
+        return new AuthResult(revision());
+    }
+
+    private KvResult extendTokens(ExtendTokens command) {
+        setAuth(auth.extendTokens(command.tokens(), command.nowMillis()));
         return new AuthResult(revision());
     }
 

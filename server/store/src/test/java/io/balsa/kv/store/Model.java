@@ -134,7 +134,7 @@ final class Model {
                 times.forEach(this::checkpoint);
                 yield new LeaseResult(revision, List.of());
             }
-            case ChangeAuth _, OnBehalfOf _ ->
+            case ChangeAuth _, Command.ExtendTokens _, OnBehalfOf _ ->
                     throw new IllegalArgumentException("the model has no users");
         };
     }

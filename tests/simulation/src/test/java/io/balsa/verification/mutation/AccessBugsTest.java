@@ -9,6 +9,7 @@ import io.balsa.simulator.property.access.NoChangeWithoutPermission;
 import io.balsa.simulator.property.access.NoLoginWithoutPassword;
 import io.balsa.simulator.property.access.NoResponseBeforeCatchUp;
 import io.balsa.simulator.property.access.NoResponseWithoutPermission;
+import io.balsa.simulator.property.access.OnlyUnusedTokensExpire;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
 import org.junit.jupiter.api.Tag;
@@ -89,9 +90,9 @@ class AccessBugsTest {
         ServerBugs.assertFound(
                 PlantedBug.inService(
                         "the signature of a token is not verified",
-                        "auth/UserTokens",
+                        "auth/SimpleTokens",
                         new Change(" || !isSigned(state, token)", ""),
-                        new Change("verification.build(clock).verify(token)", "JWT.decode(token)")),
+                        new Change("Long.parseLong(content.getId())", "1")),
                 NoResponseWithoutPermission.class);
     }
 
@@ -100,12 +101,31 @@ class AccessBugsTest {
         ServerBugs.assertFound(
                 PlantedBug.inService(
                         "a malformed token causes an internal error",
-                        "auth/UserTokens",
-                        new Change(" || !isSigned(state, token)", ""),
+                        "auth/SimpleTokens",
                         new Change(
-                                "catch (RuntimeException _)",
-                                "catch (com.auth0.jwt.exceptions.JWTVerificationException _)")),
+                                "!isSigned(state, token)",
+                                "JWT.decode(token) == null || !isSigned(state, token)")),
                 NoInternalErrors.class);
+    }
+
+    @Test
+    void tokenExtendedOnlyLocally() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "a token is extended only at the member where it is used",
+                        "auth/TokenExtensionTask",
+                        new Change("if (due != null)", "if (false)")),
+                OnlyUnusedTokensExpire.class);
+    }
+
+    @Test
+    void tokenExtendedWithoutUse() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(
+                        "tokens are extended although they are not used",
+                        "auth/SimpleTokens",
+                        new Change("held.keySet()", "verified.keySet()")),
+                OnlyUnusedTokensExpire.class);
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
-import io.balsa.server.service.auth.UserTokens;
+import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.health.Readiness;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.ClusterAdmin;
@@ -45,7 +45,7 @@ public final class AdminService implements AutoCloseable {
     private final MembershipRequests changes;
     private final StoreRequests requests;
     private final Readiness readiness;
-    private final UserTokens tokens;
+    private final Login login;
     private final String peerAddress;
     private final V1Errors errors;
     private final AdminResponses responses;
@@ -60,7 +60,7 @@ public final class AdminService implements AutoCloseable {
         this.changes = member.membership();
         this.requests = member.requests();
         this.readiness = member.readiness();
-        this.tokens = member.login().tokens();
+        this.login = member.login();
         this.peerAddress = peerAddress;
         this.errors = errors;
         this.responses = new AdminResponses(errors.addresses());
@@ -167,7 +167,7 @@ public final class AdminService implements AutoCloseable {
 
     private Request<RotateTokenKeyResponse> rotateTokenKey() {
         return requests.command(
-                        new Command.ChangeAuth(new AuthChange.RotateTokenKey(tokens.newKey())))
+                        new Command.ChangeAuth(new AuthChange.RotateTokenKey(login.newTokenKey())))
                 .map(_ -> RotateTokenKeyResponse.getDefaultInstance());
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.server.api.binding;
 
 import io.balsa.server.net.GrpcCalls;
 import io.balsa.server.net.LargeUnaryMethods;
+import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Endpoint;
 import io.balsa.server.service.pipeline.Endpoints;
@@ -199,13 +200,24 @@ public final class GrpcService implements BindableService {
         var encoded =
                 method.toBuilder(EncodedRequest.Type.of(method), method.getResponseMarshaller())
                         .build();
+        var isLong =
+                method.getType() != MethodDescriptor.MethodType.UNARY
+                        || endpoint.work() == WorkClass.WAITING;
         ServerCallHandler<EncodedRequest<Q>, A> handler =
                 (grpc, headers) -> {
-                    return handlers.create(
-                                    () -> open(endpoint, headers, grpc.getAttributes()),
-                                    grpc,
-                                    headers)
-                            .startCall(grpc, headers);
+                    var listener =
+                            handlers.create(
+                                            () -> open(endpoint, headers, grpc.getAttributes()),
+                                            grpc,
+                                            headers)
+                                    .startCall(grpc, headers);
+                    var token =
+                            isLong
+                                    ? GrpcCalls.credentials(headers, grpc.getAttributes()).token()
+                                    : null;
+                    return token == null
+                            ? listener
+                            : new TokenHolder<>(listener, pipeline.access().hold(token));
                 };
         methods.add(ServerMethodDefinition.create(encoded, handler));
         return this;

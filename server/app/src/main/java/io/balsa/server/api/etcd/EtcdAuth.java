@@ -81,6 +81,8 @@ import java.util.function.Function;
 public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login login) {
     private static final Status NOT_ENABLED =
             Status.FAILED_PRECONDITION.withDescription("etcdserver: authentication is not enabled");
+    private static final Status VERIFY_ONLY =
+            Status.UNKNOWN.withDescription("auth: token signing attempted with verify-only key");
     private static final Status FAILED =
             Status.INVALID_ARGUMENT.withDescription(
                     "etcdserver: authentication failed, invalid user ID or password");
@@ -144,6 +146,9 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
                         call -> {
                             if (!requests.store().auth().isEnabled()) {
                                 throw NOT_ENABLED.asException();
+                            }
+                            if (!login.tokens().canCreate()) {
+                                throw VERIFY_ONLY.asException();
                             }
                             return login.logIn(
                                             call.networkRequester(),
@@ -273,7 +278,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
     }
 
     private Request<AuthEnableResponse> authEnable() {
-        return change(new Enable(login.tokens().newKey()))
+        return change(new Enable(login.newTokenKey()))
                 .map(header -> AuthEnableResponse.newBuilder().setHeader(header).build());
     }
 

@@ -5,6 +5,7 @@ import io.balsa.kv.store.auth.Principal;
 
 import org.jspecify.annotations.Nullable;
 
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.function.Predicate;
 
@@ -34,8 +35,12 @@ public record Authenticator(
     ///
     /// @param token null if the client sent none
     /// @param session null without TLS
+    /// @param address null for an in-process client
     public Identity identify(
-            AuthState state, @Nullable String token, @Nullable SSLSession session) {
+            AuthState state,
+            @Nullable String token,
+            @Nullable SSLSession session,
+            @Nullable SocketAddress address) {
         var byCertificate = session == null ? ANONYMOUS : identify(session);
         if (token == null) {
             return byCertificate;
@@ -44,7 +49,7 @@ public record Authenticator(
         if (adminToken != null && adminToken.test(token)) {
             return new Identity(ROOT, Identity.Token.ADMIN, hasCertificate);
         }
-        var user = tokens.user(state, token);
+        var user = tokens.user(state, token, address);
         return user == null
                 ? new Identity(Principal.ANONYMOUS, Identity.Token.INVALID, hasCertificate)
                 : new Identity(user, Identity.Token.USER, hasCertificate);

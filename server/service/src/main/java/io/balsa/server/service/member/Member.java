@@ -120,8 +120,8 @@ public final class Member implements AutoCloseable {
         var validation = new RequestValidation(settings.requests());
         this.requests = new StoreRequests(store, validation, environment.listener());
         this.admission = new AdmissionController(runtime, deadlines.timeoutNanos());
-        var tokens = new UserTokens(runtime.wallClock(), runtime.random());
-        this.login = new Login(store, passwords(tuning), tokens);
+        var tokens = UserTokens.start(settings.access().tokens(), store, runtime);
+        this.login = new Login(store, passwords(tuning), tokens, runtime.random());
         this.pipeline =
                 new Pipeline(accessControl(tokens), admission, environment.audit(), runtime);
         this.membership = membership(electionNanos);

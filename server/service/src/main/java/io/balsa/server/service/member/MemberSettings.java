@@ -2,6 +2,7 @@ package io.balsa.server.service.member;
 
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.Quota;
+import io.balsa.server.service.auth.TokenSettings;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.watch.WatchLimits;
@@ -25,7 +26,7 @@ public record MemberSettings(
         @Nullable Schedule backups,
         Access access,
         long transferNanos) {
-    /// Who may do what before there are users.
+    /// How clients are authenticated, and who may do what before there are users.
     ///
     /// @param adminCertificates whether a client certificate makes its owner an administrator
     /// @param commonNameIsUser whether the common name of a client certificate is a user name
@@ -34,6 +35,7 @@ public record MemberSettings(
     /// @param isJoining whether this member must join a cluster, and never bootstrap one
     /// @param peerContactNanos the longest time that running peers need to connect to this member
     public record Access(
+            TokenSettings tokens,
             boolean adminCertificates,
             boolean commonNameIsUser,
             boolean requiresClientCertificates,

@@ -4,6 +4,7 @@ import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.Authorization;
 import io.balsa.kv.store.model.Problem;
+import io.balsa.server.service.admission.Requester;
 import io.balsa.server.service.auth.AdminPolicy;
 import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Identity;
@@ -18,9 +19,7 @@ import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.nio.ByteBuffer;
 
 /// Decides who a client is, whose budget it is charged to, and whether it may make a request.
 /// Thread-safe.
@@ -28,11 +27,14 @@ public record AccessControl(
         ReplicatedStore store, Authenticator authenticator, AdminPolicy adminPolicy)
         implements CallClassifier {
 
-    /// A client with one IPv6 address usually controls the whole /64.
-    private static final int NETWORK_BYTES = 8;
-
     Identity identify(Credentials credentials) {
-        return authenticator.identify(store.auth(), credentials.token(), credentials.session());
+        return authenticator.identify(
+                store.auth(), credentials.token(), credentials.session(), credentials.address());
+    }
+
+    /// Counts the token as in use until the result is run, which must happen once.
+    public Runnable hold(String token) {
+        return authenticator.tokens().hold(token);
     }
 
     /// Whether this member's auth state is recent enough to authorize calls of the endpoint.
@@ -83,15 +85,7 @@ public record AccessControl(
                 && (!users.isEnabled() || users.users().containsKey(name))) {
             return name;
         }
-        return users.isEnabled() ? Principal.ANONYMOUS : network(address);
-    }
-
-    static Object network(@Nullable SocketAddress client) {
-        if (client instanceof InetSocketAddress internet && !internet.isUnresolved()) {
-            var address = internet.getAddress().getAddress();
-            return ByteBuffer.wrap(address, 0, Math.min(address.length, NETWORK_BYTES));
-        }
-        return ByteBuffer.allocate(0);
+        return users.isEnabled() ? Principal.ANONYMOUS : Requester.network(address);
     }
 
     @Override
@@ -104,7 +98,7 @@ public record AccessControl(
             reserve = Reserve.RENEWAL;
         }
         return owner.equals(Principal.ANONYMOUS)
-                ? new Classification(network(credentials.address()), false, reserve)
+                ? new Classification(Requester.network(credentials.address()), false, reserve)
                 : new Classification(owner, true, reserve);
     }
 }

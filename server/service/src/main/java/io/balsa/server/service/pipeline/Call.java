@@ -96,7 +96,7 @@ public final class Call implements CallerContext {
 
     /// The caller's identity in a queue that is shared fairly among networks, regardless of user.
     public Requester networkRequester() {
-        return new Requester(AccessControl.network(address()), connection(), cancellation);
+        return new Requester(Requester.network(address()), connection(), cancellation);
     }
 
     /// The caller's identity in a queue that is shared fairly among owners.

@@ -70,6 +70,7 @@ public final class NoChangeWithoutPermission implements Property {
             case Command.Compact _, Command.RejectPuts _, Command.ChangeAuth _ -> rights.isRoot();
             case Command.RenewLeases _,
                     Command.CheckpointLeases _,
+                    Command.ExtendTokens _,
                     Command.SetQuota _,
                     Command.ChangeMember _,
                     Command.RaiseVersion _ ->

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /// An [Administrator] who changes users and roles, a [JavaAdministrator], a [TenantClient] for each
-/// of two users, an [Intruder], and sometimes a [PasswordGuesser]. In runs with this workload, the
-/// clients of all others act as `root`.
+/// of two users, an [Intruder], and sometimes a [PasswordGuesser] or a [SingleLogin]. In runs with
+/// this workload, the clients of all others act as `root`.
 public final class UsersWorkload implements Workload {
     private final AccessHistory history;
     private final Administrator administrator;
@@ -25,6 +25,7 @@ public final class UsersWorkload implements Workload {
     private final Intruder intruder;
     private final JavaAdministrator javaAdministrator;
     private final @Nullable PasswordGuesser guesser;
+    private final @Nullable SingleLogin singleLogin;
 
     public UsersWorkload(WorkloadContext context) {
         var cluster = context.cluster();
@@ -46,6 +47,7 @@ public final class UsersWorkload implements Workload {
         intruder = new Intruder(context, history, attempts, tenants);
         javaAdministrator = new JavaAdministrator(context, history);
         guesser = context.oneIn(4) ? new PasswordGuesser(context) : null;
+        singleLogin = context.oneIn(4) ? new SingleLogin(context, history) : null;
         context.ledger().listen(this::onCommit);
     }
 
@@ -54,6 +56,9 @@ public final class UsersWorkload implements Workload {
         administrator.start();
         tenants.forEach(TenantClient::start);
         intruder.start();
+        if (singleLogin != null) {
+            singleLogin.start();
+        }
     }
 
     /// A change of the rules is the instant at which a member is most likely to get them wrong.
@@ -88,6 +93,9 @@ public final class UsersWorkload implements Workload {
         }
         if (!javaAdministrator.isDone()) {
             return List.of("a call of the Java client");
+        }
+        if (singleLogin != null && !singleLogin.isDone()) {
+            return List.of("the expiry of a token");
         }
         return tenants.stream()
                 .filter(tenant -> !tenant.isDone())

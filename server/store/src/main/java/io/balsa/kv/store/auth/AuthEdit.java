@@ -31,6 +31,7 @@ public final class AuthEdit {
     private final SortedMap<String, User> users;
     private final SortedMap<String, Role> roles;
     private final long revision;
+    private final TokenExtensions tokenExtensions;
     private boolean isEnabled;
     private Bytes tokenKey;
 
@@ -40,11 +41,13 @@ public final class AuthEdit {
         revision = before.revision() + 1;
         isEnabled = before.isEnabled();
         tokenKey = before.tokenKey();
+        tokenExtensions = before.tokenExtensions();
     }
 
     /// The state after the change.
     public AuthState result() {
-        return new AuthState(isEnabled, revision, tokenKey, users, roles);
+        var edited = new AuthState(isEnabled, revision, tokenKey, users, roles);
+        return new AuthState(edited, tokenExtensions);
     }
 
     /// Applies the change and returns null, or returns why it is rejected. Call at most once.

@@ -29,6 +29,7 @@ public final class AuthState {
     private final boolean isEnabled;
     private final long revision;
     private final Bytes tokenKey;
+    private final TokenExtensions tokenExtensions;
     private final SortedMap<String, User> users;
     private final SortedMap<String, Role> roles;
 
@@ -49,8 +50,18 @@ public final class AuthState {
         this.isEnabled = isEnabled;
         this.revision = revision;
         this.tokenKey = tokenKey;
+        this.tokenExtensions = TokenExtensions.NONE;
         this.users = unmodifiableSortedMap(users);
         this.roles = unmodifiableSortedMap(roles);
+    }
+
+    AuthState(AuthState other, TokenExtensions tokenExtensions) {
+        this.isEnabled = other.isEnabled;
+        this.revision = other.revision;
+        this.tokenKey = other.tokenKey;
+        this.tokenExtensions = tokenExtensions;
+        this.users = other.users;
+        this.roles = other.roles;
     }
 
     /// A state from a backup. It has no [#tokenKey], because a backup must not be enough to sign
@@ -78,6 +89,16 @@ public final class AuthState {
     /// until the first login.
     public Bytes tokenKey() {
         return tokenKey;
+    }
+
+    public TokenExtensions tokenExtensions() {
+        return tokenExtensions;
+    }
+
+    /// A copy with more extensions of tokens, and without those that have ended by `nowMillis`. It
+    /// has the same revision, because no permission changes.
+    public AuthState extendTokens(List<TokenExpiry> more, long nowMillis) {
+        return new AuthState(this, tokenExtensions.with(more, nowMillis));
     }
 
     /// The users, by name.

@@ -24,6 +24,7 @@ import java.util.zip.CheckedOutputStream;
 ///     isEnabled u8, revision u64, tokenKey
 ///     users u32, each: name, passwordHash, passwordRevision u64, roles u32, each: name
 ///     roles u32, each: name, permissions u32, each: access u8, key, end
+///     extended tokens u32, each: id u64, expiry u64
 ///
 /// Strings and keys are prefixed with their length (u32).
 public final class AuthStateFormat {
@@ -50,6 +51,12 @@ public final class AuthStateFormat {
                 write(permission.keys().key(), out);
                 write(permission.keys().end(), out);
             }
+        }
+        var extensions = state.tokenExtensions().all();
+        out.writeInt(extensions.size());
+        for (var extension : extensions) {
+            out.writeLong(extension.token());
+            out.writeLong(extension.epochMillis());
         }
     }
 
@@ -106,7 +113,12 @@ public final class AuthStateFormat {
             }
             roles.put(name, new Role(name, permissions));
         }
-        return new AuthState(isEnabled, revision, tokenKey, users, roles);
+        var extensions = new ArrayList<TokenExpiry>();
+        for (var left = count(in); left > 0; left--) {
+            extensions.add(new TokenExpiry(in.readLong(), in.readLong()));
+        }
+        return new AuthState(isEnabled, revision, tokenKey, users, roles)
+                .extendTokens(extensions, Long.MIN_VALUE);
     }
 
     private static Access access(DataInputStream in) throws IOException {

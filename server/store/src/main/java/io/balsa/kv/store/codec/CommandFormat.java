@@ -7,6 +7,7 @@ import io.balsa.kv.store.command.Command.ChangeMember;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Compact;
 import io.balsa.kv.store.command.Command.Execute;
+import io.balsa.kv.store.command.Command.ExtendTokens;
 import io.balsa.kv.store.command.Command.ForgetMember;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
@@ -71,6 +72,7 @@ import java.util.List;
 ///     rejectPuts = isRejecting:number                           1 or 0
 ///     raise      = version:number                               at least 1
 ///     auth       = change:1 text… [key:bytes end:bytes]         see `AuthChangeFormat`
+///     extend     = now:number count:number (token:number expiry:number)…
 ///
 /// Operations and primitives:
 ///
@@ -108,6 +110,7 @@ public final class CommandFormat {
     static final int PUBLISH_MEMBER = 16;
     static final int SET_PEER_URLS = 17;
     static final int FORGET_MEMBER = 18;
+    static final int EXTEND_TOKENS = 19;
     static final int WITH_SESSION = 0x80;
     static final int WITH_TRACE = 0x40;
     static final int WITH_LIMITS = 0x20;
@@ -217,10 +220,20 @@ public final class CommandFormat {
                 writer.octet(CHANGE_AUTH);
                 AuthChangeFormat.write(writer, change);
             }
+            case ExtendTokens extension -> writeExtension(writer, extension);
             case OnBehalfOf _ ->
                     throw new IllegalArgumentException("a command cannot have two principals");
             case Execute(var operation, var sessionSerial, var limits) ->
                     write(writer, operation, sessionSerial, limits);
+        }
+    }
+
+    private static void writeExtension(CommandWriter writer, ExtendTokens extension) {
+        writeNumber(writer, EXTEND_TOKENS, extension.nowMillis());
+        writer.number(extension.tokens().size());
+        for (var expiry : extension.tokens()) {
+            writer.number(expiry.token());
+            writer.number(expiry.epochMillis());
         }
     }
 

@@ -1,11 +1,13 @@
 package io.balsa.kv.store.codec;
 
 import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.auth.TokenExpiry;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.ChangeAuth;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Compact;
 import io.balsa.kv.store.command.Command.Execute;
+import io.balsa.kv.store.command.Command.ExtendTokens;
 import io.balsa.kv.store.command.Command.ForgetMember;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
@@ -81,7 +83,7 @@ public final class CommandReader {
     }
 
     private Command command(int kind) throws MalformedCommandException {
-        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.FORGET_MEMBER) {
+        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.EXTEND_TOKENS) {
             return withoutSession(kind);
         }
         var sessionSerial = (kind & CommandFormat.WITH_SESSION) == 0 ? null : sessionSerial();
@@ -101,6 +103,7 @@ public final class CommandReader {
             case CommandFormat.RENEW_LEASES -> renewLeases();
             case CommandFormat.CHECKPOINT_LEASES -> checkpointLeases();
             case CommandFormat.CHANGE_AUTH -> new ChangeAuth(AuthChangeFormat.read(this));
+            case CommandFormat.EXTEND_TOKENS -> extendTokens();
             case CommandFormat.SET_QUOTA ->
                     new SetQuota(member(), new Quota(number(), number(), isSet()));
             case CommandFormat.REJECT_PUTS -> new RejectPuts(isSet());
@@ -150,6 +153,15 @@ public final class CommandReader {
             leases.add(new Remaining(lease(), number(), number()));
         }
         return new CheckpointLeases(leases);
+    }
+
+    private ExtendTokens extendTokens() throws MalformedCommandException {
+        var nowMillis = number();
+        var tokens = new ArrayList<TokenExpiry>();
+        for (var left = length(); left > 0; left--) {
+            tokens.add(new TokenExpiry(number(), number()));
+        }
+        return new ExtendTokens(nowMillis, tokens);
     }
 
     /// The id of a lease.

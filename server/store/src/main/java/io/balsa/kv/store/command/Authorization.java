@@ -7,6 +7,7 @@ import io.balsa.kv.store.command.Command.ChangeMember;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Compact;
 import io.balsa.kv.store.command.Command.Execute;
+import io.balsa.kv.store.command.Command.ExtendTokens;
 import io.balsa.kv.store.command.Command.GrantLease;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
@@ -56,7 +57,12 @@ public record Authorization(AuthState state, LeaseKeys leases) {
             case GrantLease _ -> checkUser(principal);
             case RevokeLease(var id) -> checkLeaseChange(principal, id);
             // Only members propose these. Each renewal was authorized before it was batched.
-            case RenewLeases _, CheckpointLeases _, SetQuota _, ChangeMember _, RaiseVersion _ ->
+            case RenewLeases _,
+                    CheckpointLeases _,
+                    ExtendTokens _,
+                    SetQuota _,
+                    ChangeMember _,
+                    RaiseVersion _ ->
                     null;
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
         };

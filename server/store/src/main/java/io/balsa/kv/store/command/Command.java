@@ -2,6 +2,7 @@ package io.balsa.kv.store.command;
 
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.auth.TokenExpiry;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
@@ -82,6 +83,16 @@ public sealed interface Command {
 
     /// Changes users and roles.
     record ChangeAuth(AuthChange change) implements Command {}
+
+    /// Extends tokens that are in use.
+    ///
+    /// @param nowMillis the proposer's time of day; extensions that have ended by then are
+    ///   forgotten
+    record ExtendTokens(long nowMillis, List<TokenExpiry> tokens) implements Command {
+        public ExtendTokens {
+            tokens = List.copyOf(tokens);
+        }
+    }
 
     /// A command issued by a principal, whose permissions every member checks at apply time. A
     /// command without this wrapper is anonymous.

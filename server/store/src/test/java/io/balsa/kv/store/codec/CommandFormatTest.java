@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.RandomCommands;
+import io.balsa.kv.store.auth.TokenExpiry;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.GrantLease;
@@ -105,10 +106,16 @@ class CommandFormatTest {
     void commandsForLeasesHaveTheirBytes() throws MalformedCommandException {
         var commands =
                 Map.of(
-                        "02060e904e", new GrantLease(7, 5_000),
-                        "02070d", new RevokeLease(-7),
-                        "0208040e10", new RenewLeases(List.of(7L, 8L)),
-                        "0209020e0406", new CheckpointLeases(List.of(new Remaining(7, 2, 3))));
+                        "02060e904e",
+                        new GrantLease(7, 5_000),
+                        "02070d",
+                        new RevokeLease(-7),
+                        "021304020e06",
+                        new Command.ExtendTokens(2, List.of(new TokenExpiry(7, 3))),
+                        "0208040e10",
+                        new RenewLeases(List.of(7L, 8L)),
+                        "0209020e0406",
+                        new CheckpointLeases(List.of(new Remaining(7, 2, 3))));
         for (var each : commands.entrySet()) {
             assertThat(HexFormat.of().formatHex(CommandFormat.encode(each.getValue()).array()))
                     .isEqualTo(each.getKey());

@@ -92,7 +92,7 @@ final class ApplyMetrics implements CommandListener {
             case Command.RaiseVersion _ -> "ClusterVersionSet";
             case Command.ChangeMember _ -> "ClusterMemberAttrSet";
             case Command.SetQuota _ -> "QuotaSet";
-            case Command.ChangeAuth _ -> "Auth";
+            case Command.ChangeAuth _, Command.ExtendTokens _ -> "Auth";
             case Command.OnBehalfOf(_, var inner) -> operation(inner);
         };
     }

@@ -1,0 +1,173 @@
+package io.balsa.server.service.auth;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import com.auth0.jwt.JWT;
+import com.auth0.jwt.interfaces.DecodedJWT;
+
+import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.auth.TokenExtensions;
+import io.balsa.kv.store.auth.User;
+import io.balsa.server.service.admission.Requester;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Tokens that are signed with the operator's keys and expire at a fixed time, like etcd's `jwt`
+/// tokens. They have etcd's claims, so etcd and any other holder of the keys can verify and issue
+/// them.
+///
+/// Verifying a signature can take milliseconds of an event loop. So a valid token is verified only
+/// once, and a [ForgeryBudget] limits how many invalid ones are.
+final class JwtTokens implements UserTokens {
+    private static final String NAME = "username";
+
+    /// The revision of the users and roles when the token was issued.
+    private static final String REVISION = "revision";
+
+    /// Not one of etcd's claims. Without it, a lagging member could not tell that the token belongs
+    /// to a newer user of the same name.
+    private static final String PASSWORD_REVISION = "password_revision";
+
+    private static final int LENGTH_MAX = 8 << 10;
+
+    private final Map<String, Claims> verified = new ConcurrentHashMap<>();
+    private final JwtKeys keys;
+    private final Duration ttl;
+    private final InstantSource clock;
+    private final ForgeryBudget forgeries;
+
+    /// @param passwordRevision null if the token comes from another issuer
+    private record Claims(
+            String name,
+            long revision,
+            @Nullable Long passwordRevision,
+            Instant notBefore,
+            Instant expiry) {
+
+        /// @throws RuntimeException if a claim is missing or has the wrong type
+        static Claims of(DecodedJWT token) {
+            return new Claims(
+                    requireNonNull(token.getClaim(NAME).asString()),
+                    token.getClaim(REVISION).asLong(),
+                    token.getClaim(PASSWORD_REVISION).asLong(),
+                    requireNonNullElse(token.getNotBeforeAsInstant(), Instant.MIN),
+                    requireNonNullElse(token.getExpiresAtAsInstant(), Instant.MAX));
+        }
+
+        boolean isValidAt(long epochSecond) {
+            return notBefore.getEpochSecond() <= epochSecond
+                    && epochSecond < expiry.getEpochSecond();
+        }
+
+        boolean isCurrent(User user) {
+            return passwordRevision == null
+                    ? revision >= user.passwordRevision()
+                    : passwordRevision == user.passwordRevision();
+        }
+    }
+
+    JwtTokens(JwtKeys keys, Duration ttl, InstantSource clock) {
+        this.keys = keys;
+        this.ttl = ttl;
+        this.clock = clock;
+        this.forgeries = new ForgeryBudget(clock);
+    }
+
+    @Override
+    public boolean canCreate() {
+        return keys.canSign();
+    }
+
+    @Override
+    public String create(AuthState state, User user) {
+        var token =
+                JWT.create()
+                        .withClaim(NAME, user.name())
+                        .withClaim(REVISION, state.revision())
+                        .withClaim(PASSWORD_REVISION, user.passwordRevision())
+                        .withExpiresAt(clock.instant().plus(ttl))
+                        .sign(keys.algorithm());
+        remember(token, Claims.of(JWT.decode(token)));
+        return token;
+    }
+
+    @Override
+    public Principal.@Nullable User user(
+            AuthState state, String token, @Nullable SocketAddress client) {
+        var now = clock.millis() / 1_000;
+        var claims = verified.get(token);
+        if (claims == null) {
+            claims = verify(token, now, client);
+        }
+        if (claims == null || !claims.isValidAt(now)) {
+            return null;
+        }
+        var user = state.users().get(claims.name);
+        return user != null && claims.isCurrent(user)
+                ? new Principal.User(user.name(), user.passwordRevision())
+                : null;
+    }
+
+    /// The cheap checks come first, so that clients with expired tokens spend no budget.
+    private @Nullable Claims verify(String token, long now, @Nullable SocketAddress client) {
+        try {
+            var content = token.length() > LENGTH_MAX ? null : JWT.decode(token);
+            if (content == null || !isCanonical(content)) {
+                return null;
+            }
+            var claims = Claims.of(content);
+            if (!claims.isValidAt(now) || !isSigned(content, Requester.network(client))) {
+                return null;
+            }
+            remember(token, claims);
+            return claims;
+        } catch (RuntimeException _) {
+            // The library throws more than the one exception that it declares.
+            return null;
+        }
+    }
+
+    /// Other spellings of a valid signature would each miss the cache.
+    private boolean isCanonical(DecodedJWT token) {
+        var signature = Base64.getUrlDecoder().decode(token.getSignature());
+        var spelling = Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
+        return spelling.equals(token.getSignature())
+                && keys.algorithm().getName().equals(token.getAlgorithm());
+    }
+
+    private boolean isSigned(DecodedJWT token, Object network) {
+        if (!forgeries.permits(network, token.getToken())) {
+            return false;
+        }
+        try {
+            keys.algorithm().verify(token);
+            return true;
+        } catch (RuntimeException _) {
+            forgeries.charge(network, token.getToken());
+            return false;
+        }
+    }
+
+    private void remember(String token, Claims claims) {
+        if (verified.size() >= TokenExtensions.TOKENS_MAX) {
+            verified.clear();
+        }
+        verified.put(token, claims);
+    }
+
+    /// Use does not extend these tokens.
+    @Override
+    public Runnable hold(String token) {
+        return () -> {};
+    }
+}

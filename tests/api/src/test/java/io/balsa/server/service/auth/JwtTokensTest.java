@@ -1,0 +1,193 @@
+package io.balsa.server.service.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.time.Duration.ofSeconds;
+
+import com.auth0.jwt.JWT;
+import com.auth0.jwt.algorithms.Algorithm;
+
+import io.balsa.server.VirtualMembers;
+import io.balsa.server.config.ConfigException;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.server.config.Overrides;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Key;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+
+class JwtTokensTest {
+    private static final String PRIVATE_KEY = "auth.jwt_private_key_file";
+    private static final String PUBLIC_KEY = "auth.jwt_public_key_file";
+    private static final String SECRET = "a shared secret\n";
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    @TempDir Path directory;
+
+    private final RootLogin root = new RootLogin(members);
+
+    @ParameterizedTest
+    @EnumSource
+    void anotherMemberVerifiesTheSignature(JwtKeys.Method method) throws Exception {
+        var key = method.isSymmetric() ? write(SECRET) : pem(generate(method).getPrivate());
+        var servers = members.three(settings(method, PRIVATE_KEY, key));
+        root.enable(servers.getFirst());
+        var token = root.logIn(servers.getFirst());
+        members.advance(ofSeconds(1));
+        var later = root.logIn(servers.getFirst());
+        var forged =
+                later.replace(JWT.decode(later).getSignature(), JWT.decode(token).getSignature());
+
+        assertThat(JWT.decode(token).getAlgorithm()).isEqualToIgnoringCase(method.name());
+        assertThat(root.isAccepted(servers.getLast(), token)).isTrue();
+        assertThat(root.isAccepted(servers.getLast(), forged)).isFalse();
+    }
+
+    @Test
+    void hasEtcdsClaimsAndExpiresAlthoughItIsUsed() throws Exception {
+        var server = members.alone(symmetric());
+        root.enable(server);
+        var token = root.logIn(server);
+
+        var content = JWT.decode(token);
+        Algorithm.HMAC256(SECRET).verify(content);
+        assertThat(content.getClaim("username").asString()).isEqualTo("root");
+        assertThat(content.getClaim("revision").asLong())
+                .isEqualTo(server.running().replica().auth().revision());
+        members.advance(ofSeconds(58));
+        assertThat(root.isAccepted(server, token)).isTrue();
+        members.advance(ofSeconds(2));
+        assertThat(root.isAccepted(server, token)).isFalse();
+    }
+
+    @Test
+    void aNewPasswordRevokesItsOwnTokensAndThoseOfOtherIssuers() throws Exception {
+        var server = members.alone(symmetric());
+        root.enable(server);
+        var own = root.logIn(server);
+        var foreign =
+                issue(server.running().replica().auth().revision(), Algorithm.HMAC256(SECRET));
+        assertThat(root.isAccepted(server, foreign)).isTrue();
+
+        root.setPasswordAgain(server, own);
+
+        assertThat(root.isAccepted(server, own)).isFalse();
+        assertThat(root.isAccepted(server, foreign)).isFalse();
+    }
+
+    @Test
+    void aMemberWithOnlyThePublicKeyVerifiesButDoesNotIssue() throws Exception {
+        var keys = generate(JwtKeys.Method.ES256);
+        var publicKey = pem(keys.getPublic());
+        var server = members.alone(settings(JwtKeys.Method.ES256, PUBLIC_KEY, publicKey));
+        root.enable(server);
+        var genuine = JwtKeys.of(JwtKeys.Method.ES256, keys.getPublic(), keys.getPrivate());
+        var confused = Algorithm.HMAC256(Files.readAllBytes(publicKey));
+
+        assertThat(root.isAccepted(server, issue(9, genuine.algorithm()))).isTrue();
+        assertThat(root.isAccepted(server, issue(9, confused))).isFalse();
+        assertThat(root.isAccepted(server, issue(9, Algorithm.none()))).isFalse();
+        assertThat(root.isAccepted(server, "..")).isFalse();
+        assertThatThrownBy(() -> root.logIn(server))
+                .hasMessage("UNKNOWN: auth: token signing attempted with verify-only key");
+    }
+
+    @Test
+    void aNetworkThatSendsForgeriesGetsNoNewTokenVerifiedForASecond() throws Exception {
+        var server = members.alone(symmetric());
+        root.enable(server);
+        var known = root.logIn(server);
+        var unseen = issue(9, Algorithm.HMAC256(SECRET));
+        members.advance(ofSeconds(1).minusNanos(members.now().getNano()));
+
+        for (var forgery = 0; forgery < ForgeryBudget.PER_NETWORK_MAX; forgery++) {
+            assertThat(root.isAccepted(server, issue(forgery, Algorithm.HMAC256("?")))).isFalse();
+        }
+
+        assertThat(root.isAccepted(server, unseen)).isFalse();
+        assertThat(root.isAccepted(server, known)).isTrue();
+        members.advance(ofSeconds(1));
+        assertThat(root.isAccepted(server, unseen)).isTrue();
+    }
+
+    @Test
+    void rejectsUnsuitableKeysAtStartup() throws Exception {
+        var key = pem(generate(JwtKeys.Method.ES256).getPrivate());
+        var mismatched = settings(JwtKeys.Method.ES256, PRIVATE_KEY, key);
+        mismatched.put(PUBLIC_KEY, pem(generate(JwtKeys.Method.ES256).getPublic()).toString());
+
+        assertInvalid(mismatched, "does not belong to");
+        assertInvalid(settings(JwtKeys.Method.ES384, PRIVATE_KEY, key), "ES384 does not work");
+        assertInvalid(settings(JwtKeys.Method.HS256, PUBLIC_KEY, key), "needs a key");
+        assertInvalid(settings(JwtKeys.Method.HS256, PRIVATE_KEY, write("")), "is empty");
+        assertInvalid(settings(JwtKeys.Method.RS256, PRIVATE_KEY, directory), "cannot read");
+        assertInvalid(Map.of(PRIVATE_KEY, key.toString()), "needs auth.token");
+    }
+
+    private static void assertInvalid(Map<String, String> more, String message) {
+        var settings = Overrides.of(VirtualMembers.settings(1, 1, more));
+        assertThatThrownBy(() -> ConfigReader.read(null, settings))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(message);
+    }
+
+    /// A token as etcd issues it.
+    private static String issue(long revision, Algorithm algorithm) {
+        return JWT.create()
+                .withClaim("username", "root")
+                .withClaim("revision", revision)
+                .withClaim("exp", 4_000_000_000L)
+                .sign(algorithm);
+    }
+
+    private Map<String, String> symmetric() throws IOException {
+        return settings(JwtKeys.Method.HS256, PRIVATE_KEY, write(SECRET));
+    }
+
+    private static Map<String, String> settings(JwtKeys.Method method, String key, Path file) {
+        var settings = new HashMap<>(Map.of("auth.token", "jwt", "auth.token_ttl_secs", "60"));
+        settings.put("auth.jwt_sign_method", method.name());
+        settings.put(key, file.toString());
+        return settings;
+    }
+
+    private static KeyPair generate(JwtKeys.Method method) throws Exception {
+        return switch (method) {
+            case ES256 -> generate("EC", 256);
+            case ES384 -> generate("EC", 384);
+            case ES512 -> generate("EC", 521);
+            case EDDSA -> generate("Ed25519", 255);
+            default -> generate("RSA", 1_536); // Quick to generate, and enough for PS512.
+        };
+    }
+
+    private static KeyPair generate(String algorithm, int bits) throws Exception {
+        var generator = KeyPairGenerator.getInstance(algorithm);
+        generator.initialize(bits);
+        return generator.generateKeyPair();
+    }
+
+    private Path pem(Key key) throws IOException {
+        var label = key.getFormat().equals("X.509") ? "PUBLIC KEY" : "PRIVATE KEY";
+        var content = Base64.getMimeEncoder().encodeToString(key.getEncoded());
+        return write("-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, content, label));
+    }
+
+    private Path write(String content) throws IOException {
+        return Files.writeString(Files.createTempFile(directory, "key", ""), content);
+    }
+}
