@@ -277,7 +277,8 @@ final class EtcdTls {
             if (!given.isEmpty()) {
                 flags.warnings()
                         .add(
-                                "PLAINTEXT: --%s has no https:// URL, so its TLS flags have no effect"
+                                ("PLAINTEXT: --%s has no https:// URL, so its TLS flags"
+                                                + " have no effect")
                                         .formatted(urls.flag()));
             }
         }
