@@ -16,7 +16,7 @@ class ShrinkerTest {
                         "a request that has succeeded stays among those in flight",
                         "request/RetryingRequest",
                         new Change("deadlines.remove(this);\n        try {", "try {"),
-                        new Change("deadlines.remove(this);\n        response.", "response."));
+                        new Change("if (deadlines.remove(this))", "if (false)"));
         var patched = PatchedClassLoader.of(bug).loadClass(ShrunkStory.class.getName());
         @SuppressWarnings("unchecked") // ShrunkStory implements it.
         var stories = (LongFunction<String>) patched.getConstructor().newInstance();
