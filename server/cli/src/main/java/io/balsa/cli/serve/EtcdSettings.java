@@ -65,8 +65,8 @@ final class EtcdSettings {
     private void translate() {
         flags.rest().forEach(this::applyTable);
         var name = flags.take("name", "default");
-        var directory = flags.take("data-dir", name + ".etcd");
-        settings.put("node.data_dir", directory);
+        var directory = flags.take("data-dir", "");
+        settings.put("node.data_dir", directory.isEmpty() ? name + ".etcd" : directory);
         new EtcdTokens(flags, settings, notes).translate();
         var own = flags.take("initial-advertise-peer-urls", PEER_URL);
         cluster(name, own);

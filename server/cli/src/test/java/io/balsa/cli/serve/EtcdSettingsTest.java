@@ -34,6 +34,7 @@ class EtcdSettingsTest {
             delimiter = '|',
             textBlock =
                     """
+                    --name=a --data-dir=              | node.data_dir                | a.etcd
                     --log-level=PANIC                 | logging.level                | error
                     --log-level=warn --debug          | logging.level                | debug
                     --log-format=json                 | logging.format               | json
