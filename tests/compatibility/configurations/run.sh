@@ -25,7 +25,8 @@ make_certificates() {
   mkdir "$pki" && cd "$pki" &&
     openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=authority -keyout ca.key -out ca.crt &&
     openssl genrsa -traditional -out member.key 2048 &&
-    openssl rsa -in member.key -pubout -out member.pub &&
+    openssl genrsa -traditional -out jwt.key 2048 &&
+    openssl rsa -in jwt.key -pubout -out jwt.pub &&
     openssl req -new -key member.key -subj /CN=member |
     openssl x509 -req -CA ca.crt -CAkey ca.key -CAcreateserial -days 2 -out member.crt \
       -extfile <(IFS=, && echo "subjectAltName=DNS:localhost,${addresses[*]}")
