@@ -12,10 +12,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.List;
@@ -27,10 +24,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /// Counts the gRPC calls of a member, by method and by result. Thread-safe.
-public final class CallCounts extends ServerStreamTracer.Factory {
+public final class CallCounts {
     private final Map<String, Method> methods = new ConcurrentHashMap<>();
     private final ClientVersions clientVersions = new ClientVersions();
-    private final LongAdder cancelled = new LongAdder();
+
     private final LongAdder receivedBytes = new LongAdder();
     private final LongAdder sentBytes = new LongAdder();
 
@@ -46,14 +43,13 @@ public final class CallCounts extends ServerStreamTracer.Factory {
 
         private Method(MethodDescriptor<?, ?> descriptor) {
             this.descriptor = descriptor;
-            this.type = LargeUnaryMethods.type(descriptor);
+            this.type = descriptor.getType();
         }
 
         public MethodDescriptor<?, ?> descriptor() {
             return descriptor;
         }
 
-        /// Its type as clients know it.
         public MethodType type() {
             return type;
         }
@@ -81,7 +77,7 @@ public final class CallCounts extends ServerStreamTracer.Factory {
                     .map(Histogram.Recorder::histogram);
         }
 
-        private void onRequest() {
+        void onRequest() {
             if (!type.clientSendsOneMessage()) {
                 streamedRequests.increment();
             }
@@ -93,7 +89,7 @@ public final class CallCounts extends ServerStreamTracer.Factory {
             }
         }
 
-        private void onEnd(Status status, long nanos) {
+        void onEnd(Status status, long nanos) {
             counter(ended, status.getCode(), _ -> new LongAdder()).increment();
             counter(timesBySuccess, status.isOk(), _ -> new Histogram.Recorder()).record(nanos, 1);
         }
@@ -105,9 +101,12 @@ public final class CallCounts extends ServerStreamTracer.Factory {
         return known != null ? known : counters.computeIfAbsent(key, create);
     }
 
-    @Override
-    public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-        return new Call(headers);
+    /// Counts a call, and returns the counts of its method.
+    Method onStart(MethodDescriptor<?, ?> descriptor, Metadata headers) {
+        var method = of(descriptor);
+        method.started.increment();
+        clientVersions.count(ClientVersions.of(headers), method.type == MethodType.UNARY);
+        return method;
     }
 
     /// Lists the methods of a service before they are called.
@@ -115,14 +114,14 @@ public final class CallCounts extends ServerStreamTracer.Factory {
         service.getMethods().forEach(method -> of(method.getMethodDescriptor()));
     }
 
-    /// Counts the calls of a service that are made within this process, without a tracer.
+    /// Counts the calls of a service that are made within this process.
     public BindableService counting(BindableService service) {
         var definition = service.bindService();
         declare(definition);
         return () -> ServerInterceptors.intercept(definition, new InProcessCalls());
     }
 
-    Method of(MethodDescriptor<?, ?> descriptor) {
+    private Method of(MethodDescriptor<?, ?> descriptor) {
         var name = descriptor.getFullMethodName();
         var known = methods.get(name);
         return known != null ? known : methods.computeIfAbsent(name, _ -> new Method(descriptor));
@@ -146,7 +145,9 @@ public final class CallCounts extends ServerStreamTracer.Factory {
 
     /// The number of calls that their clients cancelled.
     public long cancelled() {
-        return cancelled.sum();
+        return methods.values().stream()
+                .mapToLong(method -> method.ended(Status.Code.CANCELLED))
+                .sum();
     }
 
     /// The wire size of all received messages.
@@ -159,77 +160,19 @@ public final class CallCounts extends ServerStreamTracer.Factory {
         return sentBytes.sum();
     }
 
-    /// Counts bytes that were sent without gRPC's knowledge.
-    void countSent(long bytes) {
+    void onReceived(long bytes) {
+        receivedBytes.add(bytes);
+    }
+
+    void onSent(long bytes) {
         sentBytes.add(bytes);
     }
 
-    private final class Call extends ServerStreamTracer {
-        private final long beganNanos = System.nanoTime();
-        private final int clientVersion;
-        private volatile @Nullable Method method;
-
-        Call(Metadata headers) {
-            this.clientVersion = ClientVersions.of(headers);
-        }
-
-        @Override
-        public void serverCallStarted(ServerCallInfo<?, ?> call) {
-            onStart(call.getMethodDescriptor());
-        }
-
-        Method onStart(MethodDescriptor<?, ?> descriptor) {
-            var known = of(descriptor);
-            known.started.increment();
-            clientVersions.count(clientVersion, known.type == MethodType.UNARY);
-            method = known;
-            return known;
-        }
-
-        @Override
-        public void inboundMessage(int number) {
-            var known = method;
-            if (known != null) {
-                known.onRequest();
-            }
-        }
-
-        @Override
-        public void outboundMessage(int number) {
-            var known = method;
-            if (known != null) {
-                known.onResponses(1);
-            }
-        }
-
-        @Override
-        public void inboundWireSize(long bytes) {
-            receivedBytes.add(bytes);
-        }
-
-        @Override
-        public void outboundWireSize(long bytes) {
-            sentBytes.add(bytes);
-        }
-
-        @Override
-        public void streamClosed(Status status) {
-            if (status.getCode() == Status.Code.CANCELLED) {
-                cancelled.increment();
-            }
-            var known = method;
-            if (known != null) {
-                known.onEnd(status, System.nanoTime() - beganNanos);
-            }
-        }
-    }
-
-    /// Tells a [Call] what gRPC's transport would.
     private final class InProcessCalls implements ServerInterceptor {
         @Override
         public <Q, A> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-            var counted = new CountedCall<>(call, new Call(headers));
+            var counted = new CountedCall<>(call, onStart(call.getMethodDescriptor(), headers));
             return new SimpleForwardingServerCallListener<>(next.startCall(counted, headers)) {
                 @Override
                 public void onMessage(Q message) {
@@ -247,14 +190,13 @@ public final class CallCounts extends ServerStreamTracer.Factory {
     }
 
     private static final class CountedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
-        private final Call tracer;
+        private final long beganNanos = System.nanoTime();
         private final Method method;
         private final AtomicBoolean hasEnded = new AtomicBoolean();
 
-        CountedCall(ServerCall<Q, A> call, Call tracer) {
+        CountedCall(ServerCall<Q, A> call, Method method) {
             super(call);
-            this.tracer = tracer;
-            this.method = tracer.onStart(call.getMethodDescriptor());
+            this.method = method;
         }
 
         @Override
@@ -271,7 +213,7 @@ public final class CallCounts extends ServerStreamTracer.Factory {
 
         void end(Status status) {
             if (hasEnded.compareAndSet(false, true)) {
-                tracer.streamClosed(status);
+                method.onEnd(status, System.nanoTime() - beganNanos);
             }
         }
     }

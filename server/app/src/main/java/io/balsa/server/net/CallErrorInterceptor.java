@@ -45,7 +45,8 @@ public final class CallErrorInterceptor implements ServerInterceptor {
         return new Guarding<>(call, next.startCall(call, headers));
     }
 
-    private Status status(String method, RuntimeException failure) {
+    /// The status of a call whose service has thrown.
+    static Status status(String method, RuntimeException failure) {
         if (failure instanceof StatusRuntimeException known) {
             return known.getCause() instanceof InvalidProtocolBufferException broken
                     ? malformed(method, broken)

@@ -4,9 +4,9 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.server.net.http.StreamedBody;
 import io.balsa.server.net.limit.MemoryBudget;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.http.DefaultHttpContent;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.Future;
@@ -14,12 +14,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// An HTTP response that is sent in chunks ([StreamedBody]). It may last for days, so the timeout
 /// applies only to a client that makes no progress at all.
-@SuppressWarnings("FutureReturnValueIgnored") // as in Http11Connection
+
 final class ChunkedResponse implements StreamedBody.Output {
-    private final ChannelHandlerContext context;
+    /// Sends the chunks, in one version of HTTP.
+    interface Transport {
+        ChannelHandlerContext context();
+
+        boolean isWritable();
+
+        /// @param onWritten runs on the event loop
+        void write(ByteBuf chunk, Runnable onWritten);
+
+        /// Runs on the event loop when the body is complete.
+        void end();
+
+        void abort();
+    }
+
+    private final Transport transport;
     private final StreamedBody body;
     private final MemoryBudget responses;
-    private final Runnable onEnd;
+
     private final Future<?> timer;
     private final AtomicInteger unsentParts = new AtomicInteger();
     private volatile boolean isDone;
@@ -31,19 +46,19 @@ final class ChunkedResponse implements StreamedBody.Output {
 
     /// @param responseTimeoutNanos a client that reads nothing is disconnected after one to two
     ///   times this duration
-    /// @param onEnd runs on the event loop when the body is complete
     ChunkedResponse(
-            ChannelHandlerContext context,
+            Transport transport,
             StreamedBody body,
             MemoryBudget responses,
-            long responseTimeoutNanos,
-            Runnable onEnd) {
-        this.context = context;
+            long responseTimeoutNanos) {
+        this.transport = transport;
         this.body = body;
         this.responses = responses;
-        this.onEnd = onEnd;
+
         this.timer =
-                context.executor()
+                transport
+                        .context()
+                        .executor()
                         .scheduleWithFixedDelay(
                                 this::checkProgress,
                                 responseTimeoutNanos,
@@ -69,7 +84,7 @@ final class ChunkedResponse implements StreamedBody.Output {
 
     @Override
     public boolean isWritable() {
-        return context.channel().isWritable();
+        return transport.isWritable();
     }
 
     @Override
@@ -82,8 +97,9 @@ final class ChunkedResponse implements StreamedBody.Output {
             return false;
         }
         unsentParts.incrementAndGet();
-        context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(part)))
-                .addListener(_ -> {
+        transport.write(
+                Unpooled.wrappedBuffer(part),
+                () -> {
                     reservation.release();
                     unsentParts.decrementAndGet();
                     sentParts++;
@@ -95,7 +111,7 @@ final class ChunkedResponse implements StreamedBody.Output {
     public void end() {
         if (!isDone) {
             stop();
-            context.executor().execute(onEnd);
+            transport.context().executor().execute(transport::end);
         }
     }
 
@@ -103,14 +119,15 @@ final class ChunkedResponse implements StreamedBody.Output {
     public void abort() {
         if (!isDone) {
             stop();
-            context.close();
+            transport.abort();
         }
     }
 
     private void checkProgress() {
         var waits = unsentParts.get() > 0;
         if (waits && waitedBefore && sentParts == sentBefore) {
-            HttpResponses.disconnectSlowReader(context);
+            HttpResponses.logSlowReader(transport.context().channel().remoteAddress());
+            abort();
         }
         waitedBefore = waits;
         sentBefore = sentParts;

@@ -1,19 +1,25 @@
 package io.balsa.server.net;
 
 import io.balsa.server.net.limit.ConnectionLimit;
+import io.balsa.server.net.limit.FixedBudget;
 import io.balsa.server.net.limit.MemoryBudget;
 import io.balsa.server.net.limit.ReadThrottle;
+import io.balsa.server.net.limit.Reservation;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.balsa.server.service.request.Credentials;
 import io.netty.channel.Channel;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.SslHandler;
 
 import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
+
+import javax.net.ssl.SSLSession;
 
 /// Tracks the owner of a connection of either protocol, and applies that owner's limits.
 ///
@@ -24,10 +30,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 ///
 /// Confined to the connection's event loop.
 final class ClientConnection {
+    /// The event that closes a connection once its requests in progress have ended.
+    record Drain() {}
+
     /// What all connections of a port share.
     ///
     /// @param sockets counts the open connections, including those that are being rejected
     record Shared(
+            ClientPortLimits limits,
             CallClassifier classifier,
             PortMemory memory,
             ConnectionLimit connections,
@@ -35,6 +45,7 @@ final class ClientConnection {
             AtomicInteger sockets) {
         static Shared of(CallClassifier classifier, ClientPortLimits limits) {
             return new Shared(
+                    limits,
                     classifier,
                     PortMemory.of(limits.memory()),
                     new ConnectionLimit(limits.connectionsMax()),
@@ -54,13 +65,15 @@ final class ClientConnection {
         }
     }
 
+    private final Channel channel;
     private final Shared port;
     private final SocketAddress remote;
     private final ReadThrottle throttle;
     private final ConnectionLimit.@Nullable Slot slot;
     private Classification owner;
     private int precedence;
-    private MemoryBudget inputs;
+    private final MemoryBudget fallbackResponses;
+    private Reservation input;
 
     /// Admits a new connection, which may displace another.
     ClientConnection(Channel channel, Shared port) {
@@ -72,9 +85,12 @@ final class ClientConnection {
                 remote instanceof InetSocketAddress socket
                         ? socket.getAddress()
                         : "unknown address";
+        this.channel = channel;
         this.port = port;
         this.owner = new Classification(address, false, Reserve.NONE);
-        this.inputs = port.memory().inputs(owner);
+        this.input = port.memory().inputs(owner).reservation();
+        this.fallbackResponses = new FixedBudget(port.limits().fallbackResponseBytes());
+        channel.closeFuture().addListener(_ -> input.end());
         this.throttle = new ReadThrottle(port.pauses(), owner);
         channel.pipeline().addFirst(throttle);
         var admitted = port.connections().admit(address, throttle::disconnect);
@@ -92,6 +108,24 @@ final class ClientConnection {
     /// The client's address, which no other open connection has.
     SocketAddress address() {
         return remote;
+    }
+
+    /// Null without TLS.
+    @Nullable SSLSession tlsSession() {
+        var tls = channel.pipeline().get(SslHandler.class);
+        return tls == null ? null : tls.engine().getSession();
+    }
+
+    /// Ends this side of the connection, while the client may still send. With TLS that includes
+    /// `close_notify`, without which the client may suspect a truncation attack.
+    void shutDownOutput() {
+        var tls = channel.pipeline().get(SslHandler.class);
+        if (tls != null) {
+            var _ = tls.closeOutbound();
+        }
+        if (channel instanceof DuplexChannel socket && socket.isActive()) {
+            var _ = socket.shutdownOutput();
+        }
     }
 
     PortMemory memory() {
@@ -113,16 +147,26 @@ final class ClientConnection {
             precedence = rank;
             if (!call.equals(owner)) {
                 owner = call;
-                inputs = port.memory().inputs(call);
+                input.end();
+                input = port.memory().inputs(call).reservation();
                 throttle.setOwner(call, call.isTrusted());
             }
         }
         return call;
     }
 
-    /// The budget for gRPC's buffers. It is the same object while the owner is the same.
-    MemoryBudget inputs() {
-        return inputs;
+    /// Sets the memory that HTTP/2 holds for no request. Returns false if that exceeds the budget.
+    boolean holdInput(long bytes) {
+        return input.resize(bytes);
+    }
+
+    /// The budget for HTTP/2 responses when the shared one is exhausted. Thread-safe.
+    MemoryBudget fallbackResponses() {
+        return fallbackResponses;
+    }
+
+    ClientPortLimits limits() {
+        return port.limits();
     }
 
     /// The budget for HTTP requests that are not classified yet. They never use a reserve.

@@ -1,19 +1,26 @@
 package io.balsa.server.net;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.BindableService;
-import io.grpc.Server;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.netty.InternalNettyServerCredentials;
-import io.grpc.netty.NettyServerBuilder;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,30 +34,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// The client port: listening sockets that each serve gRPC services and an [HttpHandler]. All of
 /// them share the event loops and the limits.
 ///
-/// With TLS, clients that offer both HTTP/1.1 and HTTP/2 in ALPN get HTTP/1.1. gRPC clients offer
-/// only HTTP/2.
+/// HTTP/2 carries both gRPC and other requests ([Http2Handler]), so a proxy can use it for all.
 ///
 /// The services and the handler are called on event loops, so they must not block. They may respond
 /// from any thread.
 public final class ClientPort implements AutoCloseable {
     /// The protocols to offer in ALPN, in order of preference.
-    public static final List<String> PROTOCOLS = List.of(NettyTls.HTTP_1_1, NettyTls.HTTP_2);
+    public static final List<String> PROTOCOLS = List.of(NettyTls.HTTP_2, NettyTls.HTTP_1_1);
 
     private static final int ACCEPT_BACKLOG_MAX = 1024;
 
-    /// The flow-control window: what a connection may send before a service reads it. [CallMemory]
-    /// does not count these bytes, and gRPC would let the window grow to 8 MiB.
-    private static final int WINDOW_BYTES = 1 << 20;
-
-    /// A client may cancel all its calls twice within this window. More resets are treated as a
-    /// rapid-reset attack.
-    private static final int RESETS_WINDOW_SECONDS = 10;
-
-    /// How long to wait for connections to close after a forced shutdown.
-    private static final long FORCED_CLOSE_NANOS = SECONDS.toNanos(1);
-
-    private final List<Server> servers = new CopyOnWriteArrayList<>();
-    private final EventLoops loops = EventLoops.start(threads());
+    private final List<Channel> listeners = new CopyOnWriteArrayList<>();
+    private final ChannelGroup connections =
+            new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
+    private final EventLoopGroup loops = newEventLoops();
     private final ClientPortLimits limits;
     private final ClientConnection.Shared shared;
     private final CompletableFuture<Throwable> failure;
@@ -80,7 +77,7 @@ public final class ClientPort implements AutoCloseable {
         this.limits = limits;
         this.shared = ClientConnection.Shared.of(classifier, limits);
         this.failure = shared.memory().exhaustion();
-        var _ = loops.end().thenAccept(_ -> onEventLoopTerminated());
+        loops.forEach(loop -> loop.terminationFuture().addListener(_ -> onEventLoopTerminated()));
     }
 
     private void onEventLoopTerminated() {
@@ -95,39 +92,43 @@ public final class ClientPort implements AutoCloseable {
     /// @throws IOException if the address cannot be bound, for example because it is in use
     public void listen(Listener listener) throws IOException {
         var family = SocketFamily.of(listener.address());
-        var choice = new ProtocolChoice(listener, limits, shared, calls);
-        var builder =
-                NettyServerBuilder.forAddress(
-                                listener.address(), InternalNettyServerCredentials.create(choice))
+        var services =
+                new GrpcServices(
+                        listener.handlers().grpc().stream()
+                                .map(BindableService::bindService)
+                                .toList());
+        services.getImmutableServices().forEach(calls::declare);
+        var bound =
+                new ServerBootstrap()
+                        .group(loops)
                         .channelFactory(family::newServerChannel)
-                        .bossEventLoopGroup(loops.group())
-                        .workerEventLoopGroup(loops.group())
-                        .withOption(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG_MAX)
-                        .withOption(
+                        .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG_MAX)
+                        .option(
                                 ChannelOption.RECVBUF_ALLOCATOR,
                                 new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
-                        .withChildOption(ChannelOption.SO_KEEPALIVE, family.tcpOption())
-                        .directExecutor()
-                        .addStreamTracerFactory(
-                                CallMemory.factory(shared.memory(), limits.grpcMessageBytesMax()))
-                        .addStreamTracerFactory(calls)
-                        .intercept(new CallMemoryInterceptor());
-        limit(builder, limits);
-        listener.handlers().grpc().forEach(service -> builder.addService(definition(service)));
-        servers.add(builder.build().start());
+                        .childOption(ChannelOption.SO_KEEPALIVE, family.tcpOption())
+                        .childHandler(
+                                new ChannelInitializer<>() {
+                                    @Override
+                                    protected void initChannel(Channel channel) {
+                                        connections.add(channel);
+                                        channel.pipeline()
+                                                .addLast(
+                                                        new ProtocolChoice(
+                                                                listener, services, shared, calls));
+                                    }
+                                })
+                        .bind(listener.address())
+                        .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException("cannot bind " + listener.address(), bound.cause());
+        }
+        listeners.add(bound.channel());
     }
 
     /// The bound addresses, in the order of the calls to [#listen].
     public List<SocketAddress> addresses() {
-        return servers.stream()
-                .<SocketAddress>map(each -> each.getListenSockets().getFirst())
-                .toList();
-    }
-
-    private ServerServiceDefinition definition(BindableService service) {
-        var definition = LargeUnaryMethods.redeclared(CallErrorInterceptor.around(service));
-        calls.declare(definition);
-        return definition;
+        return listeners.stream().map(Channel::localAddress).toList();
     }
 
     /// Completes with the cause when the port can no longer serve: it is out of memory, or one of
@@ -137,50 +138,27 @@ public final class ClientPort implements AutoCloseable {
     }
 
     /// Stops accepting connections and calls, waits up to the drain timeout for requests in
-    /// progress, then disconnects the rest: gRPC clients get `CANCELLED`. End long-lived streams
-    /// first.
+    /// progress, then disconnects the rest. End long-lived streams first.
     @Override
     public void close() {
         isClosing.set(true);
-        servers.forEach(Server::shutdown);
-        try {
-            if (!awaitTermination(limits.timeouts().drainTimeoutNanos())) {
-                servers.forEach(Server::shutdownNow);
-                awaitTermination(FORCED_CLOSE_NANOS);
-            }
-        } catch (InterruptedException _) {
-            servers.forEach(Server::shutdownNow);
-            Thread.currentThread().interrupt();
-        }
-        loops.stop();
+        listeners.forEach(listener -> listener.close().awaitUninterruptibly());
+        connections.forEach(connection ->
+                connection.pipeline().fireUserEventTriggered(new ClientConnection.Drain()));
+        connections
+                .newCloseFuture()
+                .awaitUninterruptibly(limits.timeouts().drainTimeoutNanos(), NANOSECONDS);
+        loops.shutdownGracefully(0, 0, NANOSECONDS).awaitUninterruptibly();
     }
 
-    private boolean awaitTermination(long timeoutNanos) throws InterruptedException {
-        var deadline = System.nanoTime() + timeoutNanos;
-        for (var server : servers) {
-            if (!server.awaitTermination(deadline - System.nanoTime(), NANOSECONDS)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// Sets gRPC's own limits.
-    private static void limit(NettyServerBuilder builder, ClientPortLimits limits) {
-        // CallMemory rejects oversized messages, with a more helpful error.
-        builder.maxInboundMessageSize(Integer.MAX_VALUE)
-                .flowControlWindow(WINDOW_BYTES)
-                .handshakeTimeout(limits.timeouts().handshakeTimeoutNanos(), NANOSECONDS)
-                .maxConcurrentCallsPerConnection(limits.callsPerConnectionMax())
-                .maxRstFramesPerWindow(2 * limits.callsPerConnectionMax(), RESETS_WINDOW_SECONDS)
-                .keepAliveTime(limits.keepAlive().intervalNanos(), NANOSECONDS)
-                .keepAliveTimeout(limits.keepAlive().timeoutNanos(), NANOSECONDS)
-                .permitKeepAliveTime(limits.keepAlive().earlyNanos(), NANOSECONDS)
-                .permitKeepAliveWithoutCalls(true);
-    }
-
-    /// Half of the CPUs. The other half applies commands and writes the log.
-    private static int threads() {
-        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    /// One for each two CPUs. The other half applies commands and writes the log.
+    ///
+    /// Without epoll, a client that has pipelined its next request can disconnect unnoticed while
+    /// it waits for a response, because reading is paused then.
+    private static EventLoopGroup newEventLoops() {
+        var count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        var io = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        return new MultiThreadIoEventLoopGroup(
+                count, new DefaultThreadFactory("client-port", true), io);
     }
 }

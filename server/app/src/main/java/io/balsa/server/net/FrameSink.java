@@ -4,7 +4,6 @@ import io.balsa.server.net.large.GrpcEncoding;
 import io.balsa.server.net.large.MessageEncoding;
 import io.balsa.server.net.large.MessagePieces.Piece;
 import io.balsa.server.net.large.MessageSink;
-import io.grpc.ServerCall;
 import io.grpc.StatusException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -13,16 +12,12 @@ import java.util.concurrent.CompletableFuture;
 
 /// Sends large messages as HTTP/2 frames, under the flow control of their stream.
 final class FrameSink implements MessageSink {
-    private final FrameWriter frames;
-    private final CallMemory memory;
-    private final ServerCall<?, ?> call;
+    private final GrpcCall<?, ?> call;
 
     /// Completes when the latest piece has left.
     private CompletableFuture<Boolean> latest = CompletableFuture.completedFuture(true);
 
-    FrameSink(FrameWriter frames, CallMemory memory, ServerCall<?, ?> call) {
-        this.frames = frames;
-        this.memory = memory;
+    FrameSink(GrpcCall<?, ?> call) {
         this.call = call;
     }
 
@@ -31,7 +26,6 @@ final class FrameSink implements MessageSink {
         return new GrpcEncoding();
     }
 
-    /// gRPC's pool would allocate and free a whole chunk for each response.
     @Override
     public ByteBuf allocate(int bytes) {
         return ByteBufAllocator.DEFAULT.directBuffer(bytes);
@@ -39,10 +33,9 @@ final class FrameSink implements MessageSink {
 
     @Override
     public Runnable reserve(long bytes) throws StatusException {
-        var reservation = memory.responses().reservation();
+        var reservation = call.responseMemory();
         if (!reservation.add(bytes)) {
-            var isUnary = call.getMethodDescriptor().getType().serverSendsOneMessage();
-            throw memory.responsesFull(bytes, isUnary).asException();
+            throw call.responsesFull(bytes).asException();
         }
         return reservation::release;
     }
@@ -58,15 +51,12 @@ final class FrameSink implements MessageSink {
             data.release();
             throw full;
         }
-        if (piece.isLast()) {
-            frames.counts(call).onResponses(1);
-        }
         var previous = latest;
         var sent = new CompletableFuture<Boolean>();
         latest = sent;
-        frames.write(
-                memory.stream(),
+        call.write(
                 data,
+                piece.isLast() ? 1 : 0,
                 () -> {
                     release.run();
                     sent.complete(true);

@@ -10,9 +10,6 @@ import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 
-import org.jspecify.annotations.Nullable;
-
-import java.net.SocketAddress;
 import java.util.concurrent.Executor;
 
 /// What a gRPC call says about its client and its connection.
@@ -21,7 +18,7 @@ public final class GrpcCalls {
     public static final Context.Key<RequestMemory> MEMORY =
             Context.keyWithDefault("balsa.request-memory", _ -> true);
 
-    /// The event loop of a call that does not arrive through the client port.
+    /// The event loop that is serving a call. An in-process client has none.
     public static final Attributes.Key<Executor> EVENT_LOOP =
             Attributes.Key.create("balsa.event-loop");
 
@@ -38,35 +35,15 @@ public final class GrpcCalls {
         return Credentials.ofHeader(
                 token == null ? headers.get(AUTHORIZATION) : token,
                 attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION),
-                address(attributes));
-    }
-
-    /// The client's address, which identifies its connection; null for an in-process client.
-    public static @Nullable SocketAddress address(Attributes attributes) {
-        var connection = attributes.get(GrpcConnection.KEY);
-        return connection == null
-                ? attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
-                : connection.client().address();
-    }
-
-    /// The event loop that is serving a call; null for an in-process client.
-    public static @Nullable Executor eventLoop(Attributes attributes) {
-        var current = EventLoops.current();
-        return current != null ? current : attributes.get(EVENT_LOOP);
-    }
-
-    /// Whether the current thread is this event loop of the client port.
-    public static boolean isOn(Executor eventLoop) {
-        return eventLoop.equals(EventLoops.current());
+                attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
     }
 
     /// Where the large messages of a call go.
     ///
     /// @param memory the call's [#MEMORY]
     public static MessageSink sink(ServerCall<?, ?> call, RequestMemory memory) {
-        var frames = call.getAttributes().get(FrameWriter.KEY);
-        if (frames != null) {
-            return new FrameSink(frames, (CallMemory) memory, call);
+        if (memory instanceof GrpcCall<?, ?> onPort) {
+            return new FrameSink(onPort);
         }
         var own = call.getAttributes().get(MessageSink.KEY);
         return own != null ? own : new AssemblingSink<>(call);

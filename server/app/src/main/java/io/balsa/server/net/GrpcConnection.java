@@ -1,32 +1,27 @@
 package io.balsa.server.net;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.balsa.server.net.limit.FixedBudget;
 import io.balsa.server.net.limit.MemoryBudget;
+import io.balsa.server.net.limit.ReadThrottle;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
-import io.netty.util.concurrent.EventExecutor;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
 
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/// Limits the memory of the requests on one gRPC connection, and the time they may take to arrive.
-///
-/// One timer checks all calls of a connection, so the common call that arrives in one read needs no
-/// timer of its own.
+/// Starts the gRPC calls of one connection, and holds what they share.
 ///
 /// A stream that does not become an admitted, trusted call is a penalty for the connection's
-/// throttle. This includes unknown methods, which gRPC rejects itself. Confined to the connection's
-/// event loop.
+/// throttle. Confined to the connection's event loop, except for the budgets.
 final class GrpcConnection {
-    /// The call attribute that holds the connection.
-    static final Attributes.Key<GrpcConnection> KEY = Attributes.Key.create("balsa.connection");
-
     /// One connection may use a quarter of the memory for ordinary requests and open calls. That
     /// protects other clients of the same owner.
     private static final int SHARE = 4;
@@ -35,51 +30,92 @@ final class GrpcConnection {
     /// closes.
     private static final int UNTRUSTED_OPEN_BYTES_MAX = 256 << 10;
 
-    /// Checks per request timeout, which bounds how late an expired call is failed.
-    private static final int CHECKS_PER_TIMEOUT = 8;
-
-    /// Rejections that a client can provoke indefinitely.
-    private static final Set<Status.Code> REJECTIONS =
-            Set.of(
-                    Status.Code.RESOURCE_EXHAUSTED,
-                    Status.Code.INVALID_ARGUMENT,
-                    Status.Code.UNAUTHENTICATED,
-                    Status.Code.PERMISSION_DENIED,
-                    Status.Code.UNIMPLEMENTED);
-
-    private final EventExecutor loop;
-    private final long requestTimeoutNanos;
+    private final GrpcServices services;
+    private final Http2Output output;
+    private final ClientConnection client;
+    private final ClientPortLimits limits;
+    private final CallCounts counts;
+    private final Context context;
+    private final Attributes attributes;
     private final MemoryBudget requests;
     private final MemoryBudget openCalls;
     private final MemoryBudget untrustedOpenCalls = new FixedBudget(UNTRUSTED_OPEN_BYTES_MAX);
-    private final FixedBudget fallbackResponses;
-    private final ClientConnection client;
-    private final Set<CallMemory> arriving = new LinkedHashSet<>();
 
-    /// The calls that, during the current read, took memory reserved for messages that arrive in
-    /// one read.
-    private final List<CallMemory> urgent = new ArrayList<>();
-
-    private boolean isWatching;
-    private int admittedCalls;
-
-    /// The streams of the current read that have not become admitted, trusted calls.
-    private int wastedStreams;
-
-    GrpcConnection(EventExecutor loop, ClientPortLimits limits, ClientConnection client) {
-        this.loop = loop;
+    GrpcConnection(
+            GrpcServices services, Http2Output output, ClientConnection client, CallCounts counts) {
+        this.services = services;
+        this.output = output;
         this.client = client;
-        this.requestTimeoutNanos = limits.timeouts().requestTimeoutNanos();
+        this.limits = client.limits();
+        this.counts = counts;
+        this.context = services.context();
+        var known =
+                Attributes.newBuilder()
+                        .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, client.address())
+                        .set(GrpcCalls.EVENT_LOOP, output.eventLoop());
+        var session = client.tlsSession();
+        if (session != null) {
+            known.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
+        }
+        this.attributes = known.build();
         var budgets = client.memory().ordinary();
         // Even a small heap must fit two messages of the maximum size.
         var share = budgets.requests().bytesMax() / SHARE;
         this.requests = new FixedBudget(Math.max(share, 2L * limits.grpcMessageBytesMax()));
         this.openCalls = new FixedBudget(budgets.openCalls().bytesMax() / SHARE);
-        this.fallbackResponses = new FixedBudget(limits.fallbackResponseBytes());
     }
 
-    ClientConnection client() {
-        return client;
+    /// Starts a call. Returns null if there is no such method.
+    @Nullable Http2Exchange begin(Http2Stream stream, Http2Headers headers) {
+        var method = services.method(headers.path());
+        if (method != null) {
+            return begin(stream, headers, method);
+        }
+        var unknown = Status.UNIMPLEMENTED.withDescription("unknown method " + headers.path());
+        output.send(GrpcHeaders.trailers(stream, unknown, new Metadata(), false));
+        throttle().penalize(1);
+        return null;
+    }
+
+    private <Q, A> GrpcCall<Q, A> begin(
+            Http2Stream stream, Http2Headers headers, ServerMethodDefinition<Q, A> method) {
+        var metadata = GrpcHeaders.metadata(headers);
+        var call = new GrpcCall<>(this, stream, headers, method.getMethodDescriptor(), metadata);
+        call.start(method.getServerCallHandler(), metadata);
+        return call;
+    }
+
+    /// Decides whose share of the limits a call uses.
+    Classification classify(MethodDescriptor<?, ?> method, Metadata headers) {
+        var owner =
+                client.classify(
+                        method.getFullMethodName(), GrpcCalls.credentials(headers, attributes));
+        throttle().penalize(owner.isTrusted() ? 0 : 1);
+        return owner;
+    }
+
+    Http2Output output() {
+        return output;
+    }
+
+    ClientPortLimits limits() {
+        return limits;
+    }
+
+    CallCounts counts() {
+        return counts;
+    }
+
+    Context context() {
+        return context;
+    }
+
+    Attributes attributes() {
+        return attributes;
+    }
+
+    ReadThrottle throttle() {
+        return client.throttle();
     }
 
     /// The memory for the requests of a call.
@@ -88,7 +124,7 @@ final class GrpcConnection {
         return call.reserve() == Reserve.NONE ? requests.and(share) : share;
     }
 
-    /// The memory for a call that stays open. Any thread may call it.
+    /// The memory for a call that stays open.
     MemoryBudget openCalls(Classification call) {
         var share = client.memory().openCalls(call);
         if (!call.isTrusted()) {
@@ -97,90 +133,31 @@ final class GrpcConnection {
         return call.reserve() == Reserve.NONE ? openCalls.and(share) : share;
     }
 
-    /// The client has opened a stream.
-    void onStream() {
-        wastedStreams++;
+    /// The memory for what has arrived before a call's service wants it.
+    MemoryBudget backlogs(Classification call) {
+        return client.memory().inputs(call);
     }
 
-    /// The call on the latest stream was admitted.
-    void onAdmitted(Classification call) {
-        admittedCalls++;
-        if (call.isTrusted()) {
-            wastedStreams--;
-        }
+    MemoryBudget responses(Classification call) {
+        return client.memory().responses(call);
     }
 
-    /// An admitted call has ended.
-    void onClosed(Classification call, Status status) {
-        admittedCalls--;
-        if (call.isTrusted() && REJECTIONS.contains(status.getCode())) {
-            client.throttle().penalize(1);
-        }
+    /// The budget for responses when the shared one is exhausted.
+    MemoryBudget fallbackResponses() {
+        return client.fallbackResponses();
     }
 
-    /// The number of admitted calls that have not ended.
-    int admittedCalls() {
-        return admittedCalls;
+    Status openCallsFull() {
+        return Status.RESOURCE_EXHAUSTED.withDescription(client.memory().openCallsFull());
     }
 
-    /// Rejects the call unless its message is complete at the end of the current read.
-    void expectInOneRead(CallMemory call) {
-        if (urgent.isEmpty() || urgent.getLast() != call) {
-            urgent.add(call);
-        }
+    Status requestsFull() {
+        return Status.RESOURCE_EXHAUSTED.withDescription(client.memory().requestsFull());
     }
 
-    /// The fallback budget for responses when the shared one is exhausted.
-    FixedBudget fallbackResponses() {
-        return fallbackResponses;
-    }
-
-    /// The request of a call begins to arrive.
-    void await(CallMemory call) {
-        arriving.add(call);
-        if (!isWatching) {
-            isWatching = true;
-            scheduleCheck();
-        }
-    }
-
-    /// The request is complete, or will never be.
-    void ended(CallMemory call) {
-        arriving.remove(call);
-    }
-
-    /// All available data was read. What is incomplete now may never arrive.
-    void onReadComplete() {
-        client.throttle().penalize(wastedStreams);
-        wastedStreams = 0;
-        while (!urgent.isEmpty()) {
-            var call = urgent.removeLast();
-            if (call.mayNotWait() && arriving.remove(call)) {
-                call.reject(call.requestsFull());
-            }
-        }
-    }
-
-    private void scheduleCheck() {
-        var _ =
-                loop.schedule(
-                        this::checkTimeouts, requestTimeoutNanos / CHECKS_PER_TIMEOUT, NANOSECONDS);
-    }
-
-    private void checkTimeouts() {
-        var now = System.nanoTime();
-        for (var call : List.copyOf(arriving)) {
-            if (call.arrivingNanos(now) >= requestTimeoutNanos) {
-                arriving.remove(call);
-                call.reject(
-                        Status.DEADLINE_EXCEEDED.withDescription(
-                                "the request did not arrive completely within"
-                                        + " limits.request_timeout_ms"));
-            }
-        }
-        isWatching = !arriving.isEmpty();
-        if (isWatching) {
-            scheduleCheck();
-        }
+    /// Clients retry a stream after `UNAVAILABLE`, but give up after other failures.
+    Status responsesFull(long bytes, boolean isUnary) {
+        var code = isUnary ? Status.RESOURCE_EXHAUSTED : Status.UNAVAILABLE;
+        return code.withDescription(client.memory().responsesFull(bytes));
     }
 }

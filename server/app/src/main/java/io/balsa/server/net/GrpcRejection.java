@@ -4,22 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 
-/// Closes a connection before gRPC sees it, in a way that lets the client read the reason. It sends
-/// a `GOAWAY` that gRPC clients report as `RESOURCE_EXHAUSTED`. The frame claims to have seen all
-/// streams, because clients would retry unseen ones immediately.
+/// Closes an HTTP/2 connection before it is served, in a way that lets the client read the reason.
+/// It sends a `GOAWAY` that gRPC clients report as `RESOURCE_EXHAUSTED`. The frame claims to have
+/// seen all streams, because clients would retry unseen ones immediately.
 final class GrpcRejection {
     /// How long the client has to read the reason.
     private static final long LINGER_SECONDS = 1;
 
     private GrpcRejection() {}
 
-    static void send(ChannelHandlerContext context, String why) {
+    static void send(ChannelHandlerContext context, ClientConnection client, String why) {
         var reason = why.getBytes(UTF_8);
         var out = context.alloc().buffer();
         // A server begins with its settings, which may be empty (RFC 9113 §3.4).
@@ -33,18 +32,7 @@ final class GrpcRejection {
         out.writeInt(Integer.MAX_VALUE)
                 .writeInt((int) Http2Error.ENHANCE_YOUR_CALM.code())
                 .writeBytes(reason);
-        var _ = context.writeAndFlush(out).addListener(_ -> shutDownOutput(context));
-        Runnable close =
-                () -> {
-                    var _ = context.close();
-                };
-        var _ = context.executor().schedule(close, LINGER_SECONDS, SECONDS);
-    }
-
-    private static void shutDownOutput(ChannelHandlerContext context) {
-        TlsPipeline.sendCloseNotify(context.pipeline());
-        if (context.channel() instanceof DuplexChannel channel && channel.isActive()) {
-            var _ = channel.shutdownOutput();
-        }
+        var _ = context.writeAndFlush(out).addListener(_ -> client.shutDownOutput());
+        var _ = client.throttle().disconnectAfter(SECONDS.toNanos(LINGER_SECONDS));
     }
 }

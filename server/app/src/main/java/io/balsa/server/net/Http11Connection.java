@@ -12,11 +12,13 @@ import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.StreamedBody;
 import io.balsa.server.net.limit.Reservation;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpUtil;
@@ -30,28 +32,20 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 
 /// One HTTP/1.1 connection. It processes one request at a time: pipelined requests are queued and
 /// reading pauses, so responses are sent in order. Confined to the connection's event loop.
 ///
-/// It closes through its own context, because closing the channel would reach gRPC's handler
-/// ([GrpcCommandHandler]). It ignores the results of writes and closes: if one fails, the
-/// connection is gone and `channelInactive` follows.
+/// It ignores the results of writes and closes: if one fails, the connection is gone and
+/// `channelInactive` follows.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Http11Connection extends ChannelInboundHandlerAdapter {
-    /// The event that closes the connection after the request in progress.
-    record Drain() {}
 
     /// How long the rest of a rejected request is read and discarded. Closing a socket with unread
     /// data resets the connection, and the client may never see the reason.
     private static final long LINGER_NANOS = SECONDS.toNanos(1);
-
-    /// The statuses that count as a penalty for the connection's throttle.
-    private static final Set<Integer> REJECTIONS = Set.of(400, 401, 403, 429, 503);
 
     /// Each response needs a system call, so a request costs more than a gRPC call.
     private static final int PENALTIES_PER_REQUEST = 4;
@@ -114,7 +108,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof Drain) {
+        if (event instanceof ClientConnection.Drain) {
             draining = true;
             if (state == State.READING && request == null) {
                 context.close();
@@ -211,7 +205,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         try {
             if (message instanceof io.netty.handler.codec.http.HttpRequest head) {
                 partialHeadMemory.release();
-                request = new PartialHttpRequest(head, limits, client, context);
+                request = new PartialHttpRequest(head, client);
                 if (client.throttle().countRequest() || !request.isTrusted()) {
                     client.throttle().penalize(PENALTIES_PER_REQUEST);
                 }
@@ -239,10 +233,11 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             limitWait(context);
         }
         var reservation = arrived.responses().reservation();
-        callHandler(context, arrived)
+        lost = new CompletableFuture<>();
+        arrived.serve(handler, context.executor(), lost)
                 .thenApply(response -> sending(context, arrived, response, reservation))
                 .exceptionally(failure -> {
-                    var response = internalError(arrived, failure);
+                    var response = encoded(arrived.internalError(failure), arrived.isHead());
                     return () -> send(context, arrived, response, reservation);
                 })
                 .thenAccept(sending -> {
@@ -252,16 +247,6 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
                         context.executor().execute(sending);
                     }
                 });
-    }
-
-    private CompletionStage<HttpResponse> callHandler(
-            ChannelHandlerContext context, PartialHttpRequest arrived) {
-        try {
-            lost = new CompletableFuture<>();
-            return handler.handle(arrived.whole(context, lost));
-        } catch (RuntimeException failure) {
-            return CompletableFuture.failedStage(failure);
-        }
     }
 
     /// Prepares a response. The returned task sends it, and must run on the event loop.
@@ -287,13 +272,6 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
                 : handler.rejected(HttpResponse.error(503, memory.responsesFull(bytes)));
     }
 
-    private FullHttpResponse internalError(PartialHttpRequest arrived, Throwable failure) {
-        memory.checkOutOfMemory(failure);
-        UNEXPECTED.log("could not handle " + arrived, failure);
-        var response = HttpResponse.error(500, "internal error, see the log of this member");
-        return encoded(response, arrived.isHead());
-    }
-
     private void send(
             ChannelHandlerContext context,
             PartialHttpRequest arrived,
@@ -304,7 +282,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             reservation.release();
             return; // The client has disconnected.
         }
-        if (arrived.isTrusted() && REJECTIONS.contains(response.status().code())) {
+        if (arrived.isPenalty(response.status().code())) {
             client.throttle().penalize(PENALTIES_PER_REQUEST);
         }
         var last = draining || !arrived.keepsAlive();
@@ -346,14 +324,15 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         request = null;
         streamed =
                 new ChunkedResponse(
-                        context,
+                        new Chunks(
+                                context,
+                                () -> {
+                                    arrived.release();
+                                    endStream(context, last);
+                                }),
                         body,
                         arrived.responses(),
-                        limits.timeouts().responseTimeoutNanos(),
-                        () -> {
-                            arrived.release();
-                            endStream(context, last);
-                        });
+                        limits.timeouts().responseTimeoutNanos());
         streamed.begin();
     }
 
@@ -382,7 +361,10 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
             timer =
                     context.executor()
                             .schedule(
-                                    () -> HttpResponses.disconnectSlowReader(context),
+                                    () -> {
+                                        HttpResponses.logSlowReader(client.address());
+                                        context.close();
+                                    },
                                     timeouts,
                                     NANOSECONDS);
         }
@@ -433,8 +415,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
 
     private void linger(ChannelHandlerContext context) {
         if (context.channel() instanceof DuplexChannel channel && channel.isActive()) {
-            TlsPipeline.sendCloseNotify(context.pipeline());
-            channel.shutdownOutput();
+            client.shutDownOutput();
             stopTimer();
             timer = context.executor().schedule(() -> context.close(), LINGER_NANOS, NANOSECONDS);
         } else {
@@ -452,8 +433,7 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         if (!decoder.isWithinRequest()) {
             context.close();
         } else {
-            var why = "the request did not arrive completely within limits.request_timeout_ms";
-            reject(context, HttpResponse.error(408, why));
+            reject(context, HttpResponses.REQUEST_TIMEOUT);
         }
     }
 
@@ -478,6 +458,30 @@ final class Http11Connection extends ChannelInboundHandlerAdapter {
         if (timer != null) {
             timer.cancel(false);
             timer = null;
+        }
+    }
+
+    /// Sends a streamed body with chunked encoding.
+    private record Chunks(ChannelHandlerContext context, Runnable onEnd)
+            implements ChunkedResponse.Transport {
+        @Override
+        public boolean isWritable() {
+            return context.channel().isWritable();
+        }
+
+        @Override
+        public void write(ByteBuf chunk, Runnable onWritten) {
+            context.writeAndFlush(new DefaultHttpContent(chunk)).addListener(_ -> onWritten.run());
+        }
+
+        @Override
+        public void end() {
+            onEnd.run();
+        }
+
+        @Override
+        public void abort() {
+            context.close();
         }
     }
 }

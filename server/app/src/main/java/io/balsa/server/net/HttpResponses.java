@@ -5,7 +5,6 @@ import static io.netty.handler.codec.http.HttpVersion.HTTP_1_1;
 import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.server.net.http.HttpResponse;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -14,10 +13,16 @@ import io.netty.handler.codec.http.HttpUtil;
 
 import org.slf4j.LoggerFactory;
 
-/// Converts responses for Netty, and disconnects clients that do not read them.
+import java.net.SocketAddress;
+
+/// Converts responses for Netty, and logs clients that do not read them.
 final class HttpResponses {
     private static final RateLimitedLog LIMITED_LOG =
             RateLimitedLog.everyMinute(LoggerFactory.getLogger(HttpResponses.class));
+
+    static final HttpResponse REQUEST_TIMEOUT =
+            HttpResponse.error(
+                    408, "the request did not arrive completely within limits.request_timeout_ms");
 
     private HttpResponses() {}
 
@@ -45,11 +50,9 @@ final class HttpResponses {
         return encoded;
     }
 
-    static void disconnectSlowReader(ChannelHandlerContext context) {
-        var client = context.channel().remoteAddress();
+    static void logSlowReader(SocketAddress client) {
         LIMITED_LOG.warn(
                 "unread responses",
                 client + " did not read its response within limits.response_timeout_ms");
-        var _ = context.close();
     }
 }

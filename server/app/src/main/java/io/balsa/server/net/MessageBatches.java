@@ -2,9 +2,8 @@ package io.balsa.server.net;
 
 import io.balsa.server.net.large.GrpcEncoding;
 import io.balsa.server.net.limit.Reservation;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.Status;
+import io.balsa.server.service.request.RequestMemory;
+import io.netty.buffer.ByteBufAllocator;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +13,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Sends the responses of one stream in batches.
 ///
-/// gRPC gives each message its own buffer, frame and flush, which for short messages costs much
-/// more than creating them. HTTP/2 frames need not align with messages, so this class packs many
-/// into one frame. Use it for all messages of a call or for none; gRPC still sends the headers and
-/// trailers.
+/// For short messages, a buffer and a frame each would cost more than creating them. HTTP/2 frames
+/// need not align with messages, so this class packs many into one. Use it for all messages of a
+/// call or for none.
 ///
 /// Any thread may use it, but only one at a time may send.
 public final class MessageBatches {
@@ -29,10 +27,7 @@ public final class MessageBatches {
 
     private static final long CAUGHT_UP_BYTES = SLOW_BYTES / 4;
 
-    private final ServerCall<?, ?> call;
-    private final FrameWriter frames;
-    private final CallCounts.Method counts;
-    private final int stream;
+    private final GrpcCall<?, ?> call;
     private final Runnable onSent;
     private final Reservation memory;
     private final AtomicLong unsent = new AtomicLong();
@@ -45,22 +40,19 @@ public final class MessageBatches {
     /// No batch may follow one that was dropped, or the client would miss its messages.
     private boolean isRejected;
 
-    private MessageBatches(ServerCall<?, ?> call, FrameWriter frames, Runnable onSent) {
+    private MessageBatches(GrpcCall<?, ?> call, Runnable onSent) {
         this.call = call;
-        this.frames = frames;
-        this.counts = frames.counts(call);
-        this.stream = frames.lastStream();
         this.onSent = onSent;
-        this.memory = ((CallMemory) GrpcCalls.MEMORY.get()).responses().reservation();
+        this.memory = call.responseMemory();
     }
 
-    /// Creates the batcher for a new call. Must be called from gRPC's `startCall`.
+    /// Creates the batcher for a new call.
     ///
+    /// @param memory the call's [GrpcCalls#MEMORY]
     /// @param onSent runs on an event loop whenever a batch has been sent
     /// @return null for an in-process call, whose messages must be sent individually
-    public static @Nullable MessageBatches of(ServerCall<?, ?> call, Runnable onSent) {
-        var frames = call.getAttributes().get(FrameWriter.KEY);
-        return frames == null ? null : new MessageBatches(call, frames, onSent);
+    public static @Nullable MessageBatches of(RequestMemory memory, Runnable onSent) {
+        return memory instanceof GrpcCall<?, ?> call ? new MessageBatches(call, onSent) : null;
     }
 
     /// Whether the backlog is so large that the sender should pause.
@@ -105,20 +97,20 @@ public final class MessageBatches {
             reject();
             return;
         }
-        var messages = frames.channel().alloc().directBuffer(bytes, bytes);
+        var messages = ByteBufAllocator.DEFAULT.directBuffer(bytes, bytes);
         for (var message : batch) {
             messages.writeByte(0).writeInt(size(message));
             for (var part : message) {
                 messages.writeBytes(part);
             }
         }
-        counts.onResponses(batch.size());
+        var count = batch.size();
         batch.clear();
         batchBytes = 0;
         unsent.addAndGet(bytes);
-        frames.write(
-                stream,
+        call.write(
                 messages,
+                count,
                 () -> {
                     memory.shrink(bytes);
                     unsent.addAndGet(-bytes);
@@ -134,15 +126,9 @@ public final class MessageBatches {
     private void reject() {
         if (!isRejected) {
             isRejected = true;
-            // Clients retry a stream after UNAVAILABLE.
-            close(Status.UNAVAILABLE.withDescription(frames.memory().responsesFull(batchBytes)));
+            call.fail(call.responsesFull(batchBytes));
         }
         batch.clear();
         batchBytes = 0;
-    }
-
-    /// Ends the call, after everything was sent.
-    public void close(Status status) {
-        frames.channel().eventLoop().execute(() -> call.close(status, new Metadata()));
     }
 }

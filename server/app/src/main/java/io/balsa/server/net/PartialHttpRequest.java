@@ -5,8 +5,10 @@ import static java.lang.Math.min;
 
 import io.balsa.raft.http.RequestDecoder;
 import io.balsa.server.net.http.HttpConnection;
+import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.HttpTarget;
 import io.balsa.server.net.limit.MemoryBudget;
 import io.balsa.server.net.limit.Reservation;
@@ -14,7 +16,6 @@ import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.Credentials;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -23,12 +24,16 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 
-import java.net.SocketAddress;
+import org.slf4j.LoggerFactory;
+
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /// A request whose head has arrived, and whose body may still be arriving.
 final class PartialHttpRequest {
@@ -40,12 +45,18 @@ final class PartialHttpRequest {
 
     private static final int HEADER_BYTES = 160;
 
+    /// Rejections that a client can provoke indefinitely.
+    private static final Set<Integer> REJECTIONS = Set.of(400, 401, 403, 429, 503);
+
+    private static final UnexpectedErrorLog UNEXPECTED =
+            new UnexpectedErrorLog(LoggerFactory.getLogger(PartialHttpRequest.class));
+
     private final io.netty.handler.codec.http.HttpRequest head;
     private final HttpMethod method;
     private final HttpTarget target;
     private final ClientPortLimits limits;
     private final PortMemory memory;
-    private final SocketAddress remote;
+    private final ClientConnection client;
     private final Map<String, String> headers;
     private final Classification owner;
     private final Reservation memoryReservation;
@@ -61,15 +72,11 @@ final class PartialHttpRequest {
     /// Parses the head.
     ///
     /// @throws HttpRejection if it violates HTTP or exceeds a limit
-    PartialHttpRequest(
-            io.netty.handler.codec.http.HttpRequest head,
-            ClientPortLimits limits,
-            ClientConnection client,
-            ChannelHandlerContext context)
+    PartialHttpRequest(io.netty.handler.codec.http.HttpRequest head, ClientConnection client)
             throws HttpRejection {
-        this.limits = limits;
+        this.limits = client.limits();
         this.memory = client.memory();
-        this.remote = client.address();
+        this.client = client;
         checkReadable(head);
         checkSupported(head);
         this.head = head;
@@ -83,8 +90,8 @@ final class PartialHttpRequest {
             throw new HttpRejection(400, "the request target * is valid only for OPTIONS");
         }
         this.headers = headers(head);
-        var session = TlsPipeline.session(context.pipeline());
-        var credentials = Credentials.of(headers, session, remote);
+        var session = client.tlsSession();
+        var credentials = Credentials.of(headers, session, client.address());
         this.owner = client.classify(method + " " + target.path(), credentials);
         this.memoryReservation = memory.requests(owner).reservation();
         this.openCallReservation = memory.openCalls(owner).reservation();
@@ -189,15 +196,37 @@ final class PartialHttpRequest {
         }
     }
 
-    /// Returns the complete request, after the last part. This object does not retain the body.
+    /// Passes the complete request to `handler`. This object does not retain the body.
     ///
     /// @param lost see [HttpConnection]
-    HttpRequest whole(ChannelHandlerContext context, CompletableFuture<Void> lost) {
+    CompletionStage<HttpResponse> serve(
+            HttpHandler handler, Executor eventLoop, CompletableFuture<Void> lost) {
+        try {
+            return handler.handle(whole(eventLoop, lost));
+        } catch (RuntimeException failure) {
+            return CompletableFuture.failedStage(failure);
+        }
+    }
+
+    /// The response if the handler has failed.
+    HttpResponse internalError(Throwable failure) {
+        memory.checkOutOfMemory(failure);
+        UNEXPECTED.log("could not handle " + this, failure);
+        return HttpResponse.error(500, "internal error, see the log of this member");
+    }
+
+    /// Whether a response with this status is a penalty for the connection's throttle. An untrusted
+    /// request has been one already.
+    boolean isPenalty(int status) {
+        return isTrusted() && REJECTIONS.contains(status);
+    }
+
+    private HttpRequest whole(Executor eventLoop, CompletableFuture<Void> lost) {
         var connection =
                 new HttpConnection(
-                        context.executor(),
-                        remote,
-                        TlsPipeline.session(context.pipeline()),
+                        eventLoop,
+                        client.address(),
+                        client.tlsSession(),
                         lost,
                         this::stayOpen,
                         this::reserveResponse);
@@ -267,8 +296,7 @@ final class PartialHttpRequest {
     private static void checkSupported(io.netty.handler.codec.http.HttpRequest head)
             throws HttpRejection {
         if (head.protocolVersion().majorVersion() != 1) {
-            throw new HttpRejection(
-                    505, "unsupported HTTP version: use HTTP/1.1, or HTTP/2 for gRPC");
+            throw new HttpRejection(505, "unsupported HTTP version: use HTTP/1.1 or HTTP/2");
         }
         for (var coding : head.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING)) {
             if (!HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(coding)) {

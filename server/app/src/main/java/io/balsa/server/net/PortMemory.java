@@ -30,7 +30,7 @@ record PortMemory(
     ///
     /// @param requests for requests that have arrived, completely or partly, and have no response
     /// @param openCalls for calls that stay open, such as streams
-    /// @param inputs for what gRPC keeps of the bytes that it has received
+    /// @param inputs for received bytes that no service has read yet
     /// @param responses for responses that clients have not read yet
     record Budgets(
             SharedBudget requests,

@@ -101,7 +101,7 @@ class DrainIT {
             port.close();
 
             assertThat(busy.getInputStream().read()).isEqualTo(-1);
-            assertThat(stream.end.get(60, SECONDS).getCode()).isEqualTo(Status.Code.CANCELLED);
+            assertThat(stream.end.get(60, SECONDS).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         }
     }
 

@@ -76,7 +76,7 @@ final class EchoService implements BindableService {
     }
 
     private static ServerCall.Listener<String> batches(ServerCall<String, String> call) {
-        var batches = requireNonNull(MessageBatches.of(call, () -> {}));
+        var batches = requireNonNull(MessageBatches.of(GrpcCalls.MEMORY.get(), () -> {}));
         call.sendHeaders(new Metadata());
         call.request(Integer.MAX_VALUE);
         return new ServerCall.Listener<>() {
@@ -88,7 +88,7 @@ final class EchoService implements BindableService {
 
             @Override
             public void onHalfClose() {
-                batches.close(Status.OK);
+                call.close(Status.OK, new Metadata());
             }
         };
     }

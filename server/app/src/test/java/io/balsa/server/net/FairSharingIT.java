@@ -4,7 +4,6 @@ import static io.balsa.server.net.MemoryLimitsIT.await;
 import static io.balsa.server.net.PortFixture.echo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.CompletableFuture.completedStage;
@@ -13,6 +12,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.net.ClientPortLimits.Memory;
 import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -31,11 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// One client takes all that it can, and another from the same address is still served. The empty
@@ -117,37 +118,19 @@ class FairSharingIT {
         assertThat(EchoService.say(grpc(port, "alice"), "x".repeat(200_000))).hasSize(200_000);
     }
 
-    /// Each byte of a message pins the buffer in which it arrived.
+    /// An incomplete frame pins the buffer in which it arrived.
     @ParameterizedTest
     @ValueSource(strings = {"", "mallory"})
     void pinnedBuffersCloseOnlyTheConnectionsOfTheirOwner(String attacker) throws Exception {
-        var port = port(echo(), new Memory(4 * MIB, 4 * MIB));
+        var rejections = new AtomicInteger();
+        var port = port(counting(rejections), new Memory(4 * MIB, 4 * MIB));
         var alice = grpc(port, "alice");
-        assertThatThrownBy(
-                        () -> {
-                            for (var connection = 0; connection < 500; connection++) {
-                                pinBuffers(port, attacker);
-                            }
-                        })
-                .isInstanceOf(SocketException.class);
+        for (var connection = 0; connection < 600; connection++) {
+            pinBuffer(port, attacker);
+        }
+        await("some were closed", () -> rejections.get() > 0);
 
         assertThat(EchoService.say(alice, "x".repeat(400_000))).hasSize(400_000);
-    }
-
-    @Test
-    void disconnectsAClientThatKeepsTheStreamsOfRejectedCalls() throws Exception {
-        var socket = fixture.socket(port(echo(), new Memory(MIB, MIB)));
-        var frames = Http2Frames.begin(socket.getOutputStream());
-
-        assertThatThrownBy(
-                        () -> {
-                            for (var stream = 1; stream < 2_000; stream += 2) {
-                                frames.call(stream, "/no.Such/Method");
-                            }
-                            socket.getInputStream().readAllBytes();
-                            throw new SocketException("closed");
-                        })
-                .isInstanceOf(SocketException.class);
     }
 
     @ParameterizedTest
@@ -203,24 +186,29 @@ class FairSharingIT {
                 .isEqualTo("UNAVAILABLE ");
     }
 
-    private void pinBuffers(ClientPort port, String token) throws IOException {
+    private static HttpHandler counting(AtomicInteger rejections) {
+        return new HttpHandler() {
+            @Override
+            public CompletionStage<HttpResponse> handle(HttpRequest request) {
+                return echo().handle(request);
+            }
+
+            @Override
+            public HttpResponse rejected(HttpResponse response) {
+                rejections.incrementAndGet();
+                return response;
+            }
+        };
+    }
+
+    private void pinBuffer(ClientPort port, String token) throws IOException {
         var socket = fixture.socket(port);
         var frames = Http2Frames.begin(socket.getOutputStream());
         frames.call(1, "/" + EchoService.ONCE.getFullMethodName(), token);
-        frames.write(Http2Frames.DATA, 1, new byte[] {0, 0, 1, 0, 0}); // 64 KiB will follow.
-        for (var i = 0; i < 10; i++) {
-            frames.write(Http2Frames.DATA, 1, new byte[1]);
-            frames.write(Http2Frames.UNKNOWN, 0, new byte[16_000]);
-        }
-        frames.write(Http2Frames.PING, 0, "ping-ack".getBytes(ISO_8859_1));
-        var received = new StringBuilder();
-        while (received.indexOf("ping-ack") < 0) {
-            var next = socket.getInputStream().read();
-            if (next < 0) {
-                throw new SocketException("closed");
-            }
-            received.append((char) next);
-        }
+        socket.getOutputStream()
+                .write(
+                        Arrays.copyOf(
+                                Http2Frames.of(Http2Frames.DATA, 0, 1, new byte[16_000]), 15_000));
     }
 
     /// Five connections with more idle streams than the budget allows.

@@ -2,9 +2,9 @@ package io.balsa.server.net;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 
 /// Writes HTTP/2 frames, including those that no gRPC client sends.
 public final class Http2Frames {
@@ -16,13 +16,14 @@ public final class Http2Frames {
     /// To be ignored (RFC 9113 §5.5).
     public static final int UNKNOWN = 100;
 
+    private static final int HEADER_BYTES = 9;
     private static final int SETTINGS = 4;
     private static final int END_HEADERS = 4;
 
-    private final DataOutputStream out;
+    private final OutputStream out;
 
     private Http2Frames(OutputStream out) {
-        this.out = new DataOutputStream(out);
+        this.out = out;
     }
 
     /// Begins a connection with the preface and empty settings.
@@ -53,11 +54,16 @@ public final class Http2Frames {
 
     /// Writes any other frame, without flags.
     public void write(int type, int stream, byte[] payload) throws IOException {
-        out.writeShort(payload.length >> 8);
-        out.writeByte(payload.length);
-        out.writeByte(type);
-        out.writeByte(type == HEADERS ? END_HEADERS : 0);
-        out.writeInt(stream);
-        out.write(payload);
+        out.write(of(type, type == HEADERS ? END_HEADERS : 0, stream, payload));
+    }
+
+    /// The bytes of any frame.
+    static byte[] of(int type, int flags, int stream, byte[] payload) {
+        return ByteBuffer.allocate(HEADER_BYTES + payload.length)
+                .putInt(payload.length << Byte.SIZE | type)
+                .put((byte) flags)
+                .putInt(stream)
+                .put(payload)
+                .array();
     }
 }

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -249,26 +248,6 @@ class MemoryLimitsIT {
         await("the service has those of others", () -> turn.getNumberOfDependents() == 10);
     }
 
-    /// Each byte of the message pins the buffer in which it arrived.
-    @Test
-    void disconnectsAClientThatHidesAMessageInOtherFrames() throws Exception {
-        var socket = fixture.socket(port(echo(), new Memory(MIB, MIB)));
-        var frames = Http2Frames.begin(socket.getOutputStream());
-        frames.call(1, "/" + EchoService.ONCE.getFullMethodName());
-        frames.write(Http2Frames.DATA, 1, new byte[] {0, 0, 1, 0, 0}); // 64 KiB will follow.
-
-        assertThatThrownBy(
-                        () -> {
-                            for (var i = 0; i < 1_000; i++) {
-                                frames.write(Http2Frames.DATA, 1, new byte[1]);
-                                frames.write(Http2Frames.UNKNOWN, 0, new byte[16_000]);
-                            }
-                            socket.getInputStream().readAllBytes();
-                            throw new SocketException("closed");
-                        })
-                .isInstanceOf(SocketException.class);
-    }
-
     /// Each message is tiny, and waits in a buffer of its own.
     @Test
     void endsAStreamWhoseClientReadsNoneOfManySmallResponses() throws Exception {
@@ -414,49 +393,6 @@ class MemoryLimitsIT {
         }
 
         assertThat(fixture.exchange(port, SMALL)).startsWith("HTTP/1.1 200 ");
-    }
-
-    /// Clients that do not read may have used up everything.
-    @Test
-    void alwaysAllowsASmallResponseOnEachConnection() {
-        var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, 100 * MIB));
-        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits);
-        var memory = shared.memory();
-        while (memory.responses(OWNER).reservation().add(1_000)) {
-            // They are never read.
-        }
-        var connection = connection(limits, shared);
-        var tracer = CallMemory.factory(memory, MIB).newServerStreamTracer("any", new Metadata());
-        var call = (CallMemory) tracer;
-        assertThat(call.begin(connection, 1, OWNER, false, _ -> {})).isNull();
-
-        assertThat(call.reserveResponse(1_000, true)).isTrue();
-        assertThat(call.reserveResponse(1_000, false)).isFalse();
-        call.streamClosed(Status.OK);
-        assertThat(connection.fallbackResponses().used()).isZero();
-    }
-
-    @Test
-    void reservesNothingForTheResponseToADisconnectedClient() {
-        var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
-        var shared = ClientConnection.Shared.of(PortFixture.BY_ADDRESS, limits);
-        var memory = shared.memory();
-        var tracer =
-                CallMemory.factory(memory, 1 << 20).newServerStreamTracer("any", new Metadata());
-        var call = (CallMemory) tracer;
-        assertThat(call.begin(connection(limits, shared), 1, OWNER, false, _ -> {})).isNull();
-
-        call.streamClosed(Status.CANCELLED);
-        call.reserveResponse(MIB / 2, true);
-
-        assertThat(memory.ordinary().responses().used()).isZero();
-    }
-
-    private static GrpcConnection connection(
-            ClientPortLimits limits, ClientConnection.Shared shared) {
-        var channel = new EmbeddedChannel();
-        return new GrpcConnection(
-                channel.eventLoop(), limits, new ClientConnection(channel, shared));
     }
 
     /// After `100 Continue`, the whole body is reserved.

@@ -72,9 +72,7 @@ class TlsPortIT {
 
         assertThat(EchoService.say(grpc(port, anonymous), "hello")).isEqualTo("hello");
         assertThat(get(port, anonymous, HttpClient.Version.HTTP_1_1)).isEqualTo("/healthz false");
-        assertThat(get(port, anonymous, HttpClient.Version.HTTP_2))
-                .as("a client that offers both HTTP/2 and HTTP/1.1 is served")
-                .isEqualTo("/healthz false");
+        assertThat(get(port, anonymous, HttpClient.Version.HTTP_2)).isEqualTo("/healthz false");
     }
 
     @Test
@@ -200,7 +198,9 @@ class TlsPortIT {
                             "https://127.0.0.1:%d/healthz"
                                     .formatted(PortFixture.address(port).getPort()));
             var request = java.net.http.HttpRequest.newBuilder(uri).build();
-            return http.send(request, BodyHandlers.ofString()).body();
+            var response = http.send(request, BodyHandlers.ofString());
+            assertThat(response.version()).isEqualTo(version);
+            return response.body();
         }
     }
 

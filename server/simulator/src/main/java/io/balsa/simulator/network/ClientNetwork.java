@@ -3,9 +3,9 @@ package io.balsa.simulator.network;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.testkit.world.Delay;
+import io.balsa.server.net.GrpcServices;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
-import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -39,21 +39,12 @@ public final class ClientNetwork {
     }
 
     /// An open client port.
-    record Port(
-            SimulatedProcess process,
-            Map<String, ServerMethodDefinition<?, ?>> methods,
-            ServiceList services) {}
+    record Port(SimulatedProcess process, GrpcServices services) {}
 
     /// Opens a client port.
     public void listen(
             String address, SimulatedProcess process, List<ServerServiceDefinition> services) {
-        var methods = new HashMap<String, ServerMethodDefinition<?, ?>>();
-        for (var service : services) {
-            for (var method : service.getMethods()) {
-                methods.put(method.getMethodDescriptor().getFullMethodName(), method);
-            }
-        }
-        ports.put(address, new Port(process, methods, new ServiceList(services)));
+        ports.put(address, new Port(process, new GrpcServices(services)));
     }
 
     /// The services of an open port.

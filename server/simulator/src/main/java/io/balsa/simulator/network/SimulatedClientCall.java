@@ -95,7 +95,7 @@ final class SimulatedClientCall<Q, A> extends ClientCall<Q, A> {
             process.schedule(() -> close(REFUSED, new Metadata()), channel.network().drawDelay());
             return;
         }
-        var definition = opened.port().methods().get(method.getFullMethodName());
+        var definition = opened.port().services().method("/" + method.getFullMethodName());
         if (definition == null) {
             process.execute(() -> close(Status.UNIMPLEMENTED, new Metadata()));
             return;

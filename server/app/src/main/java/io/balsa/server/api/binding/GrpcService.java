@@ -1,7 +1,6 @@
 package io.balsa.server.api.binding;
 
 import io.balsa.server.net.GrpcCalls;
-import io.balsa.server.net.LargeUnaryMethods;
 import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Endpoint;
@@ -90,10 +89,7 @@ public final class GrpcService implements BindableService {
             MethodDescriptor<Q, A> method,
             HandlerWith<Q, Metadata, Response<A>> handler,
             long timeoutNanos) {
-        if (!LargeUnaryMethods.contains(method)) {
-            throw new IllegalStateException(
-                    "the port cannot stream the responses of " + method.getFullMethodName());
-        }
+
         return unary(method, handler, (stream, response) -> stream.respond(response, timeoutNanos));
     }
 
@@ -229,7 +225,7 @@ public final class GrpcService implements BindableService {
                 new Call.Transport(
                         GrpcCalls.credentials(headers, attributes),
                         GrpcCalls.MEMORY.get(),
-                        GrpcCalls.eventLoop(attributes),
+                        attributes.get(GrpcCalls.EVENT_LOOP),
                         true));
     }
 

@@ -13,9 +13,7 @@ import java.util.function.Supplier;
 public sealed interface Response<A> {
 
     /// A response that has been built.
-    ///
-    /// @param isSmall whether it is cheap enough to serialize on an event loop
-    record Whole<A>(A message, boolean isSmall) implements Response<A> {}
+    record Whole<A>(A message) implements Response<A> {}
 
     /// A response that is built as it is sent.
     ///
@@ -31,7 +29,7 @@ public sealed interface Response<A> {
             Function<StoreResult, A> whole,
             Function<StoreResult, LazyMessage> large) {
         return request.mapUnlessLarge(
-                result -> new Whole<>(whole.apply(result), result.isSmall()),
+                result -> new Whole<>(whole.apply(result)),
                 result -> new Large<>(result, result.heapBytes(), () -> large.apply(result)));
     }
 }

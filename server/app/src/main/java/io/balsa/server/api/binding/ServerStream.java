@@ -80,23 +80,12 @@ public final class ServerStream<A> {
     /// @param timeoutNanos how long the client may take nothing of a large response
     void respond(Response<A> response, long timeoutNanos) {
         switch (response) {
-            case Response.Whole<A>(var message, var isSmall) -> {
-                // gRPC flushes headers, message and trailers of these methods separately (see
-                // LargeUnaryMethods). On the event loop, they still share one system call.
-                var eventLoop = call.eventLoop();
-                if (isSmall && eventLoop != null && !GrpcCalls.isOn(eventLoop)) {
-                    eventLoop.execute(() -> respond(message));
-                } else {
-                    respond(message);
-                }
-            }
+            case Response.Whole<A>(var message) -> respond(message);
             case Response.Large<A> large ->
                     call.executor().execute(() -> stream(large, timeoutNanos));
         }
     }
 
-    /// Headers and trailers go through gRPC's write queue, and the pieces do not. Sending the
-    /// former from the event loop keeps them in order.
     private void stream(Response.Large<A> response, long timeoutNanos) {
         var result = response.result();
         var _ =

@@ -30,6 +30,7 @@ import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.etcd.WatchCreateRequest.FilterType;
 import io.balsa.wire.etcd.WatchRequest;
 import io.balsa.wire.etcd.WatchResponse;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
@@ -93,13 +94,13 @@ final class WatchCall implements WatchClient {
         this.responses = responses;
         this.hub = hub;
         this.timeoutNanos = timeoutNanos;
-        this.batches = MessageBatches.of(call, this::resumeIfReady);
+        this.batches = MessageBatches.of(caller.memory(), this::resumeIfReady);
         this.sink = GrpcCalls.sink(call, caller.memory());
     }
 
     /// Starts serving the call. Each of its requests goes through the pipeline.
     ServerCall.Listener<EncodedRequest<WatchRequest>> begin(Pipeline pipeline) {
-        var connection = GrpcCalls.address(call.getAttributes());
+        var connection = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
         var opened =
                 hub.open(
                         this,
@@ -262,11 +263,7 @@ final class WatchCall implements WatchClient {
         if (stream != null) {
             stream.close();
         }
-        if (batches == null) {
-            call.close(reason, new Metadata());
-        } else {
-            batches.close(reason);
-        }
+        call.close(reason, new Metadata());
     }
 
     private void send(long revision, WatchResponse.Builder response) {

@@ -189,7 +189,10 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
 
     @Override
     public Attributes getAttributes() {
-        var attributes = Attributes.newBuilder().set(MessageSink.KEY, client.sink());
+        var attributes =
+                Attributes.newBuilder()
+                        .set(MessageSink.KEY, client.sink())
+                        .set(GrpcCalls.EVENT_LOOP, connection.eventLoop());
         if (connection.client() != null) {
             attributes.set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, connection.client());
         }

@@ -16,6 +16,7 @@ import io.netty.channel.RecvByteBufAllocator.DelegatingHandle;
 import io.netty.channel.RecvByteBufAllocator.ExtendedHandle;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.UncheckedBooleanSupplier;
+import io.netty.util.concurrent.Future;
 
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +140,12 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     /// Closes the connection immediately, without any protocol-level shutdown. Thread-safe.
     public void disconnect() {
         var _ = context().close();
+    }
+
+    /// Like [#disconnect], unless the returned timer is cancelled in time.
+    public Future<?> disconnectAfter(long nanos) {
+        Runnable task = this::disconnect;
+        return context().executor().schedule(task, nanos, NANOSECONDS);
     }
 
     @Override

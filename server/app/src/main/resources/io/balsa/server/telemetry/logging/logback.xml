@@ -10,8 +10,6 @@
   <contextListener class="ch.qos.logback.classic.jul.LevelChangePropagator"/>
   <logger name="audit" level="off"/>
   <logger name="io.grpc" level="warn"/>
-  <!-- Logs a stack trace for errors that the client already gets as a status. -->
-  <logger name="io.grpc.netty.NettyServerStream" level="off"/>
   <logger name="io.netty" level="warn"/>
   <root level="info">
     <appender-ref ref="console"/>

@@ -1,0 +1,153 @@
+package io.balsa.server.net;
+
+import java.util.Arrays;
+import java.io.ByteArrayInputStream;
+import io.netty.buffer.ByteBuf;
+import io.balsa.server.net.large.GrpcEncoding;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import io.grpc.StatusException;
+import io.balsa.server.net.limit.Reservation;
+
+import io.grpc.Status;
+
+import java.util.zip.GZIPInputStream;
+
+/// Assembles the length-prefixed messages of one call from the parts in which they arrive, and
+/// inflates those that are compressed. Confined to the event loop.
+///
+/// It copies each part at once, so it never pins a buffer that is larger than the part. A message
+/// takes memory as its bytes arrive, not when its length is announced.
+final class GrpcDeframer {
+    private static final int PREFIX_BYTES = GrpcEncoding.PREFIX_BYTES;
+
+    /// A message's array is at most this many times what has arrived.
+    private static final int GROWTH = 8;
+
+    /// Inflating this many bytes costs about as much as rejecting a call.
+    private static final int INFLATED_BYTES_PER_PENALTY = 8 << 10;
+
+    /// gRPC's own services, health and reflection, decode on the event loop. Their requests are
+    /// names.
+    private static final int LIBRARY_MESSAGE_BYTES_MAX = 1 << 10;
+
+    /// The packages of etcd's services.
+    private static final Set<String> ETCD = Set.of("etcdserverpb", "v3lockpb", "v3electionpb");
+
+    private static final byte[] EMPTY = {};
+
+    private final GrpcConnection connection;
+    private final String method;
+    private final String encoding;
+    private final Reservation memory;
+    private final int messageBytesMax;
+
+    /// The flag for compression, and the length in the lower 32 bits.
+    private long prefix;
+
+    private int prefixBytes;
+    private byte[] message = EMPTY;
+    private int messageBytes;
+
+    /// @param memory is charged for the messages; the caller releases it
+    GrpcDeframer(GrpcConnection connection, String method, String encoding, Reservation memory) {
+        this.connection = connection;
+        this.method = method;
+        this.encoding = encoding;
+        this.memory = memory;
+        var bytesMax = connection.limits().grpcMessageBytesMax();
+        this.messageBytesMax =
+                method.startsWith("grpc.") ? Math.min(bytesMax, LIBRARY_MESSAGE_BYTES_MAX) : bytesMax;
+    }
+
+    /// Whether a message has begun to arrive.
+    boolean isWithinMessage() {
+        return prefixBytes > 0;
+    }
+
+    /// Reads up to the end of a message.
+    ///
+    /// @return the message, or null if `part` has ended before it
+    /// @throws StatusException if the message is malformed or exceeds a limit
+    byte @Nullable [] read(ByteBuf part) throws StatusException {
+        for (; prefixBytes < PREFIX_BYTES && part.isReadable(); prefixBytes++) {
+            prefix = prefix << Byte.SIZE | part.readUnsignedByte();
+        }
+        if (prefixBytes < PREFIX_BYTES) {
+            return null;
+        }
+        var length = Integer.toUnsignedLong((int) prefix);
+        if (length > messageBytesMax) {
+            throw tooLarge();
+        }
+        var count = (int) Math.min(part.readableBytes(), length - messageBytes);
+        message = grown(message, messageBytes + count, length);
+        part.readBytes(message, messageBytes, count);
+        messageBytes += count;
+        return messageBytes == length ? complete() : null;
+    }
+
+    private byte[] grown(byte[] bytes, int needed, long bytesMax) throws StatusException {
+        if (needed <= bytes.length) {
+            return bytes;
+        }
+        var capacity = (int) Math.min((long) GROWTH * needed, bytesMax);
+        if (!memory.add(capacity - bytes.length)) {
+            throw connection.requestsFull().asException();
+        }
+        return Arrays.copyOf(bytes, capacity);
+    }
+
+    private byte[] complete() throws StatusException {
+        var whole = message;
+        var isCompressed = prefix >>> Integer.SIZE != 0;
+        discard();
+        return isCompressed ? inflated(whole) : whole;
+    }
+
+    /// Forgets an incomplete message.
+    void discard() {
+        prefix = 0;
+        prefixBytes = 0;
+        message = EMPTY;
+        messageBytes = 0;
+    }
+
+    /// A compressed message can expand a thousandfold.
+    private byte[] inflated(byte[] compressed) throws StatusException {
+        if (!encoding.equals("gzip")) {
+            var code = encoding.equals("identity") ? Status.INTERNAL : Status.UNIMPLEMENTED;
+            throw code.withDescription("a message is compressed, but its encoding is not gzip")
+                    .asException();
+        }
+        var bytes = EMPTY;
+        var size = 0;
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
+            for (var count = 0; count >= 0; count = in.read(bytes, size, bytes.length - size)) {
+                size += count;
+                if (size > messageBytesMax) {
+                    throw tooLarge();
+                }
+                bytes = grown(bytes, size + 1, Math.min(2L * size + PREFIX_BYTES, messageBytesMax + 1L));
+            }
+            return Arrays.copyOf(bytes, size);
+        } catch (IOException broken) {
+            throw CallErrorInterceptor.malformed(method, broken).asException();
+        } finally {
+            connection.throttle().penalize((size - compressed.length) / INFLATED_BYTES_PER_PENALTY);
+        }
+    }
+
+    /// etcd clients match on etcd's message.
+    private StatusException tooLarge() {
+        var isEtcd = ETCD.contains(method.substring(0, Math.max(0, method.indexOf('.'))));
+        var reason =
+                isEtcd
+                        ? "etcdserver: request is too large"
+                        : ("request is too large: the limit is %d bytes; send less, or raise"
+                                        + " limits.request_bytes_max on all members")
+                                .formatted(messageBytesMax);
+        return Status.INVALID_ARGUMENT.withDescription(reason).asException();
+    }
+}

@@ -1,0 +1,435 @@
+package io.balsa.server.net;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http2.AbstractHttp2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.DefaultHttp2Connection;
+import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
+import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionDecoder;
+import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Exception.StreamException;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.codec.http2.UniformStreamByteDistributor;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.concurrent.Future;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/// One HTTP/2 connection. Netty parses its frames, and does HPACK, flow control and flood
+/// protection. This class passes each stream to its [Http2Exchange], and bounds what belongs to
+/// none: incomplete frames, streams that have ended, and frames that only cost time.
+///
+/// One timer checks all streams, so the common request needs no timer of its own. Confined to the
+/// connection's event loop.
+@SuppressWarnings("FutureReturnValueIgnored") // If a write fails, the connection closes.
+final class Http2Handler extends Http2ConnectionHandler {
+    /// The flow-control window of the connection, and of each stream.
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    /// A client may cancel all its calls twice within this window. More resets are treated as a
+    /// rapid-reset attack.
+    private static final int RESETS_WINDOW_SECONDS = 10;
+
+    /// These bound how late a timeout is noticed.
+    private static final int CHECKS_PER_TIMEOUT = 8;
+
+    private static final long CHECK_NANOS_MAX = SECONDS.toNanos(1);
+
+    /// The approximate memory of a stream whose response the client has not read.
+    private static final int ENDED_STREAM_BYTES = 2 << 10;
+
+    /// How long a client has to read why its connection is closed.
+    private static final long LINGER_NANOS = SECONDS.toNanos(1);
+
+    private static final int EARLY_PINGS_MAX = 2;
+    private static final long KEEP_ALIVE_PING = 1;
+    private static final long DRAIN_PING = 2;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Http2Handler.class);
+    private static final UnexpectedErrorLog UNEXPECTED = new UnexpectedErrorLog(LOG);
+
+    private final ClientConnection client;
+    private final ClientPortLimits limits;
+    private final Http2Connection.PropertyKey exchangeKey = connection().newKey();
+
+    /// The exchanges whose requests have begun to arrive in the current read.
+    private final List<Http2Exchange> incomplete = new ArrayList<>();
+
+    private Runnable onFull = () -> {};
+
+    /// Disconnects the client unless it sends its settings, or later anything after a ping.
+    private @Nullable Future<?> silenceTimer;
+
+    private boolean hasSettings;
+    private boolean isFailed;
+    private boolean isCheckDue;
+    private int endedStreams;
+
+    /// Frames that were in flight when this side reset their stream are no error.
+    private int lastResetStream;
+
+    private Http2Handler(
+            Http2ConnectionDecoder decoder,
+            Http2ConnectionEncoder encoder,
+            Http2Settings settings,
+            ClientConnection client) {
+        super(decoder, encoder, settings);
+        this.client = client;
+        this.limits = client.limits();
+    }
+
+    /// Adds a handler after `previous`, and sends the server's preface.
+    ///
+    /// @param onFull reports that the connection is closed for lack of memory
+    static void addAfter(
+            ChannelHandlerContext previous,
+            ClientConnection client,
+            Function<Http2Output, Http2Exchange.Factory> exchanges,
+            Runnable onFull) {
+        var limits = client.limits();
+        var pipeline = previous.pipeline();
+        var handler = new Builder(client).build();
+        var silenceNanos = limits.keepAlive().intervalNanos();
+        pipeline.addAfter(previous.name(), null, handler);
+        pipeline.addAfter(
+                previous.name(), null, new IdleStateHandler(silenceNanos, 0, 0, NANOSECONDS));
+        handler.onFull = onFull;
+        handler.begin(pipeline.context(handler), exchanges);
+    }
+
+    private void begin(
+            ChannelHandlerContext context, Function<Http2Output, Http2Exchange.Factory> exchanges) {
+        var output = new Http2Output(this, context);
+        decoder().frameListener(new Frames(output, exchanges.apply(output)));
+        connection()
+                .addListener(
+                        new Http2ConnectionAdapter() {
+                            @Override
+                            public void onStreamClosed(Http2Stream stream) {
+                                var exchange = exchange(stream);
+                                if (exchange != null) {
+                                    exchange.onClosed();
+                                }
+                            }
+                        });
+        silenceTimer = client.throttle().disconnectAfter(limits.timeouts().handshakeTimeoutNanos());
+        try {
+            var more = WINDOW_BYTES - Http2CodecUtil.DEFAULT_WINDOW_SIZE;
+            decoder().flowController().incrementWindowSize(connection().connectionStream(), more);
+        } catch (Http2Exception failure) {
+            onError(context, true, failure);
+        }
+    }
+
+    private @Nullable Http2Exchange exchange(Http2Stream stream) {
+        return stream.getProperty(exchangeKey);
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) throws Exception {
+        if (silenceTimer != null && hasSettings) {
+            silenceTimer.cancel(false);
+            silenceTimer = null;
+        }
+        while (!incomplete.isEmpty()) {
+            incomplete.removeLast().onReadComplete();
+        }
+        super.channelReadComplete(context);
+        reserve();
+    }
+
+    /// An incomplete frame pins the buffer in which it arrived.
+    private void reserve() {
+        var pinned = internalBuffer().capacity();
+        if (!client.holdInput(pinned + (long) endedStreams * ENDED_STREAM_BYTES)) {
+            onFull.run();
+            client.throttle().disconnect();
+        }
+    }
+
+    private void scheduleCheck(ChannelHandlerContext context) {
+        if (!isCheckDue) {
+            isCheckDue = true;
+            var nanos = limits.timeouts().requestTimeoutNanos() / CHECKS_PER_TIMEOUT;
+            context.executor()
+                    .schedule(() -> check(context), Math.min(nanos, CHECK_NANOS_MAX), NANOSECONDS);
+        }
+    }
+
+    private void check(ChannelHandlerContext context) {
+        var now = System.nanoTime();
+        isCheckDue = false;
+        endedStreams = 0;
+        try {
+            connection()
+                    .forEachActiveStream(stream -> {
+                        var exchange = exchange(stream);
+                        var hasEnded = exchange == null || exchange.hasEnded();
+                        endedStreams += hasEnded ? 1 : 0;
+                        if ((exchange != null && exchange.checkTimeouts(now)) || hasEnded) {
+                            scheduleCheck(context);
+                        }
+                        return true;
+                    });
+        } catch (Http2Exception failure) {
+            onError(context, true, failure);
+        }
+        reserve();
+    }
+
+    /// A response that ends before its request tells the client to send no more (RFC 9113 §8.1).
+    @Override
+    public void closeStreamLocal(Http2Stream stream, ChannelFuture written) {
+        if (stream.state() != Http2Stream.State.OPEN) {
+            super.closeStreamLocal(stream, written);
+            return;
+        }
+        var context = written.channel().pipeline().context(this);
+        if (context != null) {
+            resetStream(context, stream.id(), Http2Error.NO_ERROR.code(), context.newPromise());
+            context.flush();
+        }
+    }
+
+    @Override
+    public ChannelFuture resetStream(
+            ChannelHandlerContext context, int stream, long error, ChannelPromise promise) {
+        if (connection().stream(stream) != null) {
+            lastResetStream = Math.max(lastResetStream, stream);
+        }
+        return super.resetStream(context, stream, error, promise);
+    }
+
+    @Override
+    protected void onStreamError(
+            ChannelHandlerContext context,
+            boolean isOutbound,
+            Throwable cause,
+            StreamException error) {
+        var wasReset =
+                error.error() == Http2Error.STREAM_CLOSED && error.streamId() <= lastResetStream;
+        if (!wasReset) {
+            client.throttle().penalize(isOutbound ? 0 : 1);
+            super.onStreamError(context, isOutbound, cause, error);
+        }
+    }
+
+    @Override
+    protected void onConnectionError(
+            ChannelHandlerContext context,
+            boolean isOutbound,
+            Throwable cause,
+            @Nullable Http2Exception error) {
+        client.memory().checkOutOfMemory(cause);
+        if (error == null && !(cause instanceof IOException)) {
+            UNEXPECTED.log("closing a client connection", cause);
+        }
+        if (!isFailed) {
+            isFailed = true;
+            client.throttle().disconnectAfter(LINGER_NANOS);
+            super.onConnectionError(context, isOutbound, cause, error);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        if (failure instanceof IOException) {
+            LOG.debug("lost the connection to {}", client.address(), failure);
+            client.throttle().disconnect();
+        } else {
+            onError(context, false, failure);
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        switch (event) {
+            // Calls that are in flight still get served: the ping's response follows them.
+            case ClientConnection.Drain _ -> {
+                goAway(context, Integer.MAX_VALUE);
+                ping(context, DRAIN_PING);
+            }
+            case IdleStateEvent _ when silenceTimer == null -> {
+                silenceTimer = client.throttle().disconnectAfter(limits.keepAlive().timeoutNanos());
+                ping(context, KEEP_ALIVE_PING);
+            }
+            default -> context.fireUserEventTriggered(event);
+        }
+    }
+
+    private void goAway(ChannelHandlerContext context, int lastStream) {
+        var error = Http2Error.NO_ERROR.code();
+        goAway(context, lastStream, error, Unpooled.EMPTY_BUFFER, context.newPromise());
+    }
+
+    private void ping(ChannelHandlerContext context, long data) {
+        encoder().writePing(context, false, data, context.newPromise());
+        context.flush();
+    }
+
+    private final class Frames extends Http2FrameAdapter {
+        private final Http2Output output;
+        private final Http2Exchange.Factory exchanges;
+        private long writtenAtLastPing = -1;
+        private int lastStream;
+        private long lastPingNanos;
+        private int earlyPings;
+
+        Frames(Http2Output output, Http2Exchange.Factory exchanges) {
+            this.output = output;
+            this.exchanges = exchanges;
+        }
+
+        @Override
+        public void onHeadersRead(
+                ChannelHandlerContext context,
+                int id,
+                Http2Headers headers,
+                int dependency,
+                short weight,
+                boolean isExclusive,
+                int padding,
+                boolean isLast)
+                throws Http2Exception {
+            var stream = connection().stream(id);
+            if (id > lastStream) { // Otherwise these are trailers.
+                lastStream = id;
+                stream.setProperty(exchangeKey, exchanges.begin(stream, headers));
+            }
+            onRead(context, exchange(stream), isLast);
+        }
+
+        @Override
+        public int onDataRead(
+                ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean isLast) {
+            var size = data.readableBytes() + padding;
+            var exchange = exchange(connection().stream(id));
+            var wantsMore = exchange == null || exchange.onData(data);
+            onRead(context, exchange, isLast);
+            return wantsMore ? size : 0;
+        }
+
+        private void onRead(
+                ChannelHandlerContext context, @Nullable Http2Exchange exchange, boolean isLast) {
+            scheduleCheck(context);
+            if (exchange != null && isLast) {
+                exchange.onEndOfRequest();
+            } else if (exchange != null) {
+                incomplete.add(exchange);
+            }
+        }
+
+        @Override
+        public void onSettingsRead(ChannelHandlerContext context, Http2Settings settings) {
+            hasSettings = true;
+            client.throttle().penalize(1);
+        }
+
+        /// Clients ping as often as they receive data, to measure the bandwidth.
+        @Override
+        public void onPingRead(ChannelHandlerContext context, long data) throws Http2Exception {
+            var now = System.nanoTime();
+            var isEarly =
+                    output.writtenFrames() == writtenAtLastPing
+                            && now - lastPingNanos < limits.keepAlive().earlyNanos();
+            earlyPings = isEarly ? earlyPings + 1 : 0;
+            writtenAtLastPing = output.writtenFrames();
+            lastPingNanos = now;
+            if (earlyPings > EARLY_PINGS_MAX) {
+                // gRPC clients know this text, and ping less often after it.
+                throw Http2Exception.connectionError(
+                        Http2Error.ENHANCE_YOUR_CALM, "too_many_pings");
+            }
+        }
+
+        @Override
+        public void onPingAckRead(ChannelHandlerContext context, long data) throws Http2Exception {
+            if (data == DRAIN_PING && connection().goAwaySent()) {
+                goAway(context, connection().remote().lastStreamCreated());
+                context.channel().close();
+            }
+        }
+
+        @Override
+        public void onUnknownFrame(
+                ChannelHandlerContext context, byte type, int id, Http2Flags flags, ByteBuf data) {
+            client.throttle().penalize(1);
+        }
+    }
+
+    private static final class Builder
+            extends AbstractHttp2ConnectionHandlerBuilder<Http2Handler, Builder> {
+        private final ClientConnection client;
+
+        Builder(ClientConnection client) {
+            this.client = client;
+        }
+
+        @Override
+        protected Http2Handler build() {
+            var streamsMax = client.limits().callsPerConnectionMax();
+            connection(newConnection(streamsMax));
+            initialSettings(
+                    new Http2Settings()
+                            .initialWindowSize(WINDOW_BYTES)
+                            .maxConcurrentStreams(streamsMax)
+                            .maxHeaderListSize(client.limits().httpHeadBytesMax()));
+            validateRequiredPseudoHeaders(true);
+            encoderIgnoreMaxHeaderListSize(true);
+            decoderEnforceMaxRstFramesPerWindow(2 * streamsMax, RESETS_WINDOW_SECONDS);
+            encoderEnforceMaxRstFramesPerWindow(2 * streamsMax, RESETS_WINDOW_SECONDS);
+            gracefulShutdownTimeoutMillis(-1);
+            frameListener(new Http2FrameAdapter());
+            return super.build();
+        }
+
+        /// All streams have the same priority, and one that is not read holds up no other.
+        private static Http2Connection newConnection(int streamsMax) {
+            var connection = new DefaultHttp2Connection(true);
+            var turns = new UniformStreamByteDistributor(connection);
+            turns.minAllocationChunk(Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE);
+            connection
+                    .remote()
+                    .flowController(new DefaultHttp2RemoteFlowController(connection, turns));
+            connection
+                    .local()
+                    .flowController(new DefaultHttp2LocalFlowController(connection, 0.5f, true));
+            // Netty would wait until the client has acknowledged the settings.
+            connection.remote().maxActiveStreams(streamsMax);
+            return connection;
+        }
+
+        @Override
+        protected Http2Handler build(
+                Http2ConnectionDecoder decoder,
+                Http2ConnectionEncoder encoder,
+                Http2Settings settings) {
+            return new Http2Handler(decoder, encoder, settings, client);
+        }
+    }
+}

@@ -1,0 +1,280 @@
+package io.balsa.server.net;
+
+import static io.netty.handler.codec.http2.Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE;
+import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
+import static io.netty.handler.codec.http2.Http2CodecUtil.writeFrameHeader;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2RemoteFlowController;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.concurrent.EventExecutor;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Writes the responses of one HTTP/2 connection. Any thread may queue frames, which the event loop
+/// writes in order, with one flush for all that have queued up.
+///
+/// Netty's encoder gives each frame two buffers, several promises and a turn in the flow
+/// controller, which costs more than a small request itself. So a small frame that flow control
+/// would not hold back is appended to a *batch*: one buffer for the responses of all streams. It
+/// uses Netty's HPACK encoder and is charged to Netty's windows. Every other frame goes through
+/// Netty's encoder, after the batch.
+@SuppressWarnings("FutureReturnValueIgnored") // If a write fails, the connection closes.
+final class Http2Output {
+    /// A batch is handed to the channel at this size, so that its writability is up to date.
+    private static final int BATCH_BYTES = 64 << 10;
+
+    /// After this many frames, the other connections of the event loop get a turn.
+    private static final int FRAMES_PER_TURN = 1_024;
+
+    private static final Http2Flags NO_FLAGS = new Http2Flags();
+    private static final Http2Flags END_STREAM = new Http2Flags().endOfStream(true);
+    private static final Http2Flags END_HEADERS = new Http2Flags().endOfHeaders(true);
+    private static final Http2Flags END_BOTH =
+            new Http2Flags().endOfHeaders(true).endOfStream(true);
+
+    /// A part of a response.
+    sealed interface Frame {
+        Http2Stream stream();
+
+        /// Whether it ends the response.
+        boolean isLast();
+
+        /// Runs on the event loop, exactly once, when the frame was written or dropped.
+        Runnable onWritten();
+    }
+
+    /// @param isSmall whether the headers are known to fit into one frame
+    record Headers(Http2Stream stream, Http2Headers headers, boolean isSmall, boolean isLast)
+            implements Frame {
+        @Override
+        public Runnable onWritten() {
+            return () -> {};
+        }
+    }
+
+    /// @param bytes of any size; the output releases them
+    record Data(Http2Stream stream, ByteBuf bytes, boolean isLast, Runnable onWritten)
+            implements Frame {}
+
+    private final Http2ConnectionHandler handler;
+    private final ChannelHandlerContext context;
+    private final Http2Connection connection;
+    private final Http2RemoteFlowController windows;
+    private final Http2HeadersEncoder hpack;
+
+    /// Marks a stream whose last frame has been written. Later ones are dropped.
+    private final Http2Connection.PropertyKey endedKey;
+
+    private final Queue<Frame> queue = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isTurnDue = new AtomicBoolean();
+
+    // Confined to the event loop. There is a batch only during a turn.
+    private @Nullable ByteBuf batch;
+    private List<Frame> batched = new ArrayList<>();
+    private long writtenFrames;
+
+    Http2Output(Http2ConnectionHandler handler, ChannelHandlerContext context) {
+        this.handler = handler;
+        this.context = context;
+        this.connection = handler.connection();
+        this.endedKey = connection.newKey();
+        this.windows = handler.encoder().flowController();
+        this.hpack = (Http2HeadersEncoder) handler.encoder().configuration().headersConfiguration();
+    }
+
+    EventExecutor eventLoop() {
+        return context.executor();
+    }
+
+    ChannelHandlerContext context() {
+        return context;
+    }
+
+    /// Queues a frame without waking the event loop, because a [#send] will follow soon.
+    void queue(Frame frame) {
+        queue.add(frame);
+    }
+
+    /// Queues a frame, and has the event loop write it.
+    void send(Frame frame) {
+        queue.add(frame);
+        scheduleTurn();
+    }
+
+    /// Lets the client send more on a stream whose exchange has caught up. Event loop only.
+    void resumeInput(Http2Stream stream) {
+        var input = handler.decoder().flowController();
+        try {
+            if (input.consumeBytes(stream, input.unconsumedBytes(stream))) {
+                context.flush();
+            }
+        } catch (Http2Exception failure) {
+            handler.onError(context, true, failure);
+        }
+    }
+
+    /// Abandons a stream, with whatever has not been written. Event loop only.
+    void reset(Http2Stream stream, Http2Error error) {
+        if (stream.state() != Http2Stream.State.CLOSED) {
+            handler.resetStream(context, stream.id(), error.code(), context.newPromise());
+            context.flush();
+        }
+    }
+
+    /// The number of frames so far. Event loop only.
+    long writtenFrames() {
+        return writtenFrames;
+    }
+
+    /// Has the event loop write or drop what is queued.
+    void scheduleTurn() {
+        if (isTurnDue.compareAndSet(false, true)) {
+            execute(this::turn);
+        }
+    }
+
+    /// Runs a task on the event loop, unless the port has been closed.
+    void execute(Runnable task) {
+        try {
+            context.executor().execute(task);
+        } catch (RejectedExecutionException _) {
+            // A service may respond after that.
+        }
+    }
+
+    private void turn() {
+        isTurnDue.set(false);
+        try {
+            for (var i = 0; i < FRAMES_PER_TURN && !queue.isEmpty(); i++) {
+                write(queue.remove());
+            }
+            endBatch();
+            handler.flush(context);
+        } catch (Http2Exception | RuntimeException | OutOfMemoryError failure) {
+            endBatch();
+            context.pipeline().fireExceptionCaught(failure);
+        }
+        if (!queue.isEmpty()) {
+            scheduleTurn();
+        }
+    }
+
+    private void write(Frame frame) throws Http2Exception {
+        var stream = frame.stream();
+        if (!stream.state().localSideOpen()
+                || stream.isResetSent()
+                || stream.getProperty(endedKey) != null) {
+            drop(frame);
+            return;
+        }
+        if (frame.isLast()) {
+            stream.setProperty(endedKey, true);
+        }
+        writtenFrames++;
+        var isNext = !windows.hasFlowControlled(stream);
+        switch (frame) {
+            case Headers headers when isNext && headers.isSmall -> append(headers);
+            case Data data when isNext && fits(data) -> append(data);
+            case Headers(_, var headers, _, var isLast) -> {
+                endBatch();
+                handler.encoder()
+                        .writeHeaders(
+                                context, stream.id(), headers, 0, isLast, context.newPromise());
+            }
+            case Data(_, var bytes, var isLast, var onWritten) -> {
+                endBatch();
+                handler.encoder()
+                        .writeData(context, stream.id(), bytes, 0, isLast, context.newPromise())
+                        .addListener(_ -> onWritten.run());
+            }
+        }
+    }
+
+    private static void drop(Frame frame) {
+        if (frame instanceof Data data) {
+            data.bytes.release();
+        }
+        frame.onWritten().run();
+    }
+
+    private boolean fits(Data data) {
+        var size = data.bytes.readableBytes();
+        return size <= DEFAULT_MAX_FRAME_SIZE
+                && size <= windows.windowSize(data.stream)
+                && size <= windows.windowSize(connection.connectionStream())
+                && context.channel().isWritable();
+    }
+
+    private void append(Headers frame) throws Http2Exception {
+        var out = batchFor(frame);
+        var start = out.writerIndex();
+        var flags = frame.isLast ? END_BOTH : END_HEADERS;
+        writeFrameHeader(out, 0, Http2FrameTypes.HEADERS, flags, frame.stream.id());
+        hpack.encodeHeaders(frame.stream.id(), frame.headers, out);
+        out.setMedium(start, out.writerIndex() - start - FRAME_HEADER_LENGTH);
+    }
+
+    private void append(Data frame) throws Http2Exception {
+        var size = frame.bytes.readableBytes();
+        try {
+            var out = batchFor(frame);
+            var flags = frame.isLast ? END_STREAM : NO_FLAGS;
+            writeFrameHeader(out, size, Http2FrameTypes.DATA, flags, frame.stream.id());
+            out.writeBytes(frame.bytes);
+        } finally {
+            frame.bytes.release();
+        }
+        windows.incrementWindowSize(frame.stream, -size);
+        windows.incrementWindowSize(connection.connectionStream(), -size);
+    }
+
+    private ByteBuf batchFor(Frame frame) {
+        if (batch != null && batch.writerIndex() >= BATCH_BYTES) {
+            endBatch();
+        }
+        if (batch == null) {
+            batch = context.alloc().ioBuffer();
+        }
+        batched.add(frame);
+        return batch;
+    }
+
+    private void endBatch() {
+        if (batch == null) {
+            return;
+        }
+        var frames = batched;
+        var bytes = batch;
+        batch = null;
+        batched = new ArrayList<>();
+        var written = context.write(bytes);
+        written.addListener(_ -> onWritten(frames, written));
+    }
+
+    private void onWritten(List<Frame> frames, ChannelFuture written) {
+        for (var frame : frames) {
+            frame.onWritten().run();
+            if (frame.isLast()) {
+                handler.closeStreamLocal(frame.stream(), written);
+            }
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package io.balsa.server.net;
+
+import static io.netty.handler.codec.http.HttpResponseStatus.CONTINUE;
+
+import io.balsa.server.net.Http2Output.Data;
+import io.balsa.server.net.Http2Output.Headers;
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.StreamedBody;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.codec.http2.HttpConversionUtil;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// A request on an HTTP/2 stream that is not a gRPC call, and its response. Confined to the
+/// connection's event loop.
+final class Http2Request implements Http2Exchange {
+    /// The unsent bytes of a streamed body at which its writer should wait.
+    private static final int UNSENT_BYTES_MAX = 64 << 10;
+
+    private final Http2Stream stream;
+    private final Http2Output output;
+    private final HttpHandler handler;
+    private final ClientConnection client;
+    private final ClientPortLimits limits;
+    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+
+    /// Null once it is complete or was rejected.
+    private @Nullable PartialHttpRequest arriving;
+
+    private @Nullable ChunkedResponse streamed;
+    private boolean hasEnded;
+
+    /// When the request began to arrive, or the response ended.
+    private long waitingSinceNanos = System.nanoTime();
+
+    Http2Request(
+            Http2Stream stream, Http2Output output, HttpHandler handler, ClientConnection client) {
+        this.stream = stream;
+        this.output = output;
+        this.handler = handler;
+        this.client = client;
+        this.limits = client.limits();
+    }
+
+    Http2Request begin(Http2Headers headers) throws Http2Exception {
+        var head = HttpConversionUtil.toHttpRequest(stream.id(), headers, true);
+        try {
+            var request = new PartialHttpRequest(head, client);
+            arriving = request;
+            client.throttle().penalize(request.isTrusted() ? 0 : 1);
+            if (request.waitsToContinue()) {
+                var goOn = new DefaultHttp2Headers().status(CONTINUE.codeAsText());
+                output.send(new Headers(stream, goOn, true, false));
+            }
+        } catch (HttpRejection wrong) {
+            reject(wrong.response());
+        }
+        return this;
+    }
+
+    @Override
+    public boolean onData(ByteBuf data) {
+        try {
+            if (arriving != null) {
+                arriving.add(new DefaultHttpContent(data));
+            }
+        } catch (HttpRejection wrong) {
+            reject(wrong.response());
+        }
+        return true;
+    }
+
+    @Override
+    public void onReadComplete() {
+        if (arriving != null && arriving.mayNotWait()) {
+            reject(HttpResponse.error(503, client.memory().requestsFull()));
+        }
+    }
+
+    @Override
+    public void onEndOfRequest() {
+        var request = arriving;
+        arriving = null;
+        if (request != null) {
+            var _ =
+                    request.serve(handler, output.eventLoop(), lost)
+                            .thenApply(response -> sending(request, response))
+                            .exceptionally(
+                                    failure -> sending(request, request.internalError(failure)))
+                            .thenAccept(output::execute);
+        }
+    }
+
+    /// Charges a response to its budget, on the thread that has created it. The returned task sends
+    /// it, and must run on the event loop.
+    private Runnable sending(PartialHttpRequest request, HttpResponse response) {
+        var body = response.rest();
+        if (body != null) {
+            var head = HttpResponses.head(response);
+            return () -> stream(request, head, body);
+        }
+        var encoded = HttpResponses.encoded(response, request.isHead());
+        var bytes = response.body().remaining();
+        request.release();
+        for (var budget : List.of(request.responses(), client.fallbackResponses())) {
+            var memory = budget.reservation();
+            if (memory.add(bytes)) {
+                return () -> {
+                    client.throttle().penalize(request.isPenalty(encoded.status().code()) ? 1 : 0);
+                    send(encoded, memory::release);
+                };
+            }
+        }
+        return () -> reject(HttpResponse.error(503, client.memory().responsesFull(bytes)));
+    }
+
+    private void stream(PartialHttpRequest request, HttpMessage head, StreamedBody body) {
+        var _ = lost.thenRun(request::release);
+        if (!lost.isDone()) {
+            sendHeaders(head);
+            var timeoutNanos = limits.timeouts().responseTimeoutNanos();
+            streamed =
+                    new ChunkedResponse(
+                            new Chunks(request), body, request.responses(), timeoutNanos);
+            streamed.begin();
+        }
+    }
+
+    private void reject(HttpResponse response) {
+        abandonRequest();
+        client.throttle().penalize(1);
+        send(HttpResponses.encoded(handler.rejected(response), false), () -> {});
+    }
+
+    private void send(FullHttpResponse response, Runnable onWritten) {
+        sendHeaders(response);
+        end(response.content(), onWritten);
+    }
+
+    private void sendHeaders(HttpMessage head) {
+        output.send(
+                new Headers(stream, HttpConversionUtil.toHttp2Headers(head, true), false, false));
+    }
+
+    private void end(ByteBuf bytes, Runnable onWritten) {
+        hasEnded = true;
+        waitingSinceNanos = System.nanoTime();
+        output.send(new Data(stream, bytes, true, onWritten));
+    }
+
+    @Override
+    public boolean checkTimeouts(long nowNanos) {
+        var waitedNanos = nowNanos - waitingSinceNanos;
+        if (arriving != null && waitedNanos >= limits.timeouts().requestTimeoutNanos()) {
+            reject(HttpResponses.REQUEST_TIMEOUT);
+        } else if (hasEnded && waitedNanos >= limits.timeouts().responseTimeoutNanos()) {
+            HttpResponses.logSlowReader(client.address());
+            output.reset(stream, Http2Error.CANCEL);
+        }
+        return streamed == null;
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
+    @Override
+    public void onClosed() {
+
+        abandonRequest();
+        if (streamed != null) {
+            streamed.stop();
+        }
+        if (!hasEnded) {
+            lost.complete(null);
+        }
+    }
+
+    private void abandonRequest() {
+        if (arriving != null) {
+            arriving.release();
+            arriving = null;
+        }
+    }
+
+    /// Sends a streamed body in data frames.
+    private final class Chunks implements ChunkedResponse.Transport {
+        private final PartialHttpRequest request;
+        private final AtomicLong unsentBytes = new AtomicLong();
+
+        Chunks(PartialHttpRequest request) {
+            this.request = request;
+        }
+
+        @Override
+        public ChannelHandlerContext context() {
+            return output.context();
+        }
+
+        @Override
+        public boolean isWritable() {
+            return unsentBytes.get() < UNSENT_BYTES_MAX;
+        }
+
+        @Override
+        public void write(ByteBuf chunk, Runnable onWritten) {
+            var size = chunk.readableBytes();
+            unsentBytes.addAndGet(size);
+            Runnable onEnd =
+                    () -> {
+                        onWritten.run();
+                        var before = unsentBytes.getAndAdd(-size);
+                        if (before >= UNSENT_BYTES_MAX && streamed != null) {
+                            output.execute(streamed::onWritabilityChanged);
+                        }
+                    };
+            output.send(new Data(stream, chunk, false, onEnd));
+        }
+
+        @Override
+        public void end() {
+            streamed = null;
+            request.release();
+            Http2Request.this.end(Unpooled.EMPTY_BUFFER, () -> {});
+        }
+
+        @Override
+        public void abort() {
+            output.execute(() -> output.reset(stream, Http2Error.CANCEL));
+        }
+    }
+}

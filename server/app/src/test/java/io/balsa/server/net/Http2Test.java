@@ -1,0 +1,411 @@
+package io.balsa.server.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.server.net.ClientPortLimits.Memory;
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http.StreamedBody;
+import io.balsa.server.net.limit.Reservation;
+import io.balsa.server.service.request.CallClassifier.Classification;
+import io.balsa.server.service.request.CallClassifier.Reserve;
+import io.grpc.MethodDescriptor;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
+import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2FrameReader;
+import io.netty.handler.codec.http2.Http2FrameWriter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.zip.GZIPOutputStream;
+
+/// One HTTP/2 connection without a socket, frame by frame.
+class Http2Test {
+    private static final int MIB = 1 << 20;
+
+    private final EchoService service = new EchoService();
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final Http2FrameWriter writer = new DefaultHttp2FrameWriter();
+    private final Http2FrameReader reader = new DefaultHttp2FrameReader();
+
+    /// The client's side, whose outbound bytes are the port's input.
+    private final EmbeddedChannel client = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+
+    private final ChannelHandlerContext context = client.pipeline().firstContext();
+    private ClientConnection.Shared shared;
+
+    /// Whatever a test has left open, closing the connection releases it.
+    @AfterEach
+    void everyBudgetReturnsToZero() {
+        channel.unsafe().close(channel.newPromise());
+        channel.runPendingTasks();
+        channel.finishAndReleaseAll();
+        var memory = shared.memory().ordinary();
+        assertThat(
+                        List.of(
+                                memory.requests(),
+                                memory.openCalls(),
+                                memory.inputs(),
+                                memory.responses()))
+                .allSatisfy(budget -> assertThat(budget.used()).isZero());
+    }
+
+    @Test
+    void servesHttpAndGrpcOnOneConnection() throws Exception {
+        connect(PortFixture.echo(), MIB);
+
+        request(1, "POST", "/kv/a", false);
+        call(3, EchoService.FOREVER);
+        data(3, message("hello"), true);
+        data(1, "body".getBytes(UTF_8), true);
+
+        assertThat(responses())
+                .containsExactly(
+                        "3 status 200",
+                        "3 data hello",
+                        "3 grpc-status 0 END",
+                        "1 status 200",
+                        "1 data body END");
+    }
+
+    @Test
+    void writesTheSmallResponsesOfManyStreamsAsOneBuffer() throws Exception {
+        connect(PortFixture.echo(), MIB);
+
+        for (var stream = 1; stream < 20; stream += 2) {
+            call(stream, EchoService.FOREVER);
+            data(stream, message("hello"), true);
+        }
+        deliver();
+
+        assertThat(channel.outboundMessages()).hasSize(1);
+        assertThat(responses()).hasSize(30);
+    }
+
+    @Test
+    void assemblesMessagesWhereverFramesSplitThem() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        call(1, EchoService.FOREVER);
+
+        for (var next : concatenated(message("one"), message(""), message("three"))) {
+            data(1, new byte[] {next}, false);
+        }
+
+        assertThat(responses())
+                .containsExactly("1 status 200", "1 data one", "1 data", "1 data three");
+    }
+
+    @Test
+    void anAnnouncedLengthTakesNoMemory() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        call(1, EchoService.ONCE);
+
+        data(1, new byte[] {0, 0, 8, 0, 0, 'x'}, false);
+
+        assertThat(responses()).isEmpty();
+        assertThat(shared.memory().ordinary().requests().used()).isLessThan(5_000);
+    }
+
+    @Test
+    void sendsNoMoreThanTheWindowOfAStreamAndKeepsTheOrder() throws Exception {
+        connect(PortFixture.echo(), 13);
+        call(1, EchoService.FOREVER);
+        data(1, concatenated(message("one"), message("two")), true);
+
+        assertThat(responses()).containsExactly("1 status 200", "1 data one", "1 data");
+
+        writer.writeWindowUpdate(context, 1, 3, context.newPromise());
+        assertThat(responses()).containsExactly("1 data two", "1 grpc-status 0 END");
+    }
+
+    @Test
+    void sendsNoMoreThanTheWindowOfTheConnection() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        call(1, EchoService.FOREVER);
+
+        for (var i = 0; i < 10; i++) {
+            data(1, message("x".repeat(9_995)), false);
+        }
+
+        var sent =
+                responses().stream()
+                        .mapToLong(frame -> frame.chars().filter(c -> c == 'x').count());
+        assertThat(sent.sum()).isEqualTo(Http2CodecUtil.DEFAULT_WINDOW_SIZE - 7 * 5);
+    }
+
+    @Test
+    void resetsARejectedCallAndIgnoresWhatWasInFlight() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        call(1, EchoService.ONCE);
+        data(1, new byte[] {0, 1, 0, 0, 0}, false);
+
+        assertThat(responses()).containsExactly("1 grpc-status 3 END", "1 reset NO_ERROR");
+
+        data(1, new byte[1_000], false);
+        assertThat(responses()).isEmpty();
+    }
+
+    @Test
+    void failsARequestThatEndsWithinAMessage() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        call(1, EchoService.ONCE);
+
+        data(1, new byte[] {0, 0, 0, 0, 2, 'x'}, true);
+
+        assertThat(responses()).containsExactly("1 grpc-status 13 END");
+    }
+
+    @Test
+    void inflatesACompressedMessageOnlyUpToTheLimit() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        var headers = callHeaders(EchoService.FOREVER).add("grpc-encoding", "gzip");
+        writer.writeHeaders(context, 1, headers, 0, false, context.newPromise());
+
+        data(1, concatenated(compressed("small"), compressed("x".repeat(3 * MIB))), true);
+
+        assertThat(responses())
+                .containsExactly("1 status 200", "1 data small", "1 grpc-status 3 END");
+    }
+
+    @Test
+    void failsACallAtItsDeadline() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        var headers = callHeaders(EchoService.FOREVER).add("grpc-timeout", "0n");
+        writer.writeHeaders(context, 1, headers, 0, false, context.newPromise());
+        deliver();
+
+        channel.advanceTimeBy(1, SECONDS);
+
+        assertThat(responses()).containsExactly("1 grpc-status 4 END", "1 reset NO_ERROR");
+    }
+
+    /// Clients that do not read may have used up everything.
+    @Test
+    void alwaysAllowsASmallResponseOnEachConnection() throws Exception {
+        connect(PortFixture.echo(), 0);
+        var unread = shared.memory().responses(new Classification("", true, Reserve.NONE));
+        var taken = new ArrayList<Reservation>();
+        for (var next = unread.reservation(); next.add(1_000); next = unread.reservation()) {
+            taken.add(next);
+        }
+
+        for (var stream = 1; stream <= 3; stream += 2) {
+            call(stream, EchoService.FOREVER);
+            data(stream, message("x".repeat(1_000)), false);
+        }
+
+        assertThat(responses())
+                .containsExactly(
+                        "1 status 200", "3 status 200", "3 grpc-status 14 END", "3 reset NO_ERROR");
+        taken.forEach(Reservation::release);
+    }
+
+    @Test
+    void streamsABodyUntilTheClientResetsTheStream() throws Exception {
+        var output = new AtomicReference<StreamedBody.Output>();
+        var lost = new AtomicReference<CompletableFuture<Void>>();
+        var body =
+                new StreamedBody() {
+                    @Override
+                    public void begin(Output opened) {
+                        output.set(opened);
+                    }
+
+                    @Override
+                    public void onWritable() {}
+                };
+        connect(
+                request -> {
+                    lost.set(request.connection().lost());
+                    return completedStage(HttpResponse.streamed(200, "text/plain", body));
+                },
+                MIB);
+        request(1, "GET", "/watch", true);
+        deliver();
+
+        output.get().write(UTF_8.encode("event"));
+        assertThat(responses()).containsExactly("1 status 200", "1 data event");
+        assertThat(lost.get()).isNotDone();
+
+        writer.writeRstStream(context, 1, Http2Error.CANCEL.code(), context.newPromise());
+        deliver();
+        assertThat(lost.get()).isDone();
+    }
+
+    @Test
+    void hidesAHandlersFailureBehind500() throws Exception {
+        connect(_ -> completedStage(HttpResponse.text(200, "").with("bad\nname", "")), MIB);
+
+        request(1, "GET", "/", true);
+
+        assertThat(responses()).first().isEqualTo("1 status 500");
+    }
+
+    @Test
+    void drainingServesTheCallsThatWereInFlight() throws Exception {
+        connect(PortFixture.echo(), MIB);
+
+        channel.pipeline().fireUserEventTriggered(new ClientConnection.Drain());
+        call(1, EchoService.FOREVER);
+        writer.writePing(context, true, 2, context.newPromise());
+
+        assertThat(responses())
+                .containsExactly("go away after " + Integer.MAX_VALUE, "go away after 1");
+        assertThat(channel.isOpen()).isTrue();
+
+        data(1, message("last"), true);
+        assertThat(responses()).contains("1 data last", "1 grpc-status 0 END");
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    private void connect(HttpHandler handler, int windowBytes) throws Exception {
+        var limits = ClientPortLimits.defaults().withMemory(new Memory(100 * MIB, 100 * MIB));
+        shared =
+                ClientConnection.Shared.of(
+                        (_, _) -> new Classification("", true, Reserve.NONE), limits);
+        var handlers = new ClientPort.Handlers(List.of(service), handler);
+        var listener = new ClientPort.Listener(channel.localAddress(), handlers, null, false);
+        var services = new GrpcServices(List.of(service.bindService()));
+        channel.freezeTime();
+        channel.pipeline()
+                .addLast(new ProtocolChoice(listener, services, shared, new CallCounts()));
+        client.write(Http2CodecUtil.connectionPrefaceBuf());
+        var settings = new Http2Settings().initialWindowSize(windowBytes);
+        writer.writeSettings(context, settings, context.newPromise());
+        assertThat(responses()).isEmpty();
+    }
+
+    private void call(int stream, MethodDescriptor<?, ?> method) {
+        writer.writeHeaders(context, stream, callHeaders(method), 0, false, context.newPromise());
+    }
+
+    private static Http2Headers callHeaders(MethodDescriptor<?, ?> method) {
+        return headers("POST", "/" + method.getFullMethodName())
+                .add("content-type", "application/grpc");
+    }
+
+    private void request(int stream, String method, String path, boolean isLast) {
+        writer.writeHeaders(
+                context, stream, headers(method, path), 0, isLast, context.newPromise());
+    }
+
+    private static Http2Headers headers(String method, String path) {
+        return new DefaultHttp2Headers().method(method).scheme("http").authority("x").path(path);
+    }
+
+    private void data(int stream, byte[] bytes, boolean isLast) {
+        writer.writeData(
+                context, stream, Unpooled.wrappedBuffer(bytes), 0, isLast, context.newPromise());
+    }
+
+    private static byte[] message(String text) {
+        return framed(0, text.getBytes(UTF_8));
+    }
+
+    private static byte[] compressed(String text) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(bytes)) {
+            out.write(text.getBytes(UTF_8));
+        }
+        return framed(1, bytes.toByteArray());
+    }
+
+    private static byte[] framed(int flag, byte[] bytes) {
+        return ByteBuffer.allocate(5 + bytes.length)
+                .put((byte) flag)
+                .putInt(bytes.length)
+                .put(bytes)
+                .array();
+    }
+
+    private static byte[] concatenated(byte[]... parts) {
+        return ByteBufUtil.getBytes(Unpooled.wrappedBuffer(parts));
+    }
+
+    /// Passes all that the client has written to the port, in one read.
+    private void deliver() {
+        client.flush();
+        if (channel.isOpen()) {
+            channel.writeInbound(drained(client));
+        }
+        channel.runPendingTasks();
+    }
+
+    private static ByteBuf drained(EmbeddedChannel from) {
+        var all = Unpooled.buffer();
+        for (ByteBuf next = from.readOutbound(); next != null; next = from.readOutbound()) {
+            all.writeBytes(next);
+            next.release();
+        }
+        return all;
+    }
+
+    /// The frames since the last call. Data is shown without gRPC's prefixes.
+    private List<String> responses() throws Http2Exception {
+        deliver();
+        var transcript = new Transcript();
+        reader.readFrame(context, drained(channel), transcript);
+        return transcript.frames;
+    }
+
+    private static final class Transcript extends Http2FrameAdapter {
+        final List<String> frames = new ArrayList<>();
+
+        @Override
+        public void onHeadersRead(
+                ChannelHandlerContext context,
+                int id,
+                Http2Headers headers,
+                int padding,
+                boolean isLast) {
+            var code = headers.get("grpc-status");
+            add(id, code == null ? "status " + headers.status() : "grpc-status " + code, isLast);
+        }
+
+        @Override
+        public int onDataRead(
+                ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean isLast) {
+            add(id, ("data " + data.toString(UTF_8).replaceAll("[^a-z]", "")).strip(), isLast);
+            return 0;
+        }
+
+        @Override
+        public void onRstStreamRead(ChannelHandlerContext context, int id, long error) {
+            add(id, "reset " + Http2Error.valueOf(error), false);
+        }
+
+        @Override
+        public void onGoAwayRead(ChannelHandlerContext context, int last, long error, ByteBuf why) {
+            frames.add("go away after " + last + why.toString(UTF_8));
+        }
+
+        private void add(int stream, String frame, boolean isLast) {
+            frames.add(stream + " " + frame + (isLast ? " END" : ""));
+        }
+    }
+}
