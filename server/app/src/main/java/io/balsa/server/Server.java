@@ -8,7 +8,7 @@ import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.net.CallErrorInterceptor;
+import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.MemberIdentity;

@@ -10,10 +10,10 @@ import io.balsa.raft.node.NodeLimits;
 import io.balsa.server.config.ServerConfig.Limits;
 import io.balsa.server.config.ServerConfig.StoreLimits;
 import io.balsa.server.config.Settings.Bounds;
-import io.balsa.server.net.ClientPortLimits;
-import io.balsa.server.net.ClientPortLimits.KeepAlive;
-import io.balsa.server.net.ClientPortLimits.Memory;
-import io.balsa.server.net.ClientPortLimits.Timeouts;
+import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.net.limit.ClientPortLimits.KeepAlive;
+import io.balsa.server.net.limit.ClientPortLimits.Memory;
+import io.balsa.server.net.limit.ClientPortLimits.Timeouts;
 import io.balsa.server.service.watch.WatchLimits;
 
 /// Reads the `limits` section.

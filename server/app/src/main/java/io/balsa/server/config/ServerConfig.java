@@ -11,7 +11,7 @@ import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.transport.SharedSecret;
 import io.balsa.server.console.ConsoleMode;
-import io.balsa.server.net.ClientPortLimits;
+import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.process.TokenFile;
 import io.balsa.server.service.auth.TokenSettings;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;

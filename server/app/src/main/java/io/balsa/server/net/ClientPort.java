@@ -3,7 +3,12 @@ package io.balsa.server.net;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.raft.transport.protocol.SocketFamily;
+import io.balsa.server.net.grpc.CallCounts;
+import io.balsa.server.net.grpc.GrpcServices;
 import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http2.Http2Handler;
+import io.balsa.server.net.limit.ClientConnection;
+import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.BindableService;

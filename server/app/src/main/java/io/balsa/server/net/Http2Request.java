@@ -2,11 +2,15 @@ package io.balsa.server.net;
 
 import static io.netty.handler.codec.http.HttpResponseStatus.CONTINUE;
 
-import io.balsa.server.net.Http2Output.Data;
-import io.balsa.server.net.Http2Output.Headers;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.StreamedBody;
+import io.balsa.server.net.http2.Http2Exchange;
+import io.balsa.server.net.http2.Http2Output;
+import io.balsa.server.net.http2.Http2Output.Data;
+import io.balsa.server.net.http2.Http2Output.Headers;
+import io.balsa.server.net.limit.ClientConnection;
+import io.balsa.server.net.limit.ClientPortLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;

@@ -3,8 +3,18 @@ package io.balsa.server.net;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.http.RequestDecoder;
+import io.balsa.server.net.grpc.CallCounts;
+import io.balsa.server.net.grpc.GrpcConnection;
+import io.balsa.server.net.grpc.GrpcHeaders;
+import io.balsa.server.net.grpc.GrpcRejection;
+import io.balsa.server.net.grpc.GrpcServices;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.http2.Http2Exchange;
+import io.balsa.server.net.http2.Http2Handler;
+import io.balsa.server.net.http2.Http2Output;
+import io.balsa.server.net.limit.ClientConnection;
+import io.balsa.server.net.limit.ClientPortLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.epoll.EpollSocketChannelConfig;

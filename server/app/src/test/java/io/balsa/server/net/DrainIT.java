@@ -10,8 +10,9 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.server.net.ClientPortLimits.Timeouts;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.net.limit.ClientPortLimits.Timeouts;
 import io.grpc.CallOptions;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;

@@ -6,6 +6,8 @@ import static io.grpc.stub.ServerCalls.asyncUnaryCall;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.server.net.grpc.GrpcCalls;
+import io.balsa.server.net.grpc.MessageBatches;
 import io.grpc.BindableService;
 import io.grpc.CallOptions;
 import io.grpc.Channel;

@@ -8,6 +8,7 @@ import io.balsa.kv.store.auth.Principal;
 import io.balsa.server.api.gateway.Gateway;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRoutes;
+import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.runtime.ServiceRuntime;

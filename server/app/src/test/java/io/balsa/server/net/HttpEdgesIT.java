@@ -9,8 +9,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.server.net.ClientPortLimits.Timeouts;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.net.limit.ClientPortLimits.Timeouts;
 import io.grpc.StatusRuntimeException;
 
 import org.junit.jupiter.api.Order;

@@ -6,6 +6,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.limit.ClientConnection;
+import io.balsa.server.net.limit.ClientPortLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 

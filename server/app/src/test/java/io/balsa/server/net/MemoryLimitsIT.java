@@ -11,9 +11,11 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import com.google.common.util.concurrent.ListenableFuture;
 
-import io.balsa.server.net.ClientPortLimits.Memory;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.limit.ClientConnection;
+import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.net.limit.ClientPortLimits.Memory;
 import io.balsa.server.net.limit.SharedBudget;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;

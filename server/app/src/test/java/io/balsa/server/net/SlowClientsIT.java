@@ -10,9 +10,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.server.net.ClientPortLimits.Timeouts;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.net.limit.ClientPortLimits.Timeouts;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;

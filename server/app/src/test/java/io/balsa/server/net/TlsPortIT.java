@@ -9,6 +9,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
+import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsFiles;
 import io.balsa.tls.netty.NettyTls;

@@ -9,7 +9,7 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Format;
 import io.balsa.server.config.ServerConfig.Level;
 import io.balsa.server.config.ServerConfig.LogRotation;
-import io.balsa.server.net.ClientPortLimits.KeepAlive;
+import io.balsa.server.net.limit.ClientPortLimits.KeepAlive;
 import io.balsa.server.telemetry.tracing.TracingOptions;
 
 import org.junit.jupiter.api.Test;

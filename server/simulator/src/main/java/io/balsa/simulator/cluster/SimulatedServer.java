@@ -22,7 +22,7 @@ import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.net.CallErrorInterceptor;
+import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.ShutdownSteps;
 import io.balsa.server.service.store.RequestListener;

@@ -1,6 +1,6 @@
 package io.balsa.simulator.network;
 
-import io.balsa.server.net.GrpcCalls;
+import io.balsa.server.net.grpc.GrpcCalls;
 import io.balsa.server.net.large.AssemblingSink;
 import io.balsa.server.net.large.MessageEncoding;
 import io.balsa.server.net.large.MessagePieces.Piece;

@@ -9,7 +9,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.WireFormat;
 
-import io.balsa.server.net.CallErrorInterceptor;
+import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;

@@ -1,6 +1,6 @@
 package io.balsa.server.api.binding;
 
-import io.balsa.server.net.GrpcCalls;
+import io.balsa.server.net.grpc.GrpcCalls;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.ServiceRuntime;

@@ -2,7 +2,7 @@ package io.balsa.server.api.etcd;
 
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.ValueUnavailableException;
-import io.balsa.server.net.UnexpectedErrorLog;
+import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.balsa.server.service.lock.LockFailure;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;

@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.toMap;
 
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.api.etcd.EtcdMaintenance;
-import io.balsa.server.net.CallErrorInterceptor;
+import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRequest;

@@ -1,6 +1,6 @@
 package io.balsa.server.api.gateway;
 
-import io.balsa.server.net.GrpcCalls;
+import io.balsa.server.net.grpc.GrpcCalls;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.large.MessageSink;

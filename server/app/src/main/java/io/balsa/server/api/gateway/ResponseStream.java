@@ -3,14 +3,14 @@ package io.balsa.server.api.gateway;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.server.api.gateway.InProcessCall.Service;
-import io.balsa.server.net.CallErrorInterceptor;
-import io.balsa.server.net.UnexpectedErrorLog;
+import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.net.http.HttpConnection;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.StreamedBody;
 import io.balsa.server.net.large.MessageEncoding;
 import io.balsa.server.net.large.MessagePieces.Piece;
 import io.balsa.server.net.large.MessageSink;
+import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;

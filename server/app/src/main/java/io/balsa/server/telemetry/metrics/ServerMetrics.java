@@ -12,7 +12,7 @@ import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.transport.TransportStatistics;
-import io.balsa.server.net.CallCounts;
+import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.http.HttpRoutes;
 import io.balsa.server.service.backup.ScheduledBackups;
 import io.balsa.server.service.member.Member;

@@ -1,7 +1,7 @@
 package io.balsa.server.telemetry.metrics.etcd;
 
-import io.balsa.server.net.CallCounts;
-import io.balsa.server.net.CallCounts.Method;
+import io.balsa.server.net.grpc.CallCounts;
+import io.balsa.server.net.grpc.CallCounts.Method;
 import io.balsa.server.telemetry.metrics.etcd.Exposition.Histograms;
 import io.balsa.server.telemetry.metrics.etcd.Exposition.Labels;
 import io.balsa.wire.etcd.AuthGrpc;

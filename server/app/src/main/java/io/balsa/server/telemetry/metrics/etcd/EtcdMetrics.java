@@ -2,7 +2,7 @@ package io.balsa.server.telemetry.metrics.etcd;
 
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.server.api.etcd.EtcdMaintenance;
-import io.balsa.server.net.CallCounts;
+import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.service.health.CheckResults;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.store.StoreUsage;

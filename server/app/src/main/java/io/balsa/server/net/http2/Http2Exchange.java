@@ -1,13 +1,14 @@
-package io.balsa.server.net;
+package io.balsa.server.net.http2;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
+
 import org.jspecify.annotations.Nullable;
 
 /// The request and the response on one HTTP/2 stream. [Http2Handler] calls it on the event loop.
-interface Http2Exchange {
+public interface Http2Exchange {
     /// Begins the exchanges of one connection.
     @FunctionalInterface
     interface Factory {
@@ -34,6 +35,7 @@ interface Http2Exchange {
     /// Whether the response is complete, although it may not have been written yet.
     boolean hasEnded();
 
-    /// The stream has closed: both sides have ended it, one has reset it, or the connection is lost.
+    /// The stream has closed: both sides have ended it, one has reset it, or the connection is
+    /// lost.
     void onClosed();
 }

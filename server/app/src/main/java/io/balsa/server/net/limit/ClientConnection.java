@@ -1,10 +1,5 @@
-package io.balsa.server.net;
+package io.balsa.server.net.limit;
 
-import io.balsa.server.net.limit.ConnectionLimit;
-import io.balsa.server.net.limit.FixedBudget;
-import io.balsa.server.net.limit.MemoryBudget;
-import io.balsa.server.net.limit.ReadThrottle;
-import io.balsa.server.net.limit.Reservation;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
@@ -29,21 +24,21 @@ import javax.net.ssl.SSLSession;
 /// request, the owner is the client's address, untrusted.
 ///
 /// Confined to the connection's event loop.
-final class ClientConnection {
+public final class ClientConnection {
     /// The event that closes a connection once its requests in progress have ended.
-    record Drain() {}
+    public record Drain() {}
 
     /// What all connections of a port share.
     ///
     /// @param sockets counts the open connections, including those that are being rejected
-    record Shared(
+    public record Shared(
             ClientPortLimits limits,
             CallClassifier classifier,
             PortMemory memory,
             ConnectionLimit connections,
             ReadThrottle.Pauses pauses,
             AtomicInteger sockets) {
-        static Shared of(CallClassifier classifier, ClientPortLimits limits) {
+        public static Shared of(CallClassifier classifier, ClientPortLimits limits) {
             return new Shared(
                     limits,
                     classifier,
@@ -76,7 +71,7 @@ final class ClientConnection {
     private Reservation input;
 
     /// Admits a new connection, which may displace another.
-    ClientConnection(Channel channel, Shared port) {
+    public ClientConnection(Channel channel, Shared port) {
         this.remote =
                 channel.remoteAddress() instanceof InetSocketAddress socket
                         ? socket
@@ -101,24 +96,24 @@ final class ClientConnection {
     }
 
     /// Whether the connection is within the connection limit.
-    boolean isAdmitted() {
+    public boolean isAdmitted() {
         return slot != null;
     }
 
     /// The client's address, which no other open connection has.
-    SocketAddress address() {
+    public SocketAddress address() {
         return remote;
     }
 
     /// Null without TLS.
-    @Nullable SSLSession tlsSession() {
+    public @Nullable SSLSession tlsSession() {
         var tls = channel.pipeline().get(SslHandler.class);
         return tls == null ? null : tls.engine().getSession();
     }
 
     /// Ends this side of the connection, while the client may still send. With TLS that includes
     /// `close_notify`, without which the client may suspect a truncation attack.
-    void shutDownOutput() {
+    public void shutDownOutput() {
         var tls = channel.pipeline().get(SslHandler.class);
         if (tls != null) {
             var _ = tls.closeOutbound();
@@ -128,16 +123,16 @@ final class ClientConnection {
         }
     }
 
-    PortMemory memory() {
+    public PortMemory memory() {
         return port.memory();
     }
 
-    ReadThrottle throttle() {
+    public ReadThrottle throttle() {
         return throttle;
     }
 
     /// Classifies a request whose headers have arrived.
-    Classification classify(String endpoint, Credentials credentials) {
+    public Classification classify(String endpoint, Credentials credentials) {
         var call = port.classifier().classify(endpoint, credentials);
         if (call.isTrusted() && slot != null) {
             port.connections().trust(slot, call.owner());
@@ -156,21 +151,21 @@ final class ClientConnection {
     }
 
     /// Sets the memory that HTTP/2 holds for no request. Returns false if that exceeds the budget.
-    boolean holdInput(long bytes) {
+    public boolean holdInput(long bytes) {
         return input.resize(bytes);
     }
 
     /// The budget for HTTP/2 responses when the shared one is exhausted. Thread-safe.
-    MemoryBudget fallbackResponses() {
+    public MemoryBudget fallbackResponses() {
         return fallbackResponses;
     }
 
-    ClientPortLimits limits() {
+    public ClientPortLimits limits() {
         return port.limits();
     }
 
     /// The budget for HTTP requests that are not classified yet. They never use a reserve.
-    MemoryBudget unclassifiedRequests() {
+    public MemoryBudget unclassifiedRequests() {
         return port.memory()
                 .requests(new Classification(owner.owner(), owner.isTrusted(), Reserve.NONE));
     }

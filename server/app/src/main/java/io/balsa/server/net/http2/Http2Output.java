@@ -1,4 +1,4 @@
-package io.balsa.server.net;
+package io.balsa.server.net.http2;
 
 import static io.netty.handler.codec.http2.Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE;
 import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// uses Netty's HPACK encoder and is charged to Netty's windows. Every other frame goes through
 /// Netty's encoder, after the batch.
 @SuppressWarnings("FutureReturnValueIgnored") // If a write fails, the connection closes.
-final class Http2Output {
+public final class Http2Output {
     /// A batch is handed to the channel at this size, so that its writability is up to date.
     private static final int BATCH_BYTES = 64 << 10;
 
@@ -51,7 +51,7 @@ final class Http2Output {
             new Http2Flags().endOfHeaders(true).endOfStream(true);
 
     /// A part of a response.
-    sealed interface Frame {
+    public sealed interface Frame {
         Http2Stream stream();
 
         /// Whether it ends the response.
@@ -62,7 +62,7 @@ final class Http2Output {
     }
 
     /// @param isSmall whether the headers are known to fit into one frame
-    record Headers(Http2Stream stream, Http2Headers headers, boolean isSmall, boolean isLast)
+    public record Headers(Http2Stream stream, Http2Headers headers, boolean isSmall, boolean isLast)
             implements Frame {
         @Override
         public Runnable onWritten() {
@@ -71,7 +71,7 @@ final class Http2Output {
     }
 
     /// @param bytes of any size; the output releases them
-    record Data(Http2Stream stream, ByteBuf bytes, boolean isLast, Runnable onWritten)
+    public record Data(Http2Stream stream, ByteBuf bytes, boolean isLast, Runnable onWritten)
             implements Frame {}
 
     private final Http2ConnectionHandler handler;
@@ -100,27 +100,27 @@ final class Http2Output {
         this.hpack = (Http2HeadersEncoder) handler.encoder().configuration().headersConfiguration();
     }
 
-    EventExecutor eventLoop() {
+    public EventExecutor eventLoop() {
         return context.executor();
     }
 
-    ChannelHandlerContext context() {
+    public ChannelHandlerContext context() {
         return context;
     }
 
     /// Queues a frame without waking the event loop, because a [#send] will follow soon.
-    void queue(Frame frame) {
+    public void queue(Frame frame) {
         queue.add(frame);
     }
 
     /// Queues a frame, and has the event loop write it.
-    void send(Frame frame) {
+    public void send(Frame frame) {
         queue.add(frame);
         scheduleTurn();
     }
 
     /// Lets the client send more on a stream whose exchange has caught up. Event loop only.
-    void resumeInput(Http2Stream stream) {
+    public void resumeInput(Http2Stream stream) {
         var input = handler.decoder().flowController();
         try {
             if (input.consumeBytes(stream, input.unconsumedBytes(stream))) {
@@ -132,7 +132,7 @@ final class Http2Output {
     }
 
     /// Abandons a stream, with whatever has not been written. Event loop only.
-    void reset(Http2Stream stream, Http2Error error) {
+    public void reset(Http2Stream stream, Http2Error error) {
         if (stream.state() != Http2Stream.State.CLOSED) {
             handler.resetStream(context, stream.id(), error.code(), context.newPromise());
             context.flush();
@@ -145,14 +145,14 @@ final class Http2Output {
     }
 
     /// Has the event loop write or drop what is queued.
-    void scheduleTurn() {
+    public void scheduleTurn() {
         if (isTurnDue.compareAndSet(false, true)) {
             execute(this::turn);
         }
     }
 
     /// Runs a task on the event loop, unless the port has been closed.
-    void execute(Runnable task) {
+    public void execute(Runnable task) {
         try {
             context.executor().execute(task);
         } catch (RejectedExecutionException _) {

@@ -1,4 +1,4 @@
-package io.balsa.server.net;
+package io.balsa.server.net.limit;
 
 import io.balsa.raft.transport.RateLimitedLog;
 

@@ -1,4 +1,4 @@
-package io.balsa.server.net;
+package io.balsa.server.net.limit;
 
 import java.util.concurrent.TimeUnit;
 
@@ -27,7 +27,7 @@ public record ClientPortLimits(
 
     /// The response memory that each connection may use even if the shared budget is exhausted.
     /// Across all connections, this adds up to a quarter of that budget.
-    long fallbackResponseBytes() {
+    public long fallbackResponseBytes() {
         return memory.responseBytesMax() / 4 / connectionsMax;
     }
 
@@ -82,7 +82,7 @@ public record ClientPortLimits(
         /// A client's ping after a shorter time counts as early. There is slack, because a delayed
         /// ping makes the next one look early, and gRPC closes an idle connection on the third
         /// early ping, however long ago the others were.
-        long earlyNanos() {
+        public long earlyNanos() {
             return clientIntervalNanos / 5;
         }
     }

@@ -1,8 +1,9 @@
-package io.balsa.server.net;
+package io.balsa.server.net.grpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.server.net.limit.ClientConnection;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
@@ -12,13 +13,13 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 /// Closes an HTTP/2 connection before it is served, in a way that lets the client read the reason.
 /// It sends a `GOAWAY` that gRPC clients report as `RESOURCE_EXHAUSTED`. The frame claims to have
 /// seen all streams, because clients would retry unseen ones immediately.
-final class GrpcRejection {
+public final class GrpcRejection {
     /// How long the client has to read the reason.
     private static final long LINGER_SECONDS = 1;
 
     private GrpcRejection() {}
 
-    static void send(ChannelHandlerContext context, ClientConnection client, String why) {
+    public static void send(ChannelHandlerContext context, ClientConnection client, String why) {
         var reason = why.getBytes(UTF_8);
         var out = context.alloc().buffer();
         // A server begins with its settings, which may be empty (RFC 9113 §3.4).

@@ -1,16 +1,18 @@
-package io.balsa.server.net;
+package io.balsa.server.net.grpc;
 
-import io.netty.util.AsciiString;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.grpc.ServerMethodDefinition;
-import io.grpc.ServerServiceDefinition;
-import java.util.concurrent.TimeUnit;
 import io.grpc.Context;
 import io.grpc.InternalServer;
 import io.grpc.Server;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.netty.util.AsciiString;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /// The gRPC services of a listener. It is a [Server] only because the reflection service looks for
 /// one in the context of its calls; it has no life cycle.

@@ -1,8 +1,9 @@
-package io.balsa.server.net;
+package io.balsa.server.net.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 
 import io.balsa.kv.store.model.Problem;
+import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.balsa.wire.etcd.KVGrpc;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;

@@ -1,4 +1,4 @@
-package io.balsa.server.net;
+package io.balsa.server.net.grpc;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -7,7 +7,9 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 
 import io.balsa.server.config.Listener;
-import io.balsa.server.net.Http2Output.Data;
+import io.balsa.server.net.http2.Http2Exchange;
+import io.balsa.server.net.http2.Http2Output;
+import io.balsa.server.net.http2.Http2Output.Data;
 import io.balsa.server.net.large.GrpcEncoding;
 import io.balsa.server.net.limit.Reservation;
 import io.balsa.server.service.request.CallClassifier.Classification;

@@ -1,4 +1,4 @@
-package io.balsa.server.net;
+package io.balsa.server.net.grpc;
 
 import io.grpc.InternalMetadata;
 import io.grpc.Metadata;

@@ -1,4 +1,4 @@
-package io.balsa.server.net;
+package io.balsa.server.net.grpc;
 
 import io.balsa.server.net.large.GrpcEncoding;
 import io.balsa.server.net.large.MessageEncoding;

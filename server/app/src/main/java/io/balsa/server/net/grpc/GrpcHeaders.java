@@ -1,16 +1,5 @@
-package io.balsa.server.net;
+package io.balsa.server.net.grpc;
 
-import io.netty.util.AsciiString;
-import java.util.Base64;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
-import java.util.HexFormat;
-import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.codec.http2.Http2Stream;
-import io.grpc.Metadata;
-import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
-import java.util.concurrent.TimeUnit;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static io.grpc.Metadata.ASCII_STRING_MARSHALLER;
 import static io.grpc.Metadata.BINARY_BYTE_MARSHALLER;
 import static io.grpc.Metadata.BINARY_HEADER_SUFFIX;
@@ -18,13 +7,25 @@ import static io.netty.handler.codec.http.HttpHeaderNames.CONTENT_TYPE;
 import static io.netty.handler.codec.http.HttpHeaderNames.TE;
 import static io.netty.handler.codec.http.HttpHeaderNames.USER_AGENT;
 
-import io.balsa.server.net.Http2Output.Headers;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
+import io.balsa.server.net.http2.Http2Output.Headers;
+import io.grpc.Metadata;
 import io.grpc.Status;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
+import io.netty.util.AsciiString;
+
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.concurrent.TimeUnit;
 
 /// Translates between HTTP/2 headers and gRPC's metadata, deadlines and statuses, as specified in
 /// "gRPC over HTTP2".
-final class GrpcHeaders {
+public final class GrpcHeaders {
     static final long NO_TIMEOUT = Long.MAX_VALUE;
 
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
@@ -49,7 +50,7 @@ final class GrpcHeaders {
     private GrpcHeaders() {}
 
     /// Whether a request is a gRPC call, as opposed to other HTTP, including gRPC-Web.
-    static boolean isCall(Http2Headers request) {
+    public static boolean isCall(Http2Headers request) {
         var type = request.get(CONTENT_TYPE);
         var length = GRPC.length();
         return type != null
@@ -169,8 +170,10 @@ final class GrpcHeaders {
         var encoded = new StringBuilder();
         var bytes = message.getBytes(UTF_8);
         for (var i = 0; i < bytes.length && encoded.length() < MESSAGE_CHARACTERS_MAX; i++) {
-            var isInner = i > 0 && i < bytes.length - 1 && encoded.length() < MESSAGE_CHARACTERS_MAX - 1;
-            if ((bytes[i] > ' ' && bytes[i] <= '~' && bytes[i] != '%') || (bytes[i] == ' ' && isInner)) {
+            var isInner =
+                    i > 0 && i < bytes.length - 1 && encoded.length() < MESSAGE_CHARACTERS_MAX - 1;
+            if ((bytes[i] > ' ' && bytes[i] <= '~' && bytes[i] != '%')
+                    || (bytes[i] == ' ' && isInner)) {
                 encoded.append((char) bytes[i]);
             } else {
                 encoded.append('%').append(HexFormat.of().withUpperCase().toHexDigits(bytes[i]));

@@ -1,17 +1,17 @@
-package io.balsa.server.net;
+package io.balsa.server.net.grpc;
 
-import java.util.Arrays;
-import java.io.ByteArrayInputStream;
-import io.netty.buffer.ByteBuf;
 import io.balsa.server.net.large.GrpcEncoding;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import io.grpc.StatusException;
 import io.balsa.server.net.limit.Reservation;
-
 import io.grpc.Status;
+import io.grpc.StatusException;
+import io.netty.buffer.ByteBuf;
 
+import org.jspecify.annotations.Nullable;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
 /// Assembles the length-prefixed messages of one call from the parts in which they arrive, and
@@ -58,7 +58,9 @@ final class GrpcDeframer {
         this.memory = memory;
         var bytesMax = connection.limits().grpcMessageBytesMax();
         this.messageBytesMax =
-                method.startsWith("grpc.") ? Math.min(bytesMax, LIBRARY_MESSAGE_BYTES_MAX) : bytesMax;
+                method.startsWith("grpc.")
+                        ? Math.min(bytesMax, LIBRARY_MESSAGE_BYTES_MAX)
+                        : bytesMax;
     }
 
     /// Whether a message has begun to arrive.
@@ -129,7 +131,11 @@ final class GrpcDeframer {
                 if (size > messageBytesMax) {
                     throw tooLarge();
                 }
-                bytes = grown(bytes, size + 1, Math.min(2L * size + PREFIX_BYTES, messageBytesMax + 1L));
+                bytes =
+                        grown(
+                                bytes,
+                                size + 1,
+                                Math.min(2L * size + PREFIX_BYTES, messageBytesMax + 1L));
             }
             return Arrays.copyOf(bytes, size);
         } catch (IOException broken) {

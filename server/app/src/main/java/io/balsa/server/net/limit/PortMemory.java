@@ -1,8 +1,6 @@
-package io.balsa.server.net;
+package io.balsa.server.net.limit;
 
-import io.balsa.server.net.ClientPortLimits.Memory;
-import io.balsa.server.net.limit.MemoryBudget;
-import io.balsa.server.net.limit.SharedBudget;
+import io.balsa.server.net.limit.ClientPortLimits.Memory;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
 
@@ -14,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 /// exhausted. Each kind of work has its own budgets, so it never competes with another kind.
 ///
 /// @param exhaustion completes if the JVM runs out of memory despite the budgets
-record PortMemory(
+public record PortMemory(
         Budgets ordinary,
         Budgets renewals,
         Budgets probes,
@@ -32,7 +30,7 @@ record PortMemory(
     /// @param openCalls for calls that stay open, such as streams
     /// @param inputs for received bytes that no service has read yet
     /// @param responses for responses that clients have not read yet
-    record Budgets(
+    public record Budgets(
             SharedBudget requests,
             SharedBudget openCalls,
             SharedBudget inputs,
@@ -60,19 +58,19 @@ record PortMemory(
                 new CompletableFuture<>());
     }
 
-    MemoryBudget requests(Classification call) {
+    public MemoryBudget requests(Classification call) {
         return budgets(call.reserve()).requests().of(call.owner(), call.isTrusted());
     }
 
-    MemoryBudget openCalls(Classification call) {
+    public MemoryBudget openCalls(Classification call) {
         return budgets(call.reserve()).openCalls().of(call.owner(), call.isTrusted());
     }
 
-    MemoryBudget inputs(Classification call) {
+    public MemoryBudget inputs(Classification call) {
         return budgets(call.reserve()).inputs().of(call.owner(), call.isTrusted());
     }
 
-    MemoryBudget responses(Classification call) {
+    public MemoryBudget responses(Classification call) {
         return budgets(call.reserve()).responses().of(call.owner(), call.isTrusted());
     }
 
@@ -86,7 +84,7 @@ record PortMemory(
 
     /// Checks whether a failure was caused by an [OutOfMemoryError], after which other failures may
     /// have gone unnoticed.
-    void checkOutOfMemory(@Nullable Throwable failure) {
+    public void checkOutOfMemory(@Nullable Throwable failure) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {
                 exhaustion.complete(cause);
@@ -95,7 +93,7 @@ record PortMemory(
     }
 
     /// The message for a rejected request.
-    String requestsFull() {
+    public String requestsFull() {
         return ("the requests in progress of this client or connection exceed its"
                         + " share of %d bytes (limits.request_heap_percent): retry later,"
                         + " or use another member")
@@ -103,21 +101,21 @@ record PortMemory(
     }
 
     /// The message for a connection that is closed, in the log.
-    String inputsFull() {
+    public String inputsFull() {
         return ("closed a connection: the client's incomplete and unread requests"
                         + " exceed its share of %d bytes")
                 .formatted(ordinary.inputs().bytesMax());
     }
 
     /// The message for a rejected stream.
-    String openCallsFull() {
+    public String openCallsFull() {
         return "the streams and lock waits of this client or connection exceed"
                 + " its share of the memory for open calls"
                 + " (limits.request_heap_percent): use another member";
     }
 
     /// The message for a response that cannot be sent. The request was executed.
-    String responsesFull(long bytes) {
+    public String responsesFull(long bytes) {
         return ("a response of %d bytes exceeds this client's share of %d bytes"
                         + " for unread responses (limits.response_heap_percent). If this"
                         + " was a write, it was applied. Request less data, or use another"

@@ -1,5 +1,9 @@
-package io.balsa.server.net;
+package io.balsa.server.net.grpc;
 
+import io.balsa.server.net.http2.Http2Exchange;
+import io.balsa.server.net.http2.Http2Output;
+import io.balsa.server.net.limit.ClientConnection;
+import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.FixedBudget;
 import io.balsa.server.net.limit.MemoryBudget;
 import io.balsa.server.net.limit.ReadThrottle;
@@ -21,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A stream that does not become an admitted, trusted call is a penalty for the connection's
 /// throttle. Confined to the connection's event loop, except for the budgets.
-final class GrpcConnection {
+public final class GrpcConnection {
     /// One connection may use a quarter of the memory for ordinary requests and open calls. That
     /// protects other clients of the same owner.
     private static final int SHARE = 4;
@@ -41,7 +45,7 @@ final class GrpcConnection {
     private final MemoryBudget openCalls;
     private final MemoryBudget untrustedOpenCalls = new FixedBudget(UNTRUSTED_OPEN_BYTES_MAX);
 
-    GrpcConnection(
+    public GrpcConnection(
             GrpcServices services, Http2Output output, ClientConnection client, CallCounts counts) {
         this.services = services;
         this.output = output;
@@ -66,7 +70,7 @@ final class GrpcConnection {
     }
 
     /// Starts a call. Returns null if there is no such method.
-    @Nullable Http2Exchange begin(Http2Stream stream, Http2Headers headers) {
+    public @Nullable Http2Exchange begin(Http2Stream stream, Http2Headers headers) {
         var method = services.method(headers.path());
         if (method != null) {
             return begin(stream, headers, method);

@@ -1,8 +1,11 @@
-package io.balsa.server.net;
+package io.balsa.server.net.http2;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.server.net.limit.ClientConnection;
+import io.balsa.server.net.limit.ClientPortLimits;
+import io.balsa.server.net.limit.UnexpectedErrorLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -47,7 +50,7 @@ import java.util.function.Function;
 /// One timer checks all streams, so the common request needs no timer of its own. Confined to the
 /// connection's event loop.
 @SuppressWarnings("FutureReturnValueIgnored") // If a write fails, the connection closes.
-final class Http2Handler extends Http2ConnectionHandler {
+public final class Http2Handler extends Http2ConnectionHandler {
     /// The flow-control window of the connection, and of each stream.
     private static final int WINDOW_BYTES = 1 << 20;
 
@@ -106,7 +109,7 @@ final class Http2Handler extends Http2ConnectionHandler {
     /// Adds a handler after `previous`, and sends the server's preface.
     ///
     /// @param onFull reports that the connection is closed for lack of memory
-    static void addAfter(
+    public static void addAfter(
             ChannelHandlerContext previous,
             ClientConnection client,
             Function<Http2Output, Http2Exchange.Factory> exchanges,

@@ -1,4 +1,4 @@
-package io.balsa.server.net;
+package io.balsa.server.net.grpc;
 
 import io.balsa.raft.node.metrics.Histogram;
 import io.grpc.BindableService;
@@ -110,7 +110,7 @@ public final class CallCounts {
     }
 
     /// Lists the methods of a service before they are called.
-    void declare(ServerServiceDefinition service) {
+    public void declare(ServerServiceDefinition service) {
         service.getMethods().forEach(method -> of(method.getMethodDescriptor()));
     }
 
