@@ -51,8 +51,8 @@ import java.util.function.Consumer;
 ///
 /// The service closes it, the port fails it (a malformed message, a limit, a timeout), or the
 /// client cancels it. In the last two cases the service is told at once, and whatever it still
-/// sends is dropped. The request of a unary call stays reserved until its service has closed it all
-/// the same. Otherwise a client could fill the heap by cancelling one write after another.
+/// sends is dropped. The request of a unary call still stays reserved until its service has closed
+/// it. Otherwise a client could fill the heap by cancelling one write after another.
 final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, RequestMemory {
     /// The unsent bytes at which a stream applies backpressure to its service.
     private static final int UNSENT_BYTES_MAX = 128 << 10;
