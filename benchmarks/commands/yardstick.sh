@@ -1,0 +1,29 @@
+# CPU time, latency, memory and failover compared with etcd, through etcd's Go client
+#
+# Three members of each, with the same flags and default settings. All loads take about nine minutes:
+#
+#   cold       startup, idle memory and CPU, then puts of 64 clients in spans of 4 s
+#   small      puts of 256 bytes and gets, with 1 and 256 clients, warm
+#   k8s        guarded updates of node leases and pods under three watchers with prev_kv, and paginated lists
+#   failover   kill -9 of the leader with that data: the gap in writes, and the time until the member serves again
+#   big        puts of 100 KiB
+
+option loads cold,small,k8s,failover,big 'loads to run'
+option rounds 5 'rounds of each load'
+etcd_option
+
+main() {
+  local load
+  local -a loads
+  mapfile -t loads < <(items loads)
+  for load in "${loads[@]}"; do
+    [[ $load =~ ^(cold|small|k8s|failover|big)$ ]] || usage_error "unknown load '$load'"
+  done
+  require go
+  build_balsa
+  build_etcd
+  (cd "$here/yardstick" && go build -o "$scratch/yardstick" .)
+  machine
+  printf '\n%-44s %10s %10s\n' '' Balsa "$(etcd_version)"
+  TMPDIR=$data "$scratch/yardstick" -rounds "${opt[rounds]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
+}

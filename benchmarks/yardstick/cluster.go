@@ -1,0 +1,125 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
+)
+
+type cluster struct {
+	command, dir string
+	port         int
+	members      [3]*exec.Cmd
+	clients      [3]*clientv3.Client
+	started      time.Duration
+}
+
+func (c *cluster) url(i, offset int) string {
+	return fmt.Sprintf("http://127.0.0.1:%d", c.port+10*i+offset)
+}
+
+func (c *cluster) launch(i int) {
+	all := fmt.Sprintf("m0=%s,m1=%s,m2=%s", c.url(0, 1), c.url(1, 1), c.url(2, 1))
+	words := append(strings.Fields(c.command), "--name", fmt.Sprint("m", i), "--data-dir", fmt.Sprint(c.dir, "/", i),
+		"--listen-client-urls", c.url(i, 0), "--advertise-client-urls", c.url(i, 0), "--listen-peer-urls", c.url(i, 1),
+		"--initial-advertise-peer-urls", c.url(i, 1), "--initial-cluster", all)
+	log, err := os.OpenFile(fmt.Sprint(c.dir, "/", i, ".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	must(err)
+	m := exec.Command(words[0], words[1:]...)
+	m.Stdout, m.Stderr, m.SysProcAttr = log, log, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	must(m.Start())
+	c.members[i] = m
+}
+
+// connect reconnects to member i until it serves a linearizable read, so that gRPC's backoff is not measured.
+func (c *cluster) connect(i int) {
+	for end := time.Now().Add(3 * time.Minute); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
+		client, err := clientv3.New(clientv3.Config{Endpoints: []string{c.url(i, 0)}, Logger: zap.NewNop()})
+		must(err)
+		ctx, cancel := context.WithTimeout(bg, 300*time.Millisecond)
+		_, err = client.Get(ctx, "x")
+		cancel()
+		if err == nil {
+			c.clients[i] = client
+			return
+		}
+		client.Close()
+	}
+	panic("no response from " + c.url(i, 0))
+}
+
+func start(command string, port int) *cluster {
+	dir, err := os.MkdirTemp("", "yardstick")
+	must(err)
+	c, begin := &cluster{command: command, dir: dir, port: port}, time.Now()
+	for i := range 3 {
+		c.launch(i)
+	}
+	for i := range 3 {
+		c.connect(i)
+	}
+	c.started = time.Since(begin)
+	return c
+}
+
+func (c *cluster) kill(i int) { c.members[i].Process.Kill(); c.members[i].Wait(); c.clients[i].Close() }
+
+func (c *cluster) stop() {
+	for i := range 3 {
+		c.kill(i)
+	}
+	os.RemoveAll(c.dir)
+}
+
+func (c *cluster) cpuSeconds() (sum float64) {
+	for _, m := range c.members {
+		text, _ := os.ReadFile(fmt.Sprint("/proc/", m.Process.Pid, "/stat"))
+		fields := strings.Fields(string(text[strings.LastIndexByte(string(text), ')'):]))
+		for _, f := range fields[12:14] {
+			ticks, _ := strconv.ParseFloat(f, 64)
+			sum += ticks / 100
+		}
+	}
+	return sum
+}
+
+// memory is the mean over the members of one line of /proc/PID/status, in MiB.
+func (c *cluster) memory(line string) (mean float64) {
+	for _, m := range c.members {
+		text, _ := os.ReadFile(fmt.Sprint("/proc/", m.Process.Pid, "/status"))
+		_, rest, _ := strings.Cut(string(text), line+":")
+		kib, _ := strconv.ParseFloat(strings.Fields(rest + " 0")[0], 64)
+		mean += kib / 1024 / 3
+	}
+	return mean
+}
+
+// failover kills the leader, and returns the seconds until a put succeeds, and until the member is back.
+func (c *cluster) failover() (gap, back float64) {
+	for i := range 3 {
+		if s, err := c.clients[i].Status(bg, c.url(i, 0)); err == nil && s.Leader == s.Header.MemberId {
+			c.kill(i)
+			begin := time.Now()
+			for err = os.ErrClosed; err != nil && time.Since(begin) < time.Minute; {
+				ctx, cancel := context.WithTimeout(bg, 100*time.Millisecond)
+				_, err = c.clients[(i+1)%3].Put(ctx, "failover", "x")
+				cancel()
+			}
+			gap, begin = time.Since(begin).Seconds(), time.Now()
+			c.launch(i)
+			c.connect(i)
+			back = time.Since(begin).Seconds()
+			time.Sleep(3 * time.Second)
+			return gap, back
+		}
+	}
+	panic("no leader")
+}

@@ -1,0 +1,73 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+)
+
+type operation func(client *clientv3.Client, worker, of int) error
+type result struct{ perSecond, p50, p99, cpu, errors float64 }
+
+func (c *cluster) run(workers int, d time.Duration, op operation) result {
+	var all []float64
+	var lock sync.Mutex
+	var wg sync.WaitGroup
+	var errors atomic.Int64
+	cpu, begin := c.cpuSeconds(), time.Now()
+	for w := range workers {
+		wg.Go(func() {
+			var own []float64
+			for n := w; time.Since(begin) < d; n++ {
+				t := time.Now()
+				if err := op(c.clients[n%3], w, workers); err != nil {
+					if errors.Add(1) == 1 {
+						fmt.Println("  error:", c.command, err)
+					}
+					time.Sleep(20 * time.Millisecond)
+					continue
+				}
+				own = append(own, time.Since(t).Seconds()*1e3)
+			}
+			lock.Lock()
+			all = append(all, own...)
+			lock.Unlock()
+		})
+	}
+	wg.Wait()
+	if len(all) == 0 {
+		return result{errors: float64(errors.Load())}
+	}
+	slices.Sort(all)
+	n := float64(len(all))
+	return result{n / time.Since(begin).Seconds(), all[len(all)/2], all[len(all)*99/100], (c.cpuSeconds() - cpu) * 1e6 / n, float64(errors.Load())}
+}
+
+func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }
+func row(name string, a, b float64) {
+	fmt.Printf("%-44s %10.2f %10.2f   ratio %.2f\n", name, a, b, a/b)
+}
+
+func compare(name string, both [2]*cluster, workers int, ops [2]operation) {
+	var figures [2][4][]float64
+	for range *rounds {
+		for i, c := range both {
+			r := c.run(workers, *span, ops[i])
+			for k, v := range []float64{r.perSecond, r.p50, r.p99, r.cpu} {
+				figures[i][k] = append(figures[i][k], v)
+			}
+		}
+	}
+	for k, unit := range []string{"requests/s", "p50 ms", "p99 ms", "CPU us"} {
+		row(fmt.Sprintf("%s, %d clients: %s", name, workers, unit), median(figures[0][k]), median(figures[1][k]))
+	}
+}
+
+func memory(name string, both [2]*cluster) {
+	row(name+": MiB per member", both[0].memory("VmRSS"), both[1].memory("VmRSS"))
+	row(name+": of which private", both[0].memory("RssAnon"), both[1].memory("RssAnon"))
+}
