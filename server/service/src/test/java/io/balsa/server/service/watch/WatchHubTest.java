@@ -273,7 +273,11 @@ class WatchHubTest {
         settle();
 
         assertThat(client.configured)
-                .containsExactly("0 created at 1", "rejected: rpc error: code = PermissionDenied desc = etcdserver: permission denied", "0 cancelled");
+                .containsExactly(
+                        "0 created at 1",
+                        "rejected: rpc error: code = PermissionDenied desc ="
+                                + " etcdserver: permission denied",
+                        "0 cancelled");
         assertThat(client.requestsDone).isEqualTo(3);
     }
 
