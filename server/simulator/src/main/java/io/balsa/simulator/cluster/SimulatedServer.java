@@ -25,6 +25,7 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.ShutdownSteps;
+import io.balsa.server.service.membership.ForcedMembership;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.WriteTracer;
 import io.balsa.server.startup.ClientApis;
@@ -156,6 +157,18 @@ public final class SimulatedServer {
     /// Opens the log and the snapshots like a start does. The disk must have power.
     public MemberStores openStores() throws IOException {
         return openStores(newStore());
+    }
+
+    /// Makes it the only member, as `cluster.force_new` does. It must be down, and the others must
+    /// stay down, because the simulated network has no cluster ids.
+    public void forceNewCluster() throws IOException {
+        disk().powerOn();
+        try (var stores = openStores()) {
+            ForcedMembership.prepare(stores.log(), stores.snapshots())
+                    .orElseThrow()
+                    .write(id(), config.node().advertised().toString());
+        }
+        narrate("is forced into a new cluster");
     }
 
     private KvStore newStore() {

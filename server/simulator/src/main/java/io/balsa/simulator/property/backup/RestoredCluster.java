@@ -14,6 +14,7 @@ import io.balsa.server.startup.StartException;
 import io.balsa.simulator.cluster.Hardware;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.workload.UnaryCall;
 import io.balsa.simulator.world.Choice;
@@ -78,6 +79,22 @@ final class RestoredCluster implements AutoCloseable {
             member.narrate("is restored from a backup");
             member.start();
         }
+        new EveryoneIsServed(cluster).await(List::of);
+    }
+
+    /// Loses all members but the leader, and forces it into a cluster of its own.
+    void keepOnlyTheLeader() throws IOException {
+        var members = List.copyOf(cluster.members());
+        var leader = members.getFirst().state().leader();
+        for (var member : members) {
+            if (member.id().equals(leader)) {
+                member.crash();
+                member.forceNewCluster();
+            } else {
+                cluster.decommission(member);
+            }
+        }
+        cluster.members().forEach(SimulatedServer::start);
         new EveryoneIsServed(cluster).await(List::of);
     }
 

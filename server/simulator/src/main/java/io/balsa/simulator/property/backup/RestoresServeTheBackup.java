@@ -33,7 +33,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /// A cluster that was restored from a backup serves exactly its keys, history, leases and users,
-/// and accepts writes. The backup does not determine the key that signs its tokens.
+/// and accepts writes, also after it was forced down to one member. The backup does not determine
+/// the key that signs its tokens.
 public final class RestoresServeTheBackup implements Property {
     private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
 
@@ -75,12 +76,32 @@ public final class RestoresServeTheBackup implements Property {
                     "the revision of the first write",
                     response(restored.call(KVGrpc.getPutMethod(), put)).getHeader().getRevision(),
                     content.revision() + skipped + 1);
+            if (size > 1) {
+                checkForcedCluster(restored, put, content.revision() + skipped + 1);
+            }
             if (!content.auth().users().isEmpty()) {
                 checkTokens(restored, content);
             }
         } catch (IOException | StartException failure) {
             world.fail(getClass(), "the restore failed: " + failure);
         }
+    }
+
+    private void checkForcedCluster(RestoredCluster restored, PutRequest put, long revision)
+            throws IOException {
+        restored.keepOnlyTheLeader();
+        var again =
+                response(
+                        restored.call(
+                                KVGrpc.getPutMethod(), put.toBuilder().setPrevKv(true).build()));
+        expect(
+                "the last write before a forced cluster",
+                again.getPrevKv().getModRevision(),
+                revision);
+        expect(
+                "the first write of a forced cluster",
+                again.getHeader().getRevision(),
+                revision + 1);
     }
 
     private void checkKeys(RestoredCluster restored, StoreContent content, long skipped) {
