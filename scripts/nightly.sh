@@ -25,7 +25,7 @@ vertx           |                  | tests integrations/vertx *OfVertxIT
 shedlock        |                  | tests integrations/shedlock ShedLockKitIT -Dshedlock.kit
 packages        | root dpkg        | deploy/packages/check.sh
 differential    | etcd             | tests/compatibility/differential/run.sh
-etcdctl         | etcd etcdctl     | each tests/compatibility/etcdctl/{commands,members,migrate,snapshot}.sh
+etcdctl         | etcd etcdctl     | each tests/compatibility/etcdctl/{commands,members,migrate,recovery,snapshot}.sh
 etcdctl-compare | etcd etcdctl     | each compare tests/compatibility/etcdctl/{auth,lock,watch}.sh
 flags           | etcd             | tests/compatibility/flags/run.sh
 configurations  | etcdctl openssl  | tests/compatibility/configurations/run.sh

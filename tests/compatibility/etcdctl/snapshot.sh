@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Moves data from Balsa to etcd and back: etcdctl saves a snapshot of Balsa, etcd serves it, etcdctl saves one there, and
-# Balsa serves that. Each time the keys, their history, leases and watches must be the same.
+# Balsa serves that, restored by either tool. Each time the keys, their history, leases and watches must be the same.
 #
 #   tests/compatibility/etcdctl/snapshot.sh
 #
@@ -77,3 +77,26 @@ url=$host:$port
   --set cluster.name=again <"$work_dir/lifeline" >"$work_dir/again.log" 2>&1 9>&- &
 await 'Balsa serves' curl -sf -o "$work_dir/health" "http://$url/health"
 compare again-content 'Balsa has what etcd had'
+
+step 'Serve it from the directory that etcdctl restores'
+ctl snapshot restore "$work_dir/of-etcd" --data-dir "$work_dir/restored"
+take_port
+url=$host:$port
+take_port
+"$balsa" etcd --data-dir "$work_dir/restored" --listen-client-urls "http://$url" \
+  --advertise-client-urls "http://$url" --listen-peer-urls "http://$host:$port" >"$work_dir/restored.log" 2>&1 9>&- &
+pids[4]=$!
+await 'Balsa serves' curl -sf -o "$work_dir/health" "http://$url/health"
+compare restored-content 'Balsa has what etcd had'
+
+step 'Reject the directory that etcd has run on'
+kill -STOP "$etcd"
+checksums() { find "$work_dir/etcd" -type f -exec cksum {} + | sort; }
+before=$(checksums)
+if ! message=$(timeout "$deadline_seconds" "$balsa" etcd --data-dir "$work_dir/etcd" 2>&1 9>&-) &&
+  [[ $message = *'etcdctl snapshot save'* && $(checksums) = "$before" ]]; then
+  ok 'it is untouched, and the error says how to migrate it'
+else
+  fail "the directory was changed, or the error is: $message"
+fi
+kill -CONT "$etcd"

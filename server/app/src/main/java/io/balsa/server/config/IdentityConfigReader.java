@@ -114,7 +114,14 @@ final class IdentityConfigReader {
         var isAssigned = hasSource || (settings.has("node.name") && !hasIds);
         var isStrict = settings.flag("cluster.strict_reconfig_check", true);
         return new Cluster(
-                name, bootstrap, isJoining, peers, id, isAssigned ? discovery : null, isStrict);
+                name,
+                bootstrap,
+                isJoining,
+                peers,
+                id,
+                isAssigned ? discovery : null,
+                isStrict,
+                settings.flag("cluster.force_new", false));
     }
 
     private Discovery discovery(Node node) {

@@ -87,7 +87,9 @@ public record ServerConfig(
 
     /// Whether corrupt files are quarantined at startup, which needs peers to replace their data.
     public boolean repairsFromPeers() {
-        return raft.repairsData && (cluster.isJoining || !cluster.peers.isEmpty());
+        return raft.repairsData
+                && !cluster.forcesNew
+                && (cluster.isJoining || !cluster.peers.isEmpty());
     }
 
     /// The member's name.
@@ -197,6 +199,7 @@ public record ServerConfig(
     /// @param id null to derive it from the initial members, or to get it from the peers
     /// @param discovery how the member gets its id; null if the configuration has it
     /// @param hasStrictReconfigCheck whether etcd's API rejects changes that endanger the quorum
+    /// @param forcesNew whether a member with data drops all other members
     public record Cluster(
             String name,
             boolean bootstrap,
@@ -204,7 +207,8 @@ public record ServerConfig(
             List<Peer> peers,
             @Nullable Long id,
             @Nullable Discovery discovery,
-            boolean hasStrictReconfigCheck) {
+            boolean hasStrictReconfigCheck,
+            boolean forcesNew) {
         public Cluster {
             peers = List.copyOf(peers);
         }
@@ -212,7 +216,14 @@ public record ServerConfig(
         /// A copy for an initial member.
         public Cluster initial(boolean bootstraps, List<Peer> others) {
             return new Cluster(
-                    name, bootstraps, false, others, null, discovery, hasStrictReconfigCheck);
+                    name,
+                    bootstraps,
+                    false,
+                    others,
+                    null,
+                    discovery,
+                    hasStrictReconfigCheck,
+                    forcesNew);
         }
 
         /// A copy for a member of the existing cluster `found`.
@@ -220,7 +231,14 @@ public record ServerConfig(
         /// @param hasPeers whether the cluster is known to have other members
         public Cluster existing(long found, boolean hasPeers) {
             return new Cluster(
-                    name, false, hasPeers, peers, found, discovery, hasStrictReconfigCheck);
+                    name,
+                    false,
+                    hasPeers,
+                    peers,
+                    found,
+                    discovery,
+                    hasStrictReconfigCheck,
+                    forcesNew);
         }
     }
 

@@ -8,6 +8,7 @@ import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.startup.directory.ForcedCluster;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,15 @@ public final class StorageOpener {
         var wanted = config.storage().log();
         var present = logs.present(wanted);
         logs.keepOnly(present);
+        ForcedCluster.apply(
+                config,
+                directory,
+                () ->
+                        MemberStores.open(
+                                logs.files(present),
+                                snapshots,
+                                RevisionFilesCheck.atStartup(store, false),
+                                false));
         if (present != wanted) {
             LOG.info("migrating the Raft log to {} from {}", wanted, present);
             try (var stores =

@@ -24,6 +24,7 @@ import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.SnapshotReport;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.startup.LogDirectories;
+import io.balsa.server.startup.etcd.EtcdDataDirectory;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,10 @@ public final class DataCommand {
             DataDirectory directory, LogDirectories logs, FileDisk snapshots, FileDisk revisions)
             implements AutoCloseable {
         static Disks open(Path path) throws IOException {
-            var directory = DataDirectory.openExisting(path);
+            var inEtcdLayout = new EtcdDataDirectory(path, null).data();
+            var directory =
+                    DataDirectory.openExisting(
+                            DataDirectory.exists(inEtcdLayout) ? inEtcdLayout : path);
             var logs = new LogDirectories(directory, SegmentedLog.SEGMENT_BYTES);
             return new Disks(
                     directory, logs, directory.disk("snapshots"), directory.disk("revisions"));

@@ -77,7 +77,7 @@ final class DataSnapshotCommand implements Callable<Integer> {
                                 + " If there is none, --allow-incomplete saves what is left");
             }
             var scratch = requireNonNull(file.toAbsolutePath().getParent());
-            StoppedMemberSnapshot.write(directory, stores, scratch, out, progress);
+            StoppedMemberSnapshot.write(disks.directory().path(), stores, scratch, out, progress);
         }
     }
 }

@@ -63,10 +63,11 @@ public final class EtcdCommand implements Callable<Integer> {
         var settings = EtcdSettings.of(flags);
         var overrides = settings.overrides(System.getenv());
         var member = new ForegroundMember(null, overrides, spec.commandLine().getErr());
-        return member.run(() -> {
+        return member.run(config -> {
             var log = LoggerFactory.getLogger(EtcdCommand.class);
             flags.warnings().forEach(log::warn);
             settings.notes().forEach(log::info);
+ settings.directory().importRestore(config);
         });
     }
 }

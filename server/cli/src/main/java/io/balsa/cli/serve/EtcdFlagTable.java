@@ -144,7 +144,7 @@ final class EtcdFlagTable {
                 copied("discovery-srv", TEXT, "cluster.discovery_srv"),
                 copied("discovery-srv-name", TEXT, "cluster.discovery_srv_name"),
                 // For disaster recovery.
-                refused("force-new-cluster", SWITCH, NOT_YET));
+                copied("force-new-cluster", SWITCH, "cluster.force_new"));
     }
 
     /// Without its discovery service, each member would found a cluster of its own.

@@ -1,5 +1,7 @@
 package io.balsa.cli.serve;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.cli.serve.EtcdFlag.Copied;
 import io.balsa.cli.serve.EtcdFlag.Ignored;
 import io.balsa.cli.serve.EtcdFlag.Refused;
@@ -9,6 +11,8 @@ import io.balsa.cli.serve.EtcdFlag.Translated;
 import io.balsa.cli.serve.EtcdFlags.Given;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.server.config.Overrides;
+import io.balsa.server.startup.StartException;
+import io.balsa.server.startup.etcd.EtcdDataDirectory;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +30,7 @@ final class EtcdSettings {
     private final Map<String, String> places = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
     private final EtcdFlags flags;
+    private @Nullable EtcdDataDirectory dataDirectory;
 
     private EtcdSettings(EtcdFlags flags) {
         this.flags = flags;
@@ -57,6 +62,10 @@ final class EtcdSettings {
         return overrides;
     }
 
+    EtcdDataDirectory directory() {
+        return requireNonNull(dataDirectory);
+    }
+
     /// Notes about the translation, for the log.
     List<String> notes() {
         return notes;
@@ -65,8 +74,9 @@ final class EtcdSettings {
     private void translate() {
         flags.rest().forEach(this::applyTable);
         var name = flags.take("name", "default");
-        var directory = flags.take("data-dir", "");
-        settings.put("node.data_dir", directory.isEmpty() ? name + ".etcd" : directory);
+        var dataDir = flags.take("data-dir", "");
+        var directory = dataDir.isEmpty() ? name + ".etcd" : dataDir;
+        useDirectory(Path.of(directory));
         new EtcdTokens(flags, settings, notes).translate();
         var own = flags.take("initial-advertise-peer-urls", PEER_URL);
         cluster(name, own);
@@ -79,6 +89,18 @@ final class EtcdSettings {
         new EtcdTelemetry(flags, settings, notes).translate();
         compaction();
         flags.rest().forEach(given -> notes.add(given.place() + " has no effect with these flags"));
+    }
+
+    /// Checks it before anything is written to it, such as a generated certificate.
+    private void useDirectory(Path root) {
+        var wal = settings.get("storage.log_dir");
+        dataDirectory = new EtcdDataDirectory(root, wal == null ? null : Path.of(wal));
+        try {
+            dataDirectory.check();
+        } catch (StartException foreign) {
+            throw CommandLineFailure.failed(String.valueOf(foreign.getMessage()), foreign);
+        }
+        settings.put("node.data_dir", dataDirectory.data().toString());
     }
 
     /// Takes the value, unless the table leaves it to the code.

@@ -6,6 +6,7 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.cli.terminal.Terminal;
+import io.balsa.server.config.ServerConfig;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
@@ -32,13 +33,17 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
     /// that change their address.
     private static final String NAMES_SECONDS = "1";
 
+    /// What a command does once the log is configured, before the member starts.
+    interface Preparation {
+        void run(ServerConfig config) throws StartException;
+    }
+
     /// Starts the member, and waits until a signal or a failure stops it.
     ///
-    /// @param onLogging called once the log is configured, before the member starts
     /// @return the exit code
     /// @throws CommandLineFailure if it cannot start, or stops after a fatal error; the message
     ///   says why
-    int run(Runnable onLogging) {
+    int run(Preparation preparation) {
         if (System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty("networkaddress.cache.ttl", NAMES_SECONDS);
             Security.setProperty("networkaddress.cache.negative.ttl", NAMES_SECONDS);
@@ -46,7 +51,7 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
         // The JDK fails a TLS handshake whose server name has an underscore, or is the path of a
         // Unix socket. A member has one certificate, so it does not need the name.
         System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
-        var server = start(onLogging);
+        var server = start(preparation);
         ProcessShutdown.onSignal(server);
         ProcessShutdown.onFailure(server);
         announceWhenReady(server);
@@ -88,7 +93,7 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
         }
     }
 
-    private Server start(Runnable onLogging) {
+    private Server start(Preparation preparation) {
         try {
             var configuration = ConfigReader.read(config, overrides).config();
             var logging = configuration.logging();
@@ -96,7 +101,7 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
             Logging.applyToServer(logging.level().name(), logging.format().name());
             Logging.redirect(logging.outputs(), logging.rotation());
             LibraryLogging.install();
-            onLogging.run();
+            preparation.run(configuration);
             var isUp = new AtomicBoolean();
             explain(configuration.node().dataDirectory(), isUp);
             try {

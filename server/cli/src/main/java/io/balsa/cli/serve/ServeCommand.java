@@ -1,5 +1,6 @@
 package io.balsa.cli.serve;
 
+import io.balsa.server.startup.etcd.EtcdDataDirectory;
 import io.balsa.cli.config.ConfigOptions;
 
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,6 @@ public final class ServeCommand implements Callable<Integer> {
             ProcessShutdown.followStdin();
         }
         var err = spec.commandLine().getErr();
-        return new ForegroundMember(config, options.overrides(), err).run(() -> {});
+        return new ForegroundMember(config, options.overrides(), err).run(read -> EtcdDataDirectory.checkIsNotOne(read.node().dataDirectory()));
     }
 }

@@ -72,7 +72,7 @@ class EtcdCommandIT {
         var variables = Map.of("ETCD_NAME", "a", "ETCD_AUTO_COMPACTION_RETENTION", "5m");
         var ofVariables = EtcdSettings.of(EtcdFlags.of(List.of("--max-txn-ops=9"), variables));
         assertThat(ofVariables.values())
-                .containsEntry("node.data_dir", "a.etcd")
+                .containsEntry("node.data_dir", "a.etcd/member/balsa")
                 .containsEntry("history.retention_secs", "300")
                 .containsEntry("limits.txn_operations_max", "9");
 
@@ -94,7 +94,7 @@ class EtcdCommandIT {
                         """);
         var ofFile = EtcdSettings.of(EtcdFlags.of(List.of("--config-file=" + file), variables));
         assertThat(ofFile.values())
-                .containsEntry("node.data_dir", "b.etcd")
+                .containsEntry("node.data_dir", "b.etcd/member/balsa")
                 .containsEntry("history.retention_revisions", "1000")
                 .containsEntry("tls.cert_file", "/c.pem")
                 .containsEntry("tls.client_cert_auth", "true")

@@ -114,6 +114,11 @@ public final class DataDirectory implements AutoCloseable {
         return new DataDirectory(path, lock(path), false);
     }
 
+    /// Whether a member has ever used `root` as its data directory.
+    public static boolean exists(Path root) {
+        return Files.exists(root.resolve(FORMAT));
+    }
+
     /// The member to which a directory belongs.
     public record Owner(long cluster, MemberId member) {}
 
