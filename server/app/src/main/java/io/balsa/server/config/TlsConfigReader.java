@@ -1,5 +1,7 @@
 package io.balsa.server.config;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.balsa.server.config.ServerConfig.ClientTls;
 import io.balsa.server.config.Settings.Bounds;
 import io.balsa.tls.TlsException;
@@ -69,6 +71,9 @@ final class TlsConfigReader {
         var isAuto = isAuto(own);
         var validity =
                 Duration.ofDays(settings.number("tls.auto_validity_days", 365, VALIDITY_DAYS));
+        var directory =
+                requireNonNullElse(
+                        settings.path("tls.auto_dir"), dataDirectory.resolve("fixtures/client"));
         var files = restricted(new TlsFiles(own, authorities), Verification.MUTUAL);
         var canVerify = (own != null || isAuto) && authorities != null;
         expectAuthorities("tls.client_cert_auth", demands && !canVerify);
@@ -84,8 +89,6 @@ final class TlsConfigReader {
         if (!isAuto) {
             return new ClientTls(files, demands, commonNameIsUser, null);
         }
-        // Where etcd has them, because clients are given that path.
-        var directory = dataDirectory.resolve("fixtures").resolve("client");
         var generated =
                 new CertificateAndKey(directory.resolve("cert.pem"), directory.resolve("key.pem"));
         return new ClientTls(

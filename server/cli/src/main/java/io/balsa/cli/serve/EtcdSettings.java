@@ -16,6 +16,7 @@ import io.balsa.server.startup.etcd.EtcdDataDirectory;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -84,6 +85,10 @@ final class EtcdSettings {
         var tls = new EtcdTls(flags, settings);
         tls.peers(listenForPeers(own), advertised);
         tls.clients(listenForClients());
+        if (settings.containsKey("tls.auto")) {
+            // Where etcd has the certificate, because clients are given that path.
+            put("tls.auto_dir", Path.of(directory, "fixtures", "client").toString());
+        }
         put("http.health_details", "false");
         new EtcdWebAccess(flags, settings, notes).translate();
         new EtcdTelemetry(flags, settings, notes).translate();
@@ -91,7 +96,7 @@ final class EtcdSettings {
         flags.rest().forEach(given -> notes.add(given.place() + " has no effect with these flags"));
     }
 
-    /// Checks it before anything is written to it, such as a generated certificate.
+    /// Rejects a directory with data of etcd before anything is written to it.
     private void useDirectory(Path root) {
         var wal = settings.get("storage.log_dir");
         dataDirectory = new EtcdDataDirectory(root, wal == null ? null : Path.of(wal));

@@ -37,8 +37,6 @@ import java.util.TreeMap;
 /// appears next to `balsa`, etcd or a restore has been here since. No file of etcd is changed or
 /// deleted.
 public final class EtcdDataDirectory {
-    private static final Logger LOG = LoggerFactory.getLogger(EtcdDataDirectory.class);
-
     private static final String IMPORTED = "imported-snap";
 
     private final Path root;
@@ -89,8 +87,9 @@ public final class EtcdDataDirectory {
             }
             if (Files.exists(importing.resolve(IMPORTED))) {
                 FileDisk.rename(importing, data());
-                LOG.info(
-                        "the import is complete. {} is no longer needed", data().resolve(IMPORTED));
+                log().info(
+                                "the import is complete. {} is no longer needed",
+                                data().resolve(IMPORTED));
             }
         } catch (IOException failure) {
             throw new StartException(
@@ -144,11 +143,11 @@ public final class EtcdDataDirectory {
     /// them.
     private void create(RestoredWal restore, ServerConfig config)
             throws StartException, IOException {
-        LOG.info(
-                "importing {}, which was restored for member {} of {}",
-                snap.resolve("db"),
-                restore.name(),
-                restore.members().members().keySet());
+        log().info(
+                        "importing {}, which was restored for member {} of {}",
+                        snap.resolve("db"),
+                        restore.name(),
+                        restore.members().members().keySet());
         var voters = new TreeMap<MemberId, String>();
         restore.members().addresses().forEach((id, address) -> voters.put(id, address.toString()));
         var file = FileDisk.openReadOnly(snap.resolve("db"));
@@ -174,5 +173,11 @@ public final class EtcdDataDirectory {
                         .putLong(snapshot.cluster())
                         .putLong(snapshot.revision());
         return ByteBuffer.wrap(Sha256.digest().digest(origin.array())).getLong();
+    }
+
+    /// Not a constant: the directory is checked before the log is configured, and the first logger
+    /// fixes that configuration.
+    private static Logger log() {
+        return LoggerFactory.getLogger(EtcdDataDirectory.class);
     }
 }

@@ -74,8 +74,9 @@ record RestoredWal(long cluster, String name, InitialCluster members) {
     private static List<WalRecord> records(ByteBuffer bytes) throws InvalidProtocolBufferException {
         var records = new ArrayList<WalRecord>();
         var checksum = new CRC32C();
-        for (long frame; bytes.remaining() >= Long.BYTES && (frame = bytes.getLong()) != 0; ) {
-            var length = frame << Byte.SIZE >>> Byte.SIZE;
+        while (bytes.remaining() >= Long.BYTES && bytes.getLong(bytes.position()) != 0) {
+            var frame = bytes.getLong();
+            var length = frame & (-1L >>> Byte.SIZE);
             var padding = (int) (frame >>> (Long.SIZE - Byte.SIZE)) % Long.BYTES;
             if (length + padding + Long.BYTES > bytes.remaining()) {
                 throw new InvalidProtocolBufferException("a record is too long");
