@@ -22,7 +22,7 @@ final class ChunkedResponse implements StreamedBody.Output {
 
         boolean isWritable();
 
-        /// @param onWritten runs on the event loop
+        /// Sends a chunk. `onWritten` runs on the event loop.
         void write(ByteBuf chunk, Runnable onWritten);
 
         /// Runs on the event loop when the body is complete.

@@ -39,11 +39,6 @@ public final class StartupWarnings {
                     + " peer_tls.cert_file, peer_tls.key_file and"
                     + " peer_tls.trusted_ca_file";
 
-    private static final String UNVERIFIED_PEERS =
-            "UNAUTHENTICATED: peer traffic is encrypted, but anyone who can reach %s can"
-                    + " impersonate a member and modify all data. Give the members certificates"
-                    + " from a CA (peer_tls.trusted_ca_file), or at least set cluster.secret_file";
-
     private StartupWarnings() {}
 
     public static void logAll(ServerConfig config, RaftNode<?> node) {
@@ -136,7 +131,7 @@ public final class StartupWarnings {
         }
         return config.listenUrls(Purpose.PEERS).stream()
                 .filter(url -> url.isTls() && isReachable(url))
-                .map(url -> UNVERIFIED_PEERS.formatted(url.location()))
+                .map(url -> unverifiedPeers(url.location()))
                 .toList();
     }
 
@@ -186,5 +181,12 @@ public final class StartupWarnings {
                         + " advertises %s: run 'balsa cluster move %s=%s' if you have not"
                         + " done so yet")
                 .formatted(there, here, self, here);
+    }
+
+    private static String unverifiedPeers(Object location) {
+        return ("UNAUTHENTICATED: peer traffic is encrypted, but anyone who can reach %s can"
+                        + " impersonate a member and modify all data. Give the members certificates"
+                        + " from a CA (peer_tls.trusted_ca_file), or at least set cluster.secret_file")
+                .formatted(location);
     }
 }

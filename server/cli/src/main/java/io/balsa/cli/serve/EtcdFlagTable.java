@@ -28,7 +28,7 @@ final class EtcdFlagTable {
     private static final String NO_GATEWAY_CLIENT =
             "etcd's JSON gateway connects to its own member with it, and Balsa's needs no"
                     + " connection";
-    private static final String NOT_YET = "Balsa does not implement it yet";
+
     private static final String NO_BBOLT = "Balsa does not store its data in bbolt";
     private static final String PURGED = "files are deleted once a snapshot replaces them";
     private static final String SCRUBBED = "members always compare their checksums";

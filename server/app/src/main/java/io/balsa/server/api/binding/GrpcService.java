@@ -1,7 +1,7 @@
 package io.balsa.server.api.binding;
 
-import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.net.grpc.GrpcCalls;
+import io.balsa.server.service.admission.WorkClass;
 import io.balsa.server.service.pipeline.Call;
 import io.balsa.server.service.pipeline.Endpoint;
 import io.balsa.server.service.pipeline.Endpoints;

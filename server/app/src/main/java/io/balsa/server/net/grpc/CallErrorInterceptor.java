@@ -72,7 +72,7 @@ public final class CallErrorInterceptor implements ServerInterceptor {
                 : "malformed request for %s: %s".formatted(method, reason);
     }
 
-    private final class Guarding<Q> extends SimpleForwardingServerCallListener<Q> {
+    private static final class Guarding<Q> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, ?> call;
         private boolean isClosed;
 

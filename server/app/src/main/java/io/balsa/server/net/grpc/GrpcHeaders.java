@@ -137,7 +137,7 @@ public final class GrpcHeaders {
     /// @param isAfterHeaders false if the trailers are the whole response
     static Headers trailers(
             Http2Stream stream, Status status, Metadata metadata, boolean isAfterHeaders) {
-        if (status == Status.OK && isAfterHeaders && metadata.keys().isEmpty()) {
+        if (status.isOk() && isAfterHeaders && metadata.keys().isEmpty()) {
             return new Headers(stream, SUCCESS, true, true);
         }
         Http2Headers trailers = new DefaultHttp2Headers(false);

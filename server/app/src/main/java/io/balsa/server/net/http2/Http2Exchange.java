@@ -12,7 +12,7 @@ public interface Http2Exchange {
     /// Begins the exchanges of one connection.
     @FunctionalInterface
     interface Factory {
-        /// @return null if the request was rejected
+        /// Returns null if the request was rejected.
         @Nullable Http2Exchange begin(Http2Stream stream, Http2Headers headers)
                 throws Http2Exception;
     }

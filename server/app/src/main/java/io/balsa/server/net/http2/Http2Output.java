@@ -61,6 +61,8 @@ public final class Http2Output {
         Runnable onWritten();
     }
 
+    /// The headers of a response, or its trailers.
+    ///
     /// @param isSmall whether the headers are known to fit into one frame
     public record Headers(Http2Stream stream, Http2Headers headers, boolean isSmall, boolean isLast)
             implements Frame {
@@ -70,6 +72,8 @@ public final class Http2Output {
         }
     }
 
+    /// A part of the body.
+    ///
     /// @param bytes of any size; the output releases them
     public record Data(Http2Stream stream, ByteBuf bytes, boolean isLast, Runnable onWritten)
             implements Frame {}

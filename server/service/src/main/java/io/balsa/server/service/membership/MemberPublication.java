@@ -78,7 +78,7 @@ public final class MemberPublication {
         }
         return store.members().keySet().stream()
                 .filter(_ -> self.equals(state.leader()))
-                .filter(state.committed().membership().retired()::contains)
+                .filter(member -> state.committed().membership().retired().contains(member))
                 .map(ForgetMember::new)
                 .findFirst()
                 .orElse(null);

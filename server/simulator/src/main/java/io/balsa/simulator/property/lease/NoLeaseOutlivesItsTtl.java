@@ -137,15 +137,15 @@ public final class NoLeaseOutlivesItsTtl implements Property {
         // As a double, because a TTL may be centuries.
         var ttl = (double) MILLISECONDS.toNanos(renewal.lease.ttlMillis());
         var process = leader.running().process();
-        var lost = interruptions.nanosSince(process, appliedAt);
-        var calmSince = Math.max(stableSince, interruptions.lastEnd(process));
+        var lost = (double) interruptions.nanosSince(process, appliedAt);
+        var calmSince = (double) Math.max(stableSince, interruptions.lastEnd(process));
         var ownEnd = appliedAt + ttl + lost;
         var graceEnd = Math.min(ownEnd + ttl, calmSince + Math.max(ttl / 2, lost));
         var deadline =
                 Math.clamp(
                         Math.max(ownEnd, graceEnd),
                         calmSince,
-                        Math.max(calmSince, appliedAt) + ttl);
+                        Math.max(calmSince, (double) appliedAt) + ttl);
         if (isTransferRequested || faults.hasDeposedALeader()) {
             deadline += MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MAX);
         }

@@ -24,14 +24,14 @@ final class SingleLogin {
     private static final int USES_ELSEWHERE = 2;
 
     private final WorkloadContext context;
-    private final AccessHistory history;
+
     private final SimulatedApiClient client;
     private final OnlyUnusedTokensExpire property;
     private boolean isDone;
 
     SingleLogin(WorkloadContext context, AccessHistory history) {
         this.context = context;
-        this.history = history;
+
         this.client = context.cluster().newClient("single login");
         this.property =
                 context.checking(
