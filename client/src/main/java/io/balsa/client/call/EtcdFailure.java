@@ -21,6 +21,7 @@ record EtcdFailure(FailureReason reason, boolean mayHaveBeenApplied) {
     private static final Map<String, FailureReason> REJECTIONS =
             Map.ofEntries(
                     Map.entry("no leader", FailureReason.NO_LEADER),
+                    Map.entry("no leader yet", FailureReason.NO_LEADER),
                     Map.entry("leader changed", FailureReason.NO_LEADER),
                     Map.entry("not leader", FailureReason.NOT_LEADER),
                     Map.entry("too many requests", FailureReason.OVERLOADED),

@@ -24,6 +24,7 @@ final class EtcdErrors {
             Status.UNIMPLEMENTED.withDescription("RangeStream does not support revision filters");
 
     static final Status NO_LEADER = etcd(Status.UNAVAILABLE, "no leader");
+    static final Status STARTING = etcd(Status.UNAVAILABLE, "no leader yet");
     static final Status SERVER_STOPPED = etcd(Status.UNAVAILABLE, "server stopped");
 
     static final Status BAD_TRANSFEREE = etcd(Status.FAILED_PRECONDITION, "bad leader transferee");

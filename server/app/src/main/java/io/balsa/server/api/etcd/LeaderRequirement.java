@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -36,15 +37,26 @@ public final class LeaderRequirement implements ServerInterceptor {
         if (!"true".equals(headers.get(HEADER))) {
             return next.startCall(call, headers);
         }
+        var isUnary = call.getMethodDescriptor().getType() == MethodType.UNARY;
         if (!leader.hasLeader()) {
-            call.close(EtcdErrors.NO_LEADER, new Metadata());
+            call.close(isUnary ? EtcdErrors.NO_LEADER : streamRejection(), new Metadata());
             return new ServerCall.Listener<>() {};
         }
-        if (call.getMethodDescriptor().getType() == MethodType.UNARY) {
+        if (isUnary) {
             return next.startCall(call, headers);
         }
         streams.add(call);
         return new Ending<>(next.startCall(call, headers), () -> streams.remove(call));
+    }
+
+    /// etcd's Go client resumes a watch after any `UNAVAILABLE` except "no leader", after which
+    /// Kubernetes lists all objects again. A restart must not cause that, and in etcd it does not:
+    /// its client port is open only from the first leader until before the leadership transfer.
+    private Status streamRejection() {
+        if (leader.isStopping()) {
+            return EtcdErrors.SERVER_STOPPED;
+        }
+        return leader.isStarting() ? EtcdErrors.STARTING : EtcdErrors.NO_LEADER;
     }
 
     /// Runs a callback when the call ends.

@@ -18,6 +18,8 @@ public final class LeaderPresence {
     private final long electionNanos;
     private final Scheduler scheduler;
 
+    private volatile boolean isStopping;
+
     /// @param electionNanos the shortest election timeout
     public LeaderPresence(Supplier<RaftState> state, long electionNanos, Scheduler scheduler) {
         this.state = state;
@@ -30,6 +32,20 @@ public final class LeaderPresence {
     public boolean hasLeader() {
         var now = state.get();
         return now.leader() != null && now.leaderContactAgeNanos() <= electionNanos;
+    }
+
+    /// Whether this member has not heard from any leader since it started.
+    public boolean isStarting() {
+        return state.get().leaderContactAgeNanos() == Long.MAX_VALUE;
+    }
+
+    /// Whether this member is shutting down. It may have given up leadership a moment ago.
+    public boolean isStopping() {
+        return isStopping;
+    }
+
+    public void markStopping() {
+        isStopping = true;
     }
 
     /// Runs a short task periodically while there has been no leader for longer than an election

@@ -334,6 +334,7 @@ public final class Member implements AutoCloseable {
     /// Reports the member as not ready, and ends its watches and its waits for locks.
     private void endStreams() {
         readiness.end();
+        leaderPresence.markStopping();
         watches.close();
     }
 

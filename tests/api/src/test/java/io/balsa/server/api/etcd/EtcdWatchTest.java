@@ -5,6 +5,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.VirtualMembers;
+import io.balsa.server.service.member.ShutdownSteps;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 
@@ -260,18 +262,56 @@ class EtcdWatchTest {
 
     @Test
     void needsALeaderOnlyIfTheClientSaysSo() {
-        var stub = WatchGrpc.newStub(otherCluster.channel(otherCluster.withoutAQuorum()));
-        var headers = new Metadata();
-        headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
+        var member = otherCluster.withoutAQuorum();
 
-        var demanding =
-                WatchClient.open(
-                        otherCluster,
-                        stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)));
-        assertThat(demanding.end().getDescription()).isEqualTo("etcdserver: no leader");
-        try (var generous = WatchClient.open(otherCluster, stub)) {
+        assertThat(requiringALeader(member).end().getDescription())
+                .isEqualTo("etcdserver: no leader");
+        try (var generous = WatchClient.open(otherCluster, member)) {
             assertThat(generous.create(watch("a")).getCreated()).isTrue();
         }
+    }
+
+    /// etcd's Go client would give up the watch at "no leader".
+    @Test
+    void canBeRetriedAtAMemberThatIsStarting() {
+        var member = otherCluster.threeUnbootstrapped().getFirst();
+
+        var end = requiringALeader(member).end();
+        assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(end.getDescription()).isEqualTo("etcdserver: no leader yet");
+    }
+
+    @Test
+    void canBeRetriedAtAMemberThatStopsWithoutALeader() {
+        var member = otherCluster.withoutAQuorum();
+        member.running().member().shutDown(true, new PortsStayOpen());
+
+        var end = requiringALeader(member).end();
+        assertThat(end.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(end.getDescription()).isEqualTo("etcdserver: server stopped");
+    }
+
+    /// Pauses a shutdown at the moment when clients reopen the streams that it has ended.
+    private static final class PortsStayOpen implements ShutdownSteps {
+        @Override
+        public void awaitTransfer(CompletableFuture<?> transfer, Runnable next) {
+            next.run();
+        }
+
+        @Override
+        public void closePorts(Runnable next) {}
+
+        @Override
+        public void releaseResources() {}
+    }
+
+    private WatchClient requiringALeader(SimulatedServer member) {
+        var headers = new Metadata();
+        headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
+        var stub = WatchGrpc.newStub(otherCluster.channel(member));
+        return WatchClient.open(
+                otherCluster,
+                stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)));
     }
 
     @Test

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.Base64;
-import java.util.Map;
 
 class GatewayStreamsTest {
     private static final String ALL = "{'create_request':{'key':'AA==','range_end':'AA=='}}";
@@ -55,8 +54,7 @@ class GatewayStreamsTest {
 
     @Test
     void givesAStreamThatFailsAtOnceTheStatusOfItsError() {
-        var server =
-                members.start(VirtualMembers.settings(1, 1, Map.of("cluster.bootstrap", "false")));
+        var server = members.withoutAQuorum();
         var rejected =
                 http.send(
                         server,
