@@ -35,6 +35,8 @@ public final class TlsFailures {
                         "its certificate is not valid yet: check the clocks of both sides");
             } else if (cause instanceof SSLException broken) {
                 found = broken;
+            } else if (String.valueOf(cause.getMessage()).contains("Unexpected plaintext alert")) {
+                return Optional.of("it gave up during the TLS handshake, probably after a timeout");
             }
         }
         return Optional.ofNullable(found).map(broken -> message("" + broken.getMessage()));

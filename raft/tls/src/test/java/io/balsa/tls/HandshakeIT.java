@@ -12,16 +12,20 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLSocket;
 
 /// Checks what both sides report when a handshake fails.
 class HandshakeIT {
     private static final String FINE = "fine";
+    private static final int BUFFER_BYTES = 1 << 16;
 
     private final TestAuthority ours = TestAuthority.named("ours");
     private final TestAuthority theirs = TestAuthority.named("theirs");
@@ -35,6 +39,36 @@ class HandshakeIT {
     void bothSidesTrustTheirOwnAuthority() throws Exception {
         assertThat(meet(of("one", ours, ours), of("two", ours, ours)))
                 .isEqualTo(new Verdict(FINE, FINE));
+    }
+
+    /// As when a member on a busy machine times out before it has read the response.
+    @Test
+    void explainsAnAbandonedHandshake() throws Exception {
+        try (var one = Credentials.unwatched("one", of("one", ours, ours), Clock.systemUTC())) {
+            var dialling = one.context().createSSLEngine();
+            var listening = one.context().createSSLEngine();
+            dialling.setUseClientMode(true);
+            listening.setUseClientMode(false);
+            deliver(dialling, listening);
+            dialling.closeOutbound();
+
+            assertThat(verdict(() -> deliver(dialling, listening)))
+                    .isEqualTo("it gave up during the TLS handshake, probably after a timeout");
+        }
+    }
+
+    /// Lets `to` process the next record of `from`, and discards the response.
+    private static int deliver(SSLEngine from, SSLEngine to) throws IOException {
+        var record = ByteBuffer.allocate(BUFFER_BYTES);
+        from.wrap(ByteBuffer.allocate(0), record);
+        to.unwrap(record.flip(), ByteBuffer.allocate(BUFFER_BYTES));
+        for (var task = to.getDelegatedTask(); task != null; task = to.getDelegatedTask()) {
+            task.run();
+        }
+        while (to.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+            to.wrap(ByteBuffer.allocate(0), record.clear());
+        }
+        return 1;
     }
 
     @Test
