@@ -24,8 +24,10 @@ RUN "$JAVA_HOME/bin/jlink" @/tmp/jlink.options --add-options=-XX:MaxRAMPercentag
       --output /opt/balsa/java
 COPY ${JARS}/balsa-cli-*.jar ${JARS}/lib/ /opt/balsa/lib/
 COPY deploy/launcher/balsa deploy/image/healthy /opt/balsa/bin/
+# Manifests that were written for etcd's image, such as kubeadm's, run the command `etcd`.
 # Training runs a member, so a missing Java module fails the build instead of production.
 RUN chmod 755 /opt/balsa/bin/balsa /opt/balsa/bin/healthy \
+    && ln -s balsa /opt/balsa/bin/etcd \
     && mkdir -p /var/lib/balsa \
     && bash /tmp/train /opt/balsa \
     && [ -s /opt/balsa/lib/serve.aot ]

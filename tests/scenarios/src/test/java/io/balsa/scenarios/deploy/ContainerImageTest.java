@@ -42,6 +42,13 @@ class ContainerImageTest {
                 .containsExactly(ListenUrl.parse("http://127.0.0.1:2381"));
     }
 
+    /// A pod's `command` replaces the entrypoint. `LauncherIT` checks what the link does.
+    @Test
+    void hasTheCommandThatKubeadmRuns() {
+        assertThat(IMAGE.dockerfile()).contains("ln -s balsa /opt/balsa/bin/etcd");
+        assertThat(IMAGE.instruction("ENV")).startsWith("PATH=/opt/balsa/bin:");
+    }
+
     @Test
     void composeBootstrapsAClusterOfThree() throws Exception {
         var base = YamlNode.documents("compose/compose.yaml").getFirst().at("services");
