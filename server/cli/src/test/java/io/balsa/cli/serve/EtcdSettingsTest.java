@@ -34,7 +34,7 @@ class EtcdSettingsTest {
             delimiter = '|',
             textBlock =
                     """
-                    --name=a --data-dir=              | node.data_dir                | a.etcd/member/balsa
+                    --name=a --data-dir=              | node.data_dir  | a.etcd/member/balsa
                     --log-level=PANIC                 | logging.level                | error
                     --log-level=warn --debug          | logging.level                | debug
                     --log-format=json                 | logging.format               | json
