@@ -1,7 +1,7 @@
 package io.balsa.cli.serve;
 
-import io.balsa.server.startup.etcd.EtcdDataDirectory;
 import io.balsa.cli.config.ConfigOptions;
+import io.balsa.server.startup.etcd.EtcdDataDirectory;
 
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +47,7 @@ public final class ServeCommand implements Callable<Integer> {
             ProcessShutdown.followStdin();
         }
         var err = spec.commandLine().getErr();
-        return new ForegroundMember(config, options.overrides(), err).run(read -> EtcdDataDirectory.checkIsNotOne(read.node().dataDirectory()));
+        return new ForegroundMember(config, options.overrides(), err)
+                .run(read -> EtcdDataDirectory.checkIsNotOne(read.node().dataDirectory()));
     }
 }
