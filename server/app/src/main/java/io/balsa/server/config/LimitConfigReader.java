@@ -76,8 +76,7 @@ final class LimitConfigReader {
     private KeepAlive keepAlive(KeepAlive defaults) {
         return new KeepAlive(
                 millis("keepalive_interval_ms", defaults.intervalNanos()),
-                millis("keepalive_timeout_ms", defaults.timeoutNanos()),
-                millis("client_ping_interval_ms", defaults.clientIntervalNanos()));
+                millis("keepalive_timeout_ms", defaults.timeoutNanos()));
     }
 
     private WatchLimits watches() {

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.net.http.HttpRequest.BodyPublishers.noBody;
 import static java.net.http.HttpRequest.BodyPublishers.ofString;
 import static java.net.http.HttpResponse.BodyHandlers;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
@@ -20,8 +19,6 @@ import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import java.io.ByteArrayOutputStream;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -116,29 +113,5 @@ class ClientPortIT {
                                         .isEqualTo(Status.Code.INVALID_ARGUMENT))
                 .hasMessageContaining("request is too large: the limit is 1000 bytes")
                 .hasMessageContaining("limits.request_bytes_max");
-    }
-
-    /// gRPC times pings with a clock that a test cannot set, so this checks only the limit.
-    @Test
-    void toleratesDelaysOfPingsThatAreSentEveryFiveSeconds() {
-        var afterALatePing = Duration.ofSeconds(5).minusSeconds(3);
-
-        assertThat(Duration.ofNanos(ClientPortLimits.KeepAlive.DEFAULT.earlyNanos()))
-                .isLessThan(afterALatePing);
-    }
-
-    @Test
-    void endsTheConnectionOfAClientThatPingsWithoutAPause() throws Exception {
-        var out = new ByteArrayOutputStream();
-        var frames = Http2Frames.begin(out);
-        for (var ping = 0; ping < 10; ping++) {
-            frames.write(Http2Frames.PING, 0, new byte[Long.BYTES]);
-        }
-        try (var socket = fixture.socket(fixture.port(echo()))) {
-            out.writeTo(socket.getOutputStream());
-
-            assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
-                    .contains("too_many_pings");
-        }
     }
 }

@@ -287,6 +287,19 @@ class Http2Test {
         assertThat(channel.isOpen()).isFalse();
     }
 
+    @Test
+    void throttlesAFloodOfPingsButKeepsTheConnection() throws Exception {
+        connect(PortFixture.echo(), MIB);
+
+        for (var i = 0; i < 100; i++) {
+            writer.writePing(context, false, i, context.newPromise());
+        }
+
+        assertThat(responses()).isEmpty();
+        assertThat(channel.isOpen()).isTrue();
+        assertThat(channel.config().isAutoRead()).isFalse();
+    }
+
     private void connect(HttpHandler handler, int windowBytes) throws Exception {
         var limits = ClientPortLimits.defaults().withMemory(new Memory(100 * MIB, 100 * MIB));
         shared =

@@ -103,7 +103,7 @@ final class EtcdFlagTable {
                 translated("enable-grpc-gateway", SWITCH),
                 ignored("socket-reuse-port", SWITCH, "a port belongs to one member"),
                 ignored("socket-reuse-address", SWITCH, "a port can always be bound again at once"),
-                copied("grpc-keepalive-min-time", DURATION, "limits.client_ping_interval_ms"),
+                ignored("grpc-keepalive-min-time", DURATION, "clients may ping at any interval"),
                 copied("grpc-keepalive-interval", DURATION, "limits.keepalive_interval_ms"),
                 copied("grpc-keepalive-timeout", DURATION, "limits.keepalive_timeout_ms"),
                 ignored("raft-read-timeout", DURATION, PEER_TIMEOUT),

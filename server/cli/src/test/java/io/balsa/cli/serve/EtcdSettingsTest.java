@@ -87,7 +87,7 @@ class EtcdSettingsTest {
                                 + " --grpc-keepalive-min-time=3ms");
 
         assertThat(config.limits().port().keepAlive())
-                .isEqualTo(new KeepAlive(1_000_000, 2_000_000, 3_000_000));
+                .isEqualTo(new KeepAlive(1_000_000, 2_000_000));
     }
 
     @Test

@@ -69,7 +69,6 @@ public final class Http2Handler extends Http2ConnectionHandler {
     /// How long a client has to read why its connection is closed.
     private static final long LINGER_NANOS = SECONDS.toNanos(1);
 
-    private static final int EARLY_PINGS_MAX = 2;
     private static final long KEEP_ALIVE_PING = 1;
     private static final long DRAIN_PING = 2;
 
@@ -300,8 +299,6 @@ public final class Http2Handler extends Http2ConnectionHandler {
         private final Http2Exchange.Factory exchanges;
         private long writtenAtLastPing = -1;
         private int lastStream;
-        private long lastPingNanos;
-        private int earlyPings;
 
         Frames(Http2Output output, Http2Exchange.Factory exchanges) {
             this.output = output;
@@ -355,19 +352,9 @@ public final class Http2Handler extends Http2ConnectionHandler {
 
         /// Clients ping as often as they receive data, to measure the bandwidth.
         @Override
-        public void onPingRead(ChannelHandlerContext context, long data) throws Http2Exception {
-            var now = System.nanoTime();
-            var isEarly =
-                    output.writtenFrames() == writtenAtLastPing
-                            && now - lastPingNanos < limits.keepAlive().earlyNanos();
-            earlyPings = isEarly ? earlyPings + 1 : 0;
+        public void onPingRead(ChannelHandlerContext context, long data) {
+            client.throttle().penalize(output.writtenFrames() == writtenAtLastPing ? 1 : 0);
             writtenAtLastPing = output.writtenFrames();
-            lastPingNanos = now;
-            if (earlyPings > EARLY_PINGS_MAX) {
-                // gRPC clients know this text, and ping less often after it.
-                throw Http2Exception.connectionError(
-                        Http2Error.ENHANCE_YOUR_CALM, "too_many_pings");
-            }
         }
 
         @Override

@@ -70,21 +70,11 @@ public record ClientPortLimits(
     ///
     /// @param intervalNanos how long a client may be silent before the port pings it
     /// @param timeoutNanos for the client to acknowledge that ping; then the connection is closed
-    /// @param clientIntervalNanos how often clients may ping
-    public record KeepAlive(long intervalNanos, long timeoutNanos, long clientIntervalNanos) {
-        /// Clients may ping every 5 seconds, as in etcd.
-        public static final KeepAlive DEFAULT =
-                new KeepAlive(
-                        TimeUnit.SECONDS.toNanos(60),
-                        TimeUnit.SECONDS.toNanos(60),
-                        TimeUnit.SECONDS.toNanos(5));
 
-        /// A client's ping after a shorter time counts as early. There is slack, because a delayed
-        /// ping makes the next one look early, and gRPC closes an idle connection on the third
-        /// early ping, however long ago the others were.
-        public long earlyNanos() {
-            return clientIntervalNanos / 5;
-        }
+    public record KeepAlive(long intervalNanos, long timeoutNanos) {
+
+        public static final KeepAlive DEFAULT =
+                new KeepAlive(TimeUnit.SECONDS.toNanos(60), TimeUnit.SECONDS.toNanos(60));
     }
 
     /// Messages up to 2 MiB, a little more than etcd's 1.5 MiB, so that everything that etcd
