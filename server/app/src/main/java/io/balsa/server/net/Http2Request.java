@@ -17,6 +17,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
@@ -36,6 +38,9 @@ final class Http2Request implements Http2Exchange {
     /// The unsent bytes of a streamed body at which its writer should wait.
     private static final int UNSENT_BYTES_MAX = 64 << 10;
 
+    /// The approximate memory of a stream whose response waits.
+    private static final int STREAM_BYTES = 1 << 10;
+
     private final Http2Stream stream;
     private final Http2Output output;
     private final HttpHandler handler;
@@ -47,6 +52,7 @@ final class Http2Request implements Http2Exchange {
     private @Nullable PartialHttpRequest arriving;
 
     private @Nullable ChunkedResponse streamed;
+    private boolean isHead;
     private boolean hasEnded;
 
     /// When the request began to arrive, or the response ended.
@@ -62,9 +68,9 @@ final class Http2Request implements Http2Exchange {
     }
 
     Http2Request begin(Http2Headers headers) throws Http2Exception {
-        var head = HttpConversionUtil.toHttpRequest(stream.id(), headers, true);
+        isHead = HttpMethod.HEAD.asciiName().contentEquals(headers.method());
         try {
-            var request = new PartialHttpRequest(head, client);
+            var request = new PartialHttpRequest(head(headers), client);
             arriving = request;
             client.throttle().penalize(request.isTrusted() ? 0 : 1);
             if (request.waitsToContinue()) {
@@ -75,6 +81,14 @@ final class Http2Request implements Http2Exchange {
             reject(wrong.response());
         }
         return this;
+    }
+
+    private HttpRequest head(Http2Headers headers) throws Http2Exception, HttpRejection {
+        try {
+            return HttpConversionUtil.toHttpRequest(stream.id(), headers, true);
+        } catch (IllegalArgumentException malformed) {
+            throw new HttpRejection(400, "malformed request: " + malformed.getMessage());
+        }
     }
 
     @Override
@@ -118,8 +132,8 @@ final class Http2Request implements Http2Exchange {
             var head = HttpResponses.head(response);
             return () -> stream(request, head, body);
         }
-        var encoded = HttpResponses.encoded(response, request.isHead());
-        var bytes = response.body().remaining();
+        var encoded = HttpResponses.encoded(response, isHead);
+        var bytes = STREAM_BYTES + response.body().remaining();
         request.release();
         for (var budget : List.of(request.responses(), client.fallbackResponses())) {
             var memory = budget.reservation();
@@ -145,10 +159,23 @@ final class Http2Request implements Http2Exchange {
         }
     }
 
+    /// A client that has not even read its earlier rejections gets no reason.
     private void reject(HttpResponse response) {
         abandonRequest();
         client.throttle().penalize(1);
-        send(HttpResponses.encoded(handler.rejected(response), false), () -> {});
+        var encoded = HttpResponses.encoded(handler.rejected(response), isHead);
+        var memory = client.fallbackResponses().reservation();
+        if (memory.add(encoded.content().readableBytes())) {
+            send(encoded, memory::release);
+        } else {
+            hasEnded = true;
+            output.send(
+                    new Headers(
+                            stream,
+                            new DefaultHttp2Headers().status(encoded.status().codeAsText()),
+                            true,
+                            true));
+        }
     }
 
     private void send(FullHttpResponse response, Runnable onWritten) {
@@ -176,12 +203,7 @@ final class Http2Request implements Http2Exchange {
             HttpResponses.logSlowReader(client.address());
             output.reset(stream, Http2Error.CANCEL);
         }
-        return streamed == null;
-    }
-
-    @Override
-    public boolean hasEnded() {
-        return hasEnded;
+        return true;
     }
 
     @Override

@@ -7,10 +7,19 @@ import io.balsa.server.net.http.HttpResponse;
 final class HttpRejection extends Exception {
     private static final long serialVersionUID = 1;
 
+    /// A reason may quote the request.
+    private static final int REASON_CHARACTERS_MAX = 256;
+
     private final int status;
 
     HttpRejection(int status, String why) {
-        super(why, null, false, false);
+        super(
+                why.length() > REASON_CHARACTERS_MAX
+                        ? why.substring(0, REASON_CHARACTERS_MAX) + "…"
+                        : why,
+                null,
+                false,
+                false);
         this.status = status;
     }
 

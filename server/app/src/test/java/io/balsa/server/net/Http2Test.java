@@ -23,6 +23,8 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
 import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
@@ -43,6 +45,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -61,6 +65,7 @@ class Http2Test {
     private final EmbeddedChannel client = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
 
     private final ChannelHandlerContext context = client.pipeline().firstContext();
+    private final CallCounts calls = new CallCounts();
     private ClientConnection.Shared shared;
 
     /// Whatever a test has left open, closing the connection releases it.
@@ -300,8 +305,95 @@ class Http2Test {
         assertThat(channel.config().isAutoRead()).isFalse();
     }
 
+    @Test
+    void chargesACallForItsHeaders() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        var headers = callHeaders(EchoService.ONCE).add("large", "x".repeat(15_000));
+
+        writer.writeHeaders(context, 1, headers, 0, false, context.newPromise());
+
+        assertThat(responses()).isEmpty();
+        assertThat(shared.memory().ordinary().requests().used()).isGreaterThan(15_000);
+    }
+
+    @Test
+    void rejectsACompressedMessageOfCountlessEmptyMembers() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        var member = Arrays.copyOfRange(compressed(""), 5, compressed("").length);
+        var members = concatenated(Collections.nCopies(3_000, member).toArray(byte[][]::new));
+        var headers = callHeaders(EchoService.FOREVER).add("grpc-encoding", "gzip");
+        writer.writeHeaders(context, 1, headers, 0, false, context.newPromise());
+
+        data(1, framed(1, members), true);
+
+        assertThat(responses()).containsExactly("1 grpc-status 3 END");
+    }
+
+    @Test
+    void deliversAWindowOfMessagesInSeveralTurns() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        call(1, EchoService.BATCHES);
+        data(1, concatenated(Collections.nCopies(1_000, message("")).toArray(byte[][]::new)), true);
+        var turns = new ArrayList<Long>();
+
+        channel.pipeline()
+                .addLast(
+                        new ChannelInboundHandlerAdapter() {
+                            @Override
+                            public void channelReadComplete(ChannelHandlerContext context) {
+                                turns.add(
+                                        calls.method(EchoService.BATCHES)
+                                                .orElseThrow()
+                                                .messagesReceived());
+                            }
+                        });
+
+        assertThat(responses()).hasSize(1_002).endsWith("1 grpc-status 0 END");
+        assertThat(turns.getFirst()).isLessThan(1_000);
+    }
+
+    @Test
+    void disconnectsAClientThatReadsNoRejections() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        var unread = new ArrayList<ChannelPromise>();
+        channel.pipeline()
+                .addFirst(
+                        new ChannelOutboundHandlerAdapter() {
+                            @Override
+                            public void write(
+                                    ChannelHandlerContext context,
+                                    Object bytes,
+                                    ChannelPromise written) {
+                                ((ByteBuf) bytes).release();
+                                unread.add(written);
+                            }
+                        });
+
+        for (var stream = 1; stream < 8_000 && channel.isOpen(); stream += 2) {
+            var headers = callHeaders(EchoService.ONCE).path("/" + "x".repeat(2_000));
+            writer.writeHeaders(context, stream, headers, 0, true, context.newPromise());
+            deliver();
+            channel.advanceTimeBy(1, SECONDS);
+        }
+
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(unread).hasSizeGreaterThan(100);
+    }
+
+    @Test
+    void aMalformedRequestEndsOnlyItsOwnStream() throws Exception {
+        connect(PortFixture.echo(), MIB);
+
+        request(1, "HEAD", "/a b", true);
+        request(3, "GET", "/a".repeat(200), true);
+        request(5, "GET", "/a", true);
+
+        assertThat(responses())
+                .contains("1 status 400", "1 data END", "3 status 400", "5 status 200");
+    }
+
     private void connect(HttpHandler handler, int windowBytes) throws Exception {
-        var limits = ClientPortLimits.defaults().withMemory(new Memory(100 * MIB, 100 * MIB));
+        var limits = ClientPortLimits.defaults().withMemory(new Memory(4 * MIB, 100 * MIB));
         shared =
                 ClientConnection.Shared.of(
                         (_, _) -> new Classification("", true, Reserve.NONE), limits);
@@ -309,8 +401,7 @@ class Http2Test {
         var listener = new ClientPort.Listener(channel.localAddress(), handlers, null, false);
         var services = new GrpcServices(List.of(service.bindService()));
         channel.freezeTime();
-        channel.pipeline()
-                .addLast(new ProtocolChoice(listener, services, shared, new CallCounts()));
+        channel.pipeline().addLast(new ProtocolChoice(listener, services, shared, calls));
         client.write(Http2CodecUtil.connectionPrefaceBuf());
         var settings = new Http2Settings().initialWindowSize(windowBytes);
         writer.writeSettings(context, settings, context.newPromise());

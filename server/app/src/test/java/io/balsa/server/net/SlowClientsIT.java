@@ -152,7 +152,7 @@ class SlowClientsIT {
                         defaults.grpcMessageBytesMax(),
                         defaults.memory(),
                         new Timeouts(LONG, LONG, LONG, LONG),
-                        new ClientPortLimits.KeepAlive(5 * TENTH, 5 * TENTH, LONG));
+                        new ClientPortLimits.KeepAlive(5 * TENTH, 5 * TENTH));
         var port = fixture.port(echo(), limits);
 
         try (var socket = fixture.socket(port)) {

@@ -38,8 +38,8 @@ record GatewayMethod<Q, A>(
 
     private static final String AUTHORIZATION = "authorization";
 
-    /// The names that gRPC allows for ASCII metadata.
-    private static final Pattern NAME = Pattern.compile("[0-9a-z_.-]+(?<!-bin)");
+    /// The names that gRPC allows for ASCII metadata. It logs a stack trace for `connection`.
+    private static final Pattern NAME = Pattern.compile("(?!connection$)[0-9a-z_.-]+(?<!-bin)");
 
     /// @throws IllegalArgumentException if the method does not use protobuf messages
     static <Q, A> GatewayMethod<Q, A> of(ServerMethodDefinition<Q, A> definition) {

@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// Accounts for the memory of one gRPC call: its request until the service responds, and its
 /// response until it is written. Thread-safe.
 final class CallMemory {
-    /// The approximate memory of a call, including its headers.
+    /// The approximate memory of a call with the usual headers, and the size of those.
     private static final int CALL_BYTES = 4 << 10;
+
+    private static final int USUAL_HEADER_BYTES = 1 << 10;
 
     /// The approximate memory of each message to the client, in addition to its bytes.
     private static final int MESSAGE_BYTES = 700;
@@ -19,6 +21,7 @@ final class CallMemory {
     private final GrpcConnection connection;
     private final Classification owner;
     private final boolean isStream;
+    private final long callBytes;
     private final Reservation request;
     private final Reservation responses;
 
@@ -30,7 +33,9 @@ final class CallMemory {
     private boolean isReleased;
 
     /// @param isStream whether the client may send several messages
-    CallMemory(GrpcConnection connection, Classification owner, boolean isStream) {
+    CallMemory(
+            GrpcConnection connection, Classification owner, boolean isStream, long headerBytes) {
+        this.callBytes = CALL_BYTES + Math.max(0, headerBytes - USUAL_HEADER_BYTES);
         this.connection = connection;
         this.owner = owner;
         this.isStream = isStream;
@@ -40,7 +45,7 @@ final class CallMemory {
 
     /// Reserves the memory of the call itself, and returns whether that succeeded.
     boolean admit() {
-        return isStream ? stayOpen(0) : request.add(CALL_BYTES);
+        return isStream ? stayOpen(0) : request.add(callBytes);
     }
 
     /// For the client's messages.
@@ -58,7 +63,7 @@ final class CallMemory {
             return true;
         }
         open = open == null ? connection.openCalls(owner).reservation() : open;
-        if (!open.resize(CALL_BYTES + bytes)) {
+        if (!open.resize(callBytes + bytes)) {
             return false;
         }
         if (!isStream) {
@@ -72,7 +77,7 @@ final class CallMemory {
     /// @return releases the memory; null if the budgets are exhausted
     synchronized @Nullable Runnable reserveResponse(long bytes) {
         // A call stays in memory until its client has read the response.
-        var total = bytes + (open == null ? CALL_BYTES : MESSAGE_BYTES);
+        var total = bytes + (open == null ? callBytes : MESSAGE_BYTES);
         if (responses.add(total)) {
             return () -> responses.shrink(total);
         }

@@ -57,6 +57,8 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     /// The unsent bytes at which a stream applies backpressure to its service.
     private static final int UNSENT_BYTES_MAX = 128 << 10;
 
+    private static final int MESSAGES_PER_TURN = 256;
+
     /// Rejections that a client can provoke indefinitely.
     private static final Set<Status.Code> REJECTIONS =
             EnumSet.of(
@@ -85,9 +87,10 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
 
     private long wantedMessages;
     private boolean isDelivering;
+    private boolean isDeliveryDue;
     private long arrivingSinceNanos = beganNanos;
     private boolean isRequestEnded;
-    private boolean isHalfClosed;
+    private volatile boolean isHalfClosed;
     private @Nullable Backlog backlog;
 
     // Written while holding this object's lock.
@@ -109,7 +112,8 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         this.stream = stream;
         this.method = method;
         this.owner = connection.classify(method, metadata);
-        this.memory = new CallMemory(connection, owner, isClientStream());
+        this.memory =
+                new CallMemory(connection, owner, isClientStream(), Http2Output.bytes(headers));
         var name = method.getFullMethodName();
         this.deframer =
                 new GrpcDeframer(connection, name, GrpcHeaders.encoding(headers), memory.request());
@@ -208,7 +212,12 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     private void deliver(ByteBuf data) {
         isDelivering = true;
         try {
-            while (wantedMessages > 0 && data.isReadable() && !hasEnded()) {
+            for (var count = 0; wantedMessages > 0 && data.isReadable() && !hasEnded(); count++) {
+                if (isClientStream()
+                        && (count == MESSAGES_PER_TURN || connection.throttle().isPaused())) {
+                    deliverLater();
+                    return;
+                }
                 if (isClientStream() && !deframer.isWithinMessage()) {
                     arrivingSinceNanos = System.nanoTime();
                 }
@@ -221,6 +230,19 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
             fail(rejected.getStatus());
         } finally {
             isDelivering = false;
+        }
+    }
+
+    /// A window of input can hold more work than the event loop may do at once.
+    private void deliverLater() {
+        if (!isDeliveryDue) {
+            isDeliveryDue = true;
+            Runnable delivery =
+                    () -> {
+                        isDeliveryDue = false;
+                        deliverBacklog();
+                    };
+            connection.throttle().afterPause(() -> output.execute(delivery));
         }
     }
 
@@ -342,9 +364,13 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
     }
 
     private void onWritten(Runnable release) {
-        var wasReady = isUnary() || isReady();
-        release.run();
-        if (!wasReady && isReady()) {
+        boolean becameReady;
+        synchronized (memory) { // No message is reserved in between.
+            var wasReady = isUnary() || isReady();
+            release.run();
+            becameReady = !wasReady && isReady();
+        }
+        if (becameReady) {
             output.execute(this::onReady);
         }
     }
@@ -373,7 +399,10 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
 
     @Override
     public void close(Status reason, Metadata trailers) {
-        end(reason, trailers);
+        if (end(reason, trailers) && !holdsItsRequest()) {
+            // Otherwise the request would stay in memory until the client has read the trailers.
+            output.execute(this::stopService);
+        }
         memory.releaseRequest();
     }
 
@@ -394,8 +423,7 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         }
     }
 
-    @Override
-    public boolean hasEnded() {
+    private boolean hasEnded() {
         return status != null;
     }
 
@@ -416,10 +444,15 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         stopService();
     }
 
+    /// Whether the service works on a unary request, which it finishes even if the call ends.
+    private boolean holdsItsRequest() {
+        return isUnary() && isHalfClosed;
+    }
+
     private void stopService() {
         deframer.discard();
         discardBacklog();
-        if (!isUnary() || !isHalfClosed) {
+        if (!holdsItsRequest()) {
             memory.releaseRequest();
         }
         tell(isCancelled ? Listener::onCancel : Listener::onComplete);

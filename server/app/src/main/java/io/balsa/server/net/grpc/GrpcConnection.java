@@ -16,6 +16,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 
@@ -69,20 +70,26 @@ public final class GrpcConnection {
         this.openCalls = new FixedBudget(budgets.openCalls().bytesMax() / SHARE);
     }
 
-    /// Starts a call. Returns null if there is no such method.
+    /// Starts a call. Returns null if it was rejected for its headers.
     public @Nullable Http2Exchange begin(Http2Stream stream, Http2Headers headers) {
         var method = services.method(headers.path());
-        if (method != null) {
+        try {
+            if (method == null) {
+                throw Status.UNIMPLEMENTED
+                        .withDescription("unknown method " + headers.path())
+                        .asException();
+            }
             return begin(stream, headers, method);
+        } catch (StatusException rejected) {
+            output.send(GrpcHeaders.trailers(stream, rejected.getStatus(), new Metadata(), false));
+            throttle().penalize(1);
+            return null;
         }
-        var unknown = Status.UNIMPLEMENTED.withDescription("unknown method " + headers.path());
-        output.send(GrpcHeaders.trailers(stream, unknown, new Metadata(), false));
-        throttle().penalize(1);
-        return null;
     }
 
     private <Q, A> GrpcCall<Q, A> begin(
-            Http2Stream stream, Http2Headers headers, ServerMethodDefinition<Q, A> method) {
+            Http2Stream stream, Http2Headers headers, ServerMethodDefinition<Q, A> method)
+            throws StatusException {
         var metadata = GrpcHeaders.metadata(headers);
         var call = new GrpcCall<>(this, stream, headers, method.getMethodDescriptor(), metadata);
         call.start(method.getServerCallHandler(), metadata);

@@ -125,7 +125,7 @@ final class GrpcDeframer {
         }
         var bytes = EMPTY;
         var size = 0;
-        try (var in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
+        try (var in = new Inflation(compressed)) {
             for (var count = 0; count >= 0; count = in.read(bytes, size, bytes.length - size)) {
                 size += count;
                 if (size > messageBytesMax) {
@@ -155,5 +155,24 @@ final class GrpcDeframer {
                                         + " limits.request_bytes_max on all members")
                                 .formatted(messageBytesMax);
         return Status.INVALID_ARGUMENT.withDescription(reason).asException();
+    }
+
+    /// A gzip stream may have any number of empty members, and the JDK reads each by recursion.
+    private static final class Inflation extends GZIPInputStream {
+        private static final int READS_MAX = 100;
+
+        private int reads;
+
+        Inflation(byte[] compressed) throws IOException {
+            super(new ByteArrayInputStream(compressed), compressed.length + 1);
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            if (++reads > READS_MAX) {
+                throw new IOException("too many gzip members");
+            }
+            return super.read(target, offset, length);
+        }
     }
 }

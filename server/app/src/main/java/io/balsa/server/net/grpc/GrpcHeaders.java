@@ -13,6 +13,7 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.server.net.http2.Http2Output.Headers;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.StatusException;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -42,6 +43,7 @@ public final class GrpcHeaders {
     private static final Http2Headers SUCCESS =
             ReadOnlyHttp2Headers.trailers(false, STATUS, AsciiString.cached("0"));
 
+    private static final int HEADERS_MAX = 100;
     private static final int TIMEOUT_DIGITS_MAX = 8;
 
     /// Clients fail a call whose trailers exceed 8 KiB, and would not see its status.
@@ -59,12 +61,19 @@ public final class GrpcHeaders {
                 && (type.length() == length || "+;".indexOf(type.charAt(length)) >= 0);
     }
 
-    /// The application's headers. Those that gRPC cannot represent are left out.
-    static Metadata metadata(Http2Headers request) {
+    /// The application's headers. Those whose names gRPC cannot represent are left out.
+    ///
+    /// @throws StatusException if there are too many, or a binary one is malformed
+    static Metadata metadata(Http2Headers request) throws StatusException {
+        if (request.size() > HEADERS_MAX) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription("more than " + HEADERS_MAX + " headers")
+                    .asException();
+        }
         var metadata = new Metadata();
         for (var header : request) {
             var name = AsciiString.of(header.getKey());
-            if (!isReserved(name)) {
+            if (!isReserved(name) && isValid(name)) {
                 put(metadata, name.toString(), header.getValue().toString());
             }
         }
@@ -79,18 +88,26 @@ public final class GrpcHeaders {
                 || name.equals(TE);
     }
 
-    private static void put(Metadata metadata, String name, String value) {
+    /// gRPC would log a stack trace for `connection`, but Netty has rejected that one.
+    private static boolean isValid(AsciiString name) {
+        return name.chars()
+                .allMatch(c ->
+                        (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || "-_.".indexOf(c) >= 0);
+    }
+
+    private static void put(Metadata metadata, String name, String value) throws StatusException {
+        if (!name.endsWith(BINARY_HEADER_SUFFIX)) {
+            metadata.put(Metadata.Key.of(name, ASCII_STRING_MARSHALLER), value);
+            return;
+        }
         try {
-            if (name.endsWith(BINARY_HEADER_SUFFIX)) {
-                var key = Metadata.Key.of(name, BINARY_BYTE_MARSHALLER);
-                for (var each : value.split(",", -1)) {
-                    metadata.put(key, Base64.getDecoder().decode(each.strip()));
-                }
-            } else {
-                metadata.put(Metadata.Key.of(name, ASCII_STRING_MARSHALLER), value);
-            }
+            metadata.put(
+                    Metadata.Key.of(name, BINARY_BYTE_MARSHALLER),
+                    Base64.getDecoder().decode(value));
         } catch (IllegalArgumentException _) {
-            // No service could ask for it.
+            throw Status.INTERNAL
+                    .withDescription("malformed binary metadata in " + name)
+                    .asException();
         }
     }
 

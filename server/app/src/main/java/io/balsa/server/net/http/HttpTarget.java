@@ -30,6 +30,9 @@ public record HttpTarget(String path, List<String> segments, Map<String, String>
     /// Health probes written for etcd repeat this parameter. Its values are joined with commas.
     private static final String REPEATABLE = "exclude";
 
+    /// Each takes far more memory than its characters.
+    private static final int PARTS_MAX = 128;
+
     /// The scheme and host with which a target may begin.
     private static final Pattern ORIGIN = Pattern.compile("(?i)https?://[^/?]+");
 
@@ -40,6 +43,11 @@ public record HttpTarget(String path, List<String> segments, Map<String, String>
     public static HttpTarget parse(String line) {
         if (line.equals(ASTERISK)) {
             return new HttpTarget(line, List.of(), Map.of());
+        }
+        if (line.chars().filter(c -> c == '/' || c == '&').count() > PARTS_MAX) {
+            throw new IllegalArgumentException(
+                    "the request target has more than %d segments and parameters"
+                            .formatted(PARTS_MAX));
         }
         var target = line.startsWith("/") ? line : withoutOrigin(line);
         var queryStart = target.indexOf('?');

@@ -32,9 +32,6 @@ public interface Http2Exchange {
     /// @return whether it may still time out
     boolean checkTimeouts(long nowNanos);
 
-    /// Whether the response is complete, although it may not have been written yet.
-    boolean hasEnded();
-
     /// The stream has closed: both sides have ended it, one has reset it, or the connection is
     /// lost.
     void onClosed();

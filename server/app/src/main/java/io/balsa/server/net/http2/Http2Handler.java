@@ -24,7 +24,6 @@ import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Exception.StreamException;
-import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
@@ -42,10 +41,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /// One HTTP/2 connection. Netty parses its frames, and does HPACK, flow control and flood
 /// protection. This class passes each stream to its [Http2Exchange], and bounds what belongs to
-/// none: incomplete frames, streams that have ended, and frames that only cost time.
+/// none: incomplete frames, unread headers, and frames that only cost time.
 ///
 /// One timer checks all streams, so the common request needs no timer of its own. Confined to the
 /// connection's event loop.
@@ -63,8 +63,8 @@ public final class Http2Handler extends Http2ConnectionHandler {
 
     private static final long CHECK_NANOS_MAX = SECONDS.toNanos(1);
 
-    /// The approximate memory of a stream whose response the client has not read.
-    private static final int ENDED_STREAM_BYTES = 2 << 10;
+    /// A client cannot know at once that its stream was reset.
+    private static final int IGNORED_FRAMES_PER_PENALTY = 8;
 
     /// How long a client has to read why its connection is closed.
     private static final long LINGER_NANOS = SECONDS.toNanos(1);
@@ -83,6 +83,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
     private final List<Http2Exchange> incomplete = new ArrayList<>();
 
     private Runnable onFull = () -> {};
+    private LongSupplier unsentHeaderBytes = () -> 0;
 
     /// Disconnects the client unless it sends its settings, or later anything after a ping.
     private @Nullable Future<?> silenceTimer;
@@ -90,7 +91,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
     private boolean hasSettings;
     private boolean isFailed;
     private boolean isCheckDue;
-    private int endedStreams;
+    private int ignoredFrames;
 
     /// Frames that were in flight when this side reset their stream are no error.
     private int lastResetStream;
@@ -127,6 +128,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
     private void begin(
             ChannelHandlerContext context, Function<Http2Output, Http2Exchange.Factory> exchanges) {
         var output = new Http2Output(this, context);
+        unsentHeaderBytes = output::unsentHeaderBytes;
         decoder().frameListener(new Frames(output, exchanges.apply(output)));
         connection()
                 .addListener(
@@ -168,7 +170,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
     /// An incomplete frame pins the buffer in which it arrived.
     private void reserve() {
         var pinned = internalBuffer().capacity();
-        if (!client.holdInput(pinned + (long) endedStreams * ENDED_STREAM_BYTES)) {
+        if (!client.holdInput(pinned + unsentHeaderBytes.getAsLong())) {
             onFull.run();
             client.throttle().disconnect();
         }
@@ -186,14 +188,12 @@ public final class Http2Handler extends Http2ConnectionHandler {
     private void check(ChannelHandlerContext context) {
         var now = System.nanoTime();
         isCheckDue = false;
-        endedStreams = 0;
+
         try {
             connection()
                     .forEachActiveStream(stream -> {
                         var exchange = exchange(stream);
-                        var hasEnded = exchange == null || exchange.hasEnded();
-                        endedStreams += hasEnded ? 1 : 0;
-                        if ((exchange != null && exchange.checkTimeouts(now)) || hasEnded) {
+                        if (exchange != null && exchange.checkTimeouts(now)) {
                             scheduleCheck(context);
                         }
                         return true;
@@ -202,6 +202,9 @@ public final class Http2Handler extends Http2ConnectionHandler {
             onError(context, true, failure);
         }
         reserve();
+        if (unsentHeaderBytes.getAsLong() > 0) {
+            scheduleCheck(context);
+        }
     }
 
     /// A response that ends before its request tells the client to send no more (RFC 9113 §8.1).
@@ -235,7 +238,9 @@ public final class Http2Handler extends Http2ConnectionHandler {
             StreamException error) {
         var wasReset =
                 error.error() == Http2Error.STREAM_CLOSED && error.streamId() <= lastResetStream;
-        if (!wasReset) {
+        if (wasReset) {
+            client.throttle().penalize(++ignoredFrames % IGNORED_FRAMES_PER_PENALTY == 0 ? 1 : 0);
+        } else {
             client.throttle().penalize(isOutbound ? 0 : 1);
             super.onStreamError(context, isOutbound, cause, error);
         }
@@ -366,8 +371,8 @@ public final class Http2Handler extends Http2ConnectionHandler {
         }
 
         @Override
-        public void onUnknownFrame(
-                ChannelHandlerContext context, byte type, int id, Http2Flags flags, ByteBuf data) {
+        public void onGoAwayRead(
+                ChannelHandlerContext context, int last, long error, ByteBuf reason) {
             client.throttle().penalize(1);
         }
     }

@@ -44,6 +44,12 @@ public final class Http2Output {
     /// After this many frames, the other connections of the event loop get a turn.
     private static final int FRAMES_PER_TURN = 1_024;
 
+    /// The approximate memory of a frame of headers that waits, and of the stream that it keeps
+    /// alive.
+    private static final int HEADERS_FRAME_BYTES = 1 << 10;
+
+    private static final int HEADER_OVERHEAD_BYTES = 32;
+
     private static final Http2Flags NO_FLAGS = new Http2Flags();
     private static final Http2Flags END_STREAM = new Http2Flags().endOfStream(true);
     private static final Http2Flags END_HEADERS = new Http2Flags().endOfHeaders(true);
@@ -56,25 +62,18 @@ public final class Http2Output {
 
         /// Whether it ends the response.
         boolean isLast();
-
-        /// Runs on the event loop, exactly once, when the frame was written or dropped.
-        Runnable onWritten();
     }
 
     /// The headers of a response, or its trailers.
     ///
     /// @param isSmall whether the headers are known to fit into one frame
     public record Headers(Http2Stream stream, Http2Headers headers, boolean isSmall, boolean isLast)
-            implements Frame {
-        @Override
-        public Runnable onWritten() {
-            return () -> {};
-        }
-    }
+            implements Frame {}
 
     /// A part of the body.
     ///
     /// @param bytes of any size; the output releases them
+    /// @param onWritten runs on the event loop, exactly once, when they were written or dropped
     public record Data(Http2Stream stream, ByteBuf bytes, boolean isLast, Runnable onWritten)
             implements Frame {}
 
@@ -94,6 +93,7 @@ public final class Http2Output {
     private @Nullable ByteBuf batch;
     private List<Frame> batched = new ArrayList<>();
     private long writtenFrames;
+    private long unsentHeaderBytes;
 
     Http2Output(Http2ConnectionHandler handler, ChannelHandlerContext context) {
         this.handler = handler;
@@ -139,8 +139,15 @@ public final class Http2Output {
     public void reset(Http2Stream stream, Http2Error error) {
         if (stream.state() != Http2Stream.State.CLOSED) {
             handler.resetStream(context, stream.id(), error.code(), context.newPromise());
+            stream.close(); // Netty would wait until the client has read the reset.
             context.flush();
         }
+    }
+
+    /// The memory of the headers and trailers that the client has not read. Data is charged by its
+    /// sender. Event loop only.
+    long unsentHeaderBytes() {
+        return unsentHeaderBytes;
     }
 
     /// The number of frames so far. Event loop only.
@@ -193,6 +200,7 @@ public final class Http2Output {
             stream.setProperty(endedKey, true);
         }
         writtenFrames++;
+        unsentHeaderBytes += headerBytes(frame);
         var isNext = !windows.hasFlowControlled(stream);
         switch (frame) {
             case Headers headers when isNext && headers.isSmall -> append(headers);
@@ -201,13 +209,14 @@ public final class Http2Output {
                 endBatch();
                 handler.encoder()
                         .writeHeaders(
-                                context, stream.id(), headers, 0, isLast, context.newPromise());
+                                context, stream.id(), headers, 0, isLast, context.newPromise())
+                        .addListener(_ -> onWritten(frame));
             }
-            case Data(_, var bytes, var isLast, var onWritten) -> {
+            case Data(_, var bytes, var isLast, _) -> {
                 endBatch();
                 handler.encoder()
                         .writeData(context, stream.id(), bytes, 0, isLast, context.newPromise())
-                        .addListener(_ -> onWritten.run());
+                        .addListener(_ -> onWritten(frame));
             }
         }
     }
@@ -215,8 +224,30 @@ public final class Http2Output {
     private static void drop(Frame frame) {
         if (frame instanceof Data data) {
             data.bytes.release();
+            data.onWritten.run();
         }
-        frame.onWritten().run();
+    }
+
+    private void onWritten(Frame frame) {
+        unsentHeaderBytes -= headerBytes(frame);
+        if (frame instanceof Data data) {
+            data.onWritten.run();
+        }
+    }
+
+    private static long headerBytes(Frame frame) {
+        return frame instanceof Headers headers
+                ? HEADERS_FRAME_BYTES + (headers.isSmall ? 0 : bytes(headers.headers))
+                : 0;
+    }
+
+    /// The size of headers as HTTP/2 counts it, which is about their memory.
+    public static long bytes(Http2Headers headers) {
+        var bytes = 0L;
+        for (var header : headers) {
+            bytes += header.getKey().length() + header.getValue().length() + HEADER_OVERHEAD_BYTES;
+        }
+        return bytes;
     }
 
     private boolean fits(Data data) {
@@ -275,7 +306,7 @@ public final class Http2Output {
 
     private void onWritten(List<Frame> frames, ChannelFuture written) {
         for (var frame : frames) {
-            frame.onWritten().run();
+            onWritten(frame);
             if (frame.isLast()) {
                 handler.closeStreamLocal(frame.stream(), written);
             }

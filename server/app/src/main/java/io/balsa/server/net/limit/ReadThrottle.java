@@ -20,6 +20,8 @@ import io.netty.util.concurrent.Future;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
@@ -77,7 +79,7 @@ public final class ReadThrottle extends ChannelDuplexHandler {
     private int readBytesMax = SMALL_READ_BYTES;
     private int readsWhilePaused;
     private int requestsSinceRead;
-    private @Nullable Runnable onResume;
+    private List<Runnable> onResume = new ArrayList<>();
 
     /// @param owner the owner until the first request is classified
     public ReadThrottle(Pauses pauses, Object owner) {
@@ -128,10 +130,14 @@ public final class ReadThrottle extends ChannelDuplexHandler {
         }
     }
 
-    /// Runs `task` now, or at the end of the current pause. Only one task can wait.
+    public boolean isPaused() {
+        return isPaused;
+    }
+
+    /// Runs `task` now, or at the end of the current pause.
     public void afterPause(Runnable task) {
         if (isPaused) {
-            onResume = task;
+            onResume.add(task);
         } else {
             task.run();
         }
@@ -201,11 +207,9 @@ public final class ReadThrottle extends ChannelDuplexHandler {
         readsWhilePaused = 0;
         probationEndNanos = now() + PROBATION_NANOS;
         setReading(wantsToRead);
-        var task = onResume;
-        onResume = null;
-        if (task != null) {
-            task.run();
-        }
+        var tasks = onResume;
+        onResume = new ArrayList<>();
+        tasks.forEach(Runnable::run);
     }
 
     private boolean readsLittle() {
