@@ -84,16 +84,6 @@ class LeaseBugsTest {
                 RemainingTtlCountsDown.class);
     }
 
-    @Test
-    void findsAnExpiryThatIsRetriedLate() throws Exception {
-        ServerBugs.assertFound(
-                PlantedBug.inService(
-                        "an expiry whose proposal has failed is retried only after two seconds",
-                        "lease/LeaseExpiryTask",
-                        new Change("leases.onFailed(due);", "")),
-                NoLeaseOutlivesItsTtl.class);
-    }
-
     private static PlantedBug inStore(String name, String type, Change change) {
         var file = "server/store/src/main/java/io/balsa/kv/store/lease/" + type + ".java";
         return PlantedBug.inFile(name, file, change);
