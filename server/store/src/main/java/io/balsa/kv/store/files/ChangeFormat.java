@@ -67,7 +67,11 @@ final class ChangeFormat {
     /// @param bytes a heap buffer
     static int checksum(ByteBuffer bytes, int position, int length) {
         var checksum = new CRC32C();
-        checksum.update(bytes.array(), bytes.arrayOffset() + position, length);
+        if (bytes.hasArray()) {
+            checksum.update(bytes.array(), bytes.arrayOffset() + position, length);
+        } else {
+            checksum.update(bytes.slice(position, length));
+        }
         return (int) checksum.getValue();
     }
 }

@@ -27,7 +27,7 @@ final class ChangeReader {
     private int valueChecksum;
     private int keyPosition;
 
-    /// @param bytes a heap buffer that starts with a record
+    /// @param bytes starts with a record
     ChangeReader(ByteBuffer bytes) {
         this.bytes = bytes;
     }
@@ -122,7 +122,8 @@ final class ChangeReader {
 
     void writeValueTo(ByteBuffer target) throws IOException {
         verifyValue();
-        target.put(bytes.array(), bytes.arrayOffset() + end - valueSize, valueSize);
+        target.put(target.position(), bytes, end - valueSize, valueSize)
+                .position(target.position() + valueSize);
     }
 
     void verifyValue() throws IOException {

@@ -66,8 +66,9 @@ public final class RevisionFiles implements ValueSource, Closeable {
 
     private final ChangeBatch.LargeRevisions largeRevisions = new ChangeBatch.LargeRevisions(this);
 
-    /// Saves a read of a value the allocation of its block.
-    private final AtomicReference<@Nullable ByteBuffer> spareBuffer = new AtomicReference<>();
+    /// Saves one read of a value at a time an allocation, and a copy to the heap.
+    private final AtomicReference<@Nullable ByteBuffer> spareBuffer =
+            new AtomicReference<>(ByteBuffer.allocateDirect(BlockTable.BLOCK_BYTES_MAX));
 
     private @Nullable RevisionFile tail;
     private volatile long lastRevision = Checkpoint.NONE.revision();
@@ -300,11 +301,14 @@ public final class RevisionFiles implements ValueSource, Closeable {
         var table = file.table();
         var block = table.find(wanted.modRevision(), wanted.subRevision());
         var spare = spareBuffer.getAndSet(null);
-        var buffer = spare != null ? spare : ByteBuffer.allocate(BlockTable.BLOCK_BYTES_MAX);
-        var isFound =
-                file.readBlock(table, block, buffer, records -> copy(records, wanted, target));
-        spareBuffer.setRelease(buffer);
-        return isFound;
+        var buffer = spare != null ? spare : ByteBuffer.allocate(0);
+        try {
+            return file.readBlock(table, block, buffer, records -> copy(records, wanted, target));
+        } finally {
+            if (spare != null) {
+                spareBuffer.setRelease(spare);
+            }
+        }
     }
 
     private static boolean copy(ChangeReader records, KeyValue wanted, ByteBuffer target)
