@@ -186,7 +186,8 @@ public final class StartupWarnings {
     private static String unverifiedPeers(Object location) {
         return ("UNAUTHENTICATED: peer traffic is encrypted, but anyone who can reach %s can"
                         + " impersonate a member and modify all data. Give the members certificates"
-                        + " from a CA (peer_tls.trusted_ca_file), or at least set cluster.secret_file")
+                        + " from a CA (peer_tls.trusted_ca_file), or at least set"
+                        + " cluster.secret_file")
                 .formatted(location);
     }
 }
