@@ -180,6 +180,29 @@ class Http2Test {
     }
 
     @Test
+    void closesTheConnectionIfStreamIdsDoNotIncrease() throws Exception {
+        connect(PortFixture.echo(), MIB);
+
+        call(5, EchoService.ONCE);
+        call(3, EchoService.ONCE);
+
+        assertThat(responses()).last().asString().startsWith("go away").endsWith("old stream ID");
+    }
+
+    @Test
+    void ignoresTheTrailersOfAStreamThatWasResetForAnError() throws Exception {
+        connect(PortFixture.echo(), MIB);
+        var headers = headers("POST", "/").add("content-length", "1");
+        writer.writeHeaders(context, 1, headers, 0, false, context.newPromise());
+        data(1, new byte[2], false);
+        assertThat(responses()).containsExactly("1 reset PROTOCOL_ERROR");
+
+        writer.writeHeaders(context, 1, new DefaultHttp2Headers(), 0, true, context.newPromise());
+
+        assertThat(responses()).isEmpty();
+    }
+
+    @Test
     void failsARequestThatEndsWithinAMessage() throws Exception {
         connect(PortFixture.echo(), MIB);
         call(1, EchoService.ONCE);

@@ -236,14 +236,23 @@ public final class Http2Handler extends Http2ConnectionHandler {
             boolean isOutbound,
             Throwable cause,
             StreamException error) {
-        var wasReset =
-                error.error() == Http2Error.STREAM_CLOSED && error.streamId() <= lastResetStream;
-        if (wasReset) {
+        var isLate = error.error() == Http2Error.STREAM_CLOSED;
+        if (isLate && error.streamId() <= lastResetStream) {
             client.throttle().penalize(++ignoredFrames % IGNORED_FRAMES_PER_PENALTY == 0 ? 1 : 0);
+        } else if (isLate && reusesStreamId(error)) {
+            var reused = Http2Exception.connectionError(Http2Error.PROTOCOL_ERROR, "old stream ID");
+            onConnectionError(context, isOutbound, reused, reused);
         } else {
+            lastResetStream = Math.max(lastResetStream, isLate ? 0 : error.streamId());
             client.throttle().penalize(isOutbound ? 0 : 1);
             super.onStreamError(context, isOutbound, cause, error);
         }
+    }
+
+    /// Stream IDs must increase (RFC 9113 §5.1.1). Netty treats a request with an old one like any
+    /// late frame, and only its message tells them apart.
+    private static boolean reusesStreamId(StreamException error) {
+        return String.valueOf(error.getMessage()).startsWith("Received HEADERS frame");
     }
 
     @Override
