@@ -58,7 +58,7 @@ final class GrpcDeframer {
         this.memory = memory;
         var bytesMax = connection.limits().grpcMessageBytesMax();
         this.messageBytesMax =
-                method.startsWith("grpc.")
+                method.startsWith("grpc.health.") || method.startsWith("grpc.reflection.")
                         ? Math.min(bytesMax, LIBRARY_MESSAGE_BYTES_MAX)
                         : bytesMax;
     }
