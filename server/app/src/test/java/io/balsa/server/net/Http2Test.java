@@ -18,6 +18,8 @@ import io.balsa.server.net.limit.Reservation;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerServiceDefinition;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -57,6 +59,8 @@ class Http2Test {
     private static final int MIB = 1 << 20;
 
     private final EchoService service = new EchoService();
+    private final List<ServerServiceDefinition> definitions =
+            new ArrayList<>(List.of(service.bindService()));
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final Http2FrameWriter writer = new DefaultHttp2FrameWriter();
     private final Http2FrameReader reader = new DefaultHttp2FrameReader();
@@ -222,6 +226,40 @@ class Http2Test {
 
         assertThat(responses())
                 .containsExactly("1 status 200", "1 data small", "1 grpc-status 3 END");
+    }
+
+    @Test
+    void limitsOnlyHealthAndReflectionToSmallMessages() throws Exception {
+        var health = discarding("grpc.health.v1.Health");
+        var reflection = discarding("grpc.reflection.v1.ServerReflection");
+        var other = discarding("grpc.testing.TestService");
+        connect(PortFixture.echo(), MIB);
+
+        var stream = 1;
+        for (var method : List.of(health, reflection, other)) {
+            call(stream, method);
+            data(stream, message("x".repeat(2_000)), false);
+            stream += 2;
+        }
+
+        assertThat(responses())
+                .map(frame -> frame.split(" ")[0])
+                .as("the streams that were rejected")
+                .containsOnly("1", "3");
+    }
+
+    /// Adds a service with one method, which reads a message and never responds.
+    private MethodDescriptor<String, String> discarding(String name) {
+        var method = EchoService.FOREVER.toBuilder().setFullMethodName(name + "/Discard").build();
+        var definition = ServerServiceDefinition.builder(name);
+        definition.addMethod(
+                method,
+                (call, _) -> {
+                    call.request(1);
+                    return new ServerCall.Listener<>() {};
+                });
+        definitions.add(definition.build());
+        return method;
     }
 
     @Test
@@ -422,7 +460,7 @@ class Http2Test {
                         (_, _) -> new Classification("", true, Reserve.NONE), limits);
         var handlers = new ClientPort.Handlers(List.of(service), handler);
         var listener = new ClientPort.Listener(channel.localAddress(), handlers, null, false);
-        var services = new GrpcServices(List.of(service.bindService()));
+        var services = new GrpcServices(definitions);
         channel.freezeTime();
         channel.pipeline().addLast(new ProtocolChoice(listener, services, shared, calls));
         client.write(Http2CodecUtil.connectionPrefaceBuf());
