@@ -31,6 +31,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /// other is a host name with an underscore, as Compose makes them. For these, the JDK's path
 /// builder verifies the chain, and this class the purpose and the host name.
 final class CertificateVerifier extends X509ExtendedTrustManager {
+    /// A bit of the key usage (RFC 5280 §4.2.1.3).
+    private static final int KEY_CERT_SIGN = 5;
+
     /// The extended key usages of TLS.
     enum Purpose {
         SERVER("serverAuth", "1.3.6.1.5.5.7.3.1"),
@@ -175,7 +178,9 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
         chain[0].checkValidity();
         var anchors = new HashSet<TrustAnchor>();
         for (var authority : jdk.getAcceptedIssuers()) {
-            anchors.add(new TrustAnchor(authority, null));
+            if (mayIssue(authority) || authority.equals(chain[0])) {
+                anchors.add(new TrustAnchor(authority, null));
+            }
         }
         var target = new X509CertSelector();
         target.setCertificate(chain[0]);
@@ -191,6 +196,14 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
         if (!purpose.isServedBy(chain[0])) {
             throw new RejectedCertificateException("lacks extendedKeyUsage=" + purpose.keyword);
         }
+    }
+
+    /// The path builder takes any anchor for a CA. Version 1 has no extensions that could say so.
+    private static boolean mayIssue(X509Certificate trusted) {
+        var keyUsage = trusted.getKeyUsage();
+        return trusted.getVersion() < 3
+                || (trusted.getBasicConstraints() >= 0
+                        && (keyUsage == null || keyUsage[KEY_CERT_SIGN]));
     }
 
     private void checkRestrictions(X509Certificate[] chain) throws CertificateException {

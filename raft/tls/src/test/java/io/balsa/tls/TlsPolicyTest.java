@@ -5,6 +5,8 @@ import static io.balsa.tls.TlsPolicy.Version.TLS_1_3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.bouncycastle.jce.X509KeyUsage.keyCertSign;
+import static org.bouncycastle.jce.X509KeyUsage.keyEncipherment;
 
 import io.balsa.tls.TlsFiles.CertificateAndKey;
 import io.balsa.tls.TlsPolicy.AllowedNames;
@@ -18,23 +20,35 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.CertificateBuilder.KeyUsage;
 import io.netty.pkitesting.X509Bundle;
 
+import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.jce.X509KeyUsage;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.stream.Stream;
+
+import javax.security.auth.x500.X500Principal;
 
 /// Runs handshakes in memory.
 class TlsPolicyTest {
@@ -180,6 +194,35 @@ class TlsPolicyTest {
         assertThat(connect(lenient(files(expired(recipe))), member)).contains("has expired");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTrustedCertificateThatMayNotIssueVouchesOnlyForItself(boolean isCa) throws Exception {
+        var pinned = signed("CN=pinned", isCa, isCa ? keyEncipherment : keyCertSign);
+        var verifier = CertificateVerifier.of(List.of(pinned), AllowedNames.ANY);
+        var issued = new X509Certificate[] {signed("CN=root", false, keyEncipherment)};
+
+        verifier.checkClientTrusted(new X509Certificate[] {pinned}, "UNKNOWN");
+        assertThatThrownBy(() -> verifier.checkClientTrusted(issued, "UNKNOWN"))
+                .isInstanceOf(CertificateException.class);
+    }
+
+    @Test
+    void rejectsAWeakKeyWhateverItsKeyUsage() throws Exception {
+        var generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(512);
+        var weak =
+                certificate("CN=a", HOST)
+                        .setKeyUsage(true, KeyUsage.keyEncipherment)
+                        .publicKey(generator.generateKeyPair().getPublic())
+                        .buildIssuedBy(authority)
+                        .getCertificatePath();
+        var verifier =
+                CertificateVerifier.of(List.of(authority.getCertificate()), AllowedNames.ANY);
+
+        assertThatThrownBy(() -> verifier.checkClientTrusted(weak, "UNKNOWN"))
+                .isInstanceOf(CertificateException.class);
+    }
+
     @Test
     void verifiesAHostNameWithAnUnderscore() throws Exception {
         var server = open(files(certificate("CN=a", "shop_etcd_1")));
@@ -250,6 +293,23 @@ class TlsPolicyTest {
         return new CertificateBuilder()
                 .subject(subject)
                 .addExtensionOctetString(Extension.subjectAlternativeName.getId(), false, names);
+    }
+
+    /// Issued by `CN=pinned`. Netty's builder takes only a CA as the issuer.
+    private X509Certificate signed(String subject, boolean isCa, int usage) throws Exception {
+        var keys = authority.getKeyPair();
+        var content =
+                new JcaX509v3CertificateBuilder(
+                                new X500Principal("CN=pinned"),
+                                BigInteger.ONE,
+                                authority.getCertificate().getNotBefore(),
+                                authority.getCertificate().getNotAfter(),
+                                new X500Principal(subject),
+                                keys.getPublic())
+                        .addExtension(Extension.basicConstraints, true, new BasicConstraints(isCa));
+        content.addExtension(Extension.keyUsage, true, new X509KeyUsage(usage));
+        var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate());
+        return new JcaX509CertificateConverter().getCertificate(content.build(signer));
     }
 
     private static CertificateBuilder expired(CertificateBuilder certificate) {
