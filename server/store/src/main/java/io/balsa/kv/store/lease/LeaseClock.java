@@ -80,6 +80,12 @@ public final class LeaseClock implements LeaseListener {
             this.lease = lease;
             this.deadline = deadline;
         }
+
+        /// A restore can give a lease more time than its TTL.
+        long remainingMillisMax() {
+            var current = lease;
+            return Math.max(current.ttlMillis(), current.remainingMillis());
+        }
     }
 
     /// @param clock monotonic time in milliseconds
@@ -181,7 +187,7 @@ public final class LeaseClock implements LeaseListener {
             return;
         }
         var ttl = expiry.lease.ttlMillis();
-        var left = Math.min(ttl, expiry.deadline + outage.toMillis() - now);
+        var left = Math.min(expiry.remainingMillisMax(), expiry.deadline + outage.toMillis() - now);
         var wanted = Math.clamp(outage.toMillis(), Math.min(ttl / 2, GRACE_MILLIS_MIN), ttl);
         var grace = Math.clamp(wanted - left, 0, ttl - expiry.graceUsedMillis);
         expiry.graceUsedMillis += grace;
@@ -265,7 +271,7 @@ public final class LeaseClock implements LeaseListener {
         }
         // Requests that have waited out an outage are served before the next call of onContact.
         var now = Math.min(clock.getAsLong(), contactAt + outageMillisMin);
-        return OptionalLong.of(Math.clamp(expiry.deadline - now, 0, expiry.lease.ttlMillis()));
+        return OptionalLong.of(Math.clamp(expiry.deadline - now, 0, expiry.remainingMillisMax()));
     }
 
     /// The ids of all leases, earliest deadline first. Slow if there are many.

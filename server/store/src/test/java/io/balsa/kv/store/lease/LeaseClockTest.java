@@ -38,6 +38,20 @@ class LeaseClockTest {
         assertThat(expired()).containsExactly(new Remaining(1, 0, 0));
     }
 
+    /// As after a restore with a grace period.
+    @Test
+    void keepsARemainingTimeAboveTheTtl() {
+        clock.onUpdated(lease(1, 1_000).withRemaining(60_000));
+        assertThat(clock.remainingMillis(1)).hasValue(60_000);
+
+        elect(500);
+
+        runUntil(60_499);
+        assertThat(expired()).isEmpty();
+        runUntil(60_500);
+        assertThat(expired()).hasSize(1);
+    }
+
     @Test
     void aRenewalResetsTheTtl() {
         var lease = lease(1, 1_000);
