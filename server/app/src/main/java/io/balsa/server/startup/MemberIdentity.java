@@ -129,6 +129,9 @@ public final class MemberIdentity {
             var peers = others(listing.addresses(), listing::isOwn);
             return joined(PeerCalls.await(config, peers, join -> join.asAdded(listing::isOwn)));
         }
+        if (listing != null && !discovery.initialMembers().isEmpty()) {
+            AdvertisedUrlCheck.check(config, listing.own);
+        }
         var initial = initial(listing);
         var peers = initial.cluster().peers().stream().map(Peer::address).toList();
         if (!peers.isEmpty()) {
