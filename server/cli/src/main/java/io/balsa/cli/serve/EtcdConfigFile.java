@@ -3,15 +3,25 @@ package io.balsa.cli.serve;
 import static java.util.Map.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser.Feature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.NodeId;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.representer.Representer;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -70,15 +80,37 @@ final class EtcdConfigFile {
     ///
     /// @throws CommandLineFailure if it cannot be read or parsed
     static List<Entry> read(File file) {
-        try {
+        try (var content = new FileInputStream(file)) {
             var entries = new ArrayList<Entry>();
-            // `proxy: off` is a word, not a boolean.
-            var yaml = new YAMLMapper().enable(Feature.PARSE_BOOLEAN_LIKE_WORDS_AS_STRINGS);
-            addSection("", yaml.readTree(file), entries);
+            addSection("", parse(content), entries);
             return entries;
-        } catch (IOException failure) {
+        } catch (IOException | YAMLException | IllegalArgumentException failure) {
             throw CommandLineFailure.usage(
                     "cannot read etcd's configuration file: " + failure.getMessage());
+        }
+    }
+
+    /// The first document. Jackson's own YAML parser resolves neither aliases nor merge keys.
+    private static JsonNode parse(InputStream content) {
+        var loading = new LoaderOptions();
+        var dumping = new DumperOptions();
+        var yaml =
+                new Yaml(
+                        new SafeConstructor(loading),
+                        new Representer(dumping),
+                        dumping,
+                        loading,
+                        new WordResolver());
+        var documents = yaml.loadAll(content).iterator();
+        return new ObjectMapper().valueToTree(documents.hasNext() ? documents.next() : Map.of());
+    }
+
+    /// Keeps booleans and dates as they are written: `proxy: off` is a word.
+    private static final class WordResolver extends Resolver {
+        @Override
+        public Tag resolve(NodeId kind, String value, boolean isImplicit) {
+            var tag = super.resolve(kind, value, isImplicit);
+            return tag.equals(Tag.BOOL) || tag.equals(Tag.TIMESTAMP) ? Tag.STR : tag;
         }
     }
 
