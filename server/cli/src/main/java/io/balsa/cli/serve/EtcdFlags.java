@@ -118,9 +118,9 @@ final class EtcdFlags {
             if (value == null || value.isEmpty()) {
                 continue;
             }
-            var shadowing = values.get(flag.name());
+            var shadowing = values.get(current(flag).name());
             put(flag, value, flag.variable());
-            if (shadowing != null && shadowing.place.equals("--" + flag.name())) {
+            if (shadowing != null) {
                 requireSame(shadowing);
             }
         }
@@ -134,7 +134,7 @@ final class EtcdFlags {
         var variable = values.put(argument.flag.name(), argument);
         if (variable != null && !variable.value.equals(argument.value)) {
             throw CommandLineFailure.usage(
-                    "%s conflicts with %s: unset the variable or remove the flag"
+                    "%s conflicts with %s: remove one of them"
                             .formatted(variable.place, argument.place));
         }
     }
@@ -156,13 +156,15 @@ final class EtcdFlags {
         }
     }
 
-    private void put(EtcdFlag flag, String value, String place) {
-        var current =
+    /// The flag under the name that it has today.
+    private static EtcdFlag current(EtcdFlag flag) {
+        var renamed =
                 flag.treatment() instanceof Renamed(var name) ? EtcdFlagTable.find(name) : null;
-        if (current != null) {
-            put(current, value, place);
-            return;
-        }
+        return renamed == null ? flag : current(renamed);
+    }
+
+    private void put(EtcdFlag written, String value, String place) {
+        var flag = current(written);
         try {
             values.put(flag.name(), new Given(flag, flag.type().normalize(value), place));
         } catch (IllegalArgumentException invalid) {

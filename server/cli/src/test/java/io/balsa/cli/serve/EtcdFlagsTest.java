@@ -113,6 +113,17 @@ class EtcdFlagsTest {
                 .hasMessageStartingWith("ETCD_NAME conflicts with --name");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "--memory-mlock=false, ETCD_EXPERIMENTAL_MEMORY_MLOCK",
+        "--experimental-memory-mlock=false, ETCD_EXPERIMENTAL_MEMORY_MLOCK",
+        "--experimental-memory-mlock=false, ETCD_MEMORY_MLOCK",
+    })
+    void aVariableMayNotContradictAFlagUnderItsOtherName(String flag, String variable) {
+        assertThatThrownBy(() -> flags(flag, Map.of(variable, "true")))
+                .hasMessageStartingWith(variable + " conflicts with --");
+    }
+
     @Test
     void anInvalidVariableIsNamed() {
         assertThatThrownBy(() -> flags("--name=a", Map.of("ETCD_AUTO_TLS", "yes")))
@@ -156,6 +167,24 @@ class EtcdFlagsTest {
 
         assertThat(flags.rest()).isEmpty();
         assertThat(flags.warnings()).singleElement().asString().startsWith("unrecognized key");
+    }
+
+    @Test
+    void resolvesAliasesAndMergeKeys() throws IOException {
+        var content =
+                """
+                name: &name 2026-01-01
+                data-dir: *name
+                peer-transport-security: &tls {client-cert-auth: true, cert-file: p}
+                client-transport-security: {<<: *tls, cert-file: c}
+                ---
+                """;
+
+        var flags = flags("--config-file=" + file(content));
+
+        assertThat(flags.take("client-cert-auth")).isEqualTo("true");
+        assertThat(flags.take("cert-file")).isEqualTo("c");
+        assertThat(flags.take("data-dir")).isEqualTo("2026-01-01");
     }
 
     @Test
