@@ -22,6 +22,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
@@ -42,6 +44,7 @@ final class SimpleTokens implements UserTokens {
 
     private static final long RESOLUTION_MILLIS_MAX = 1_000;
     private static final int EXTENSIONS_PER_ENTRY = 1_000;
+    private static final int EVICTED_AT_ONCE = TokenExtensions.TOKENS_MAX / 10;
 
     /// Only tokens that this cluster has signed are cached.
     private final Map<String, CachedToken> verified = new ConcurrentHashMap<>();
@@ -147,11 +150,29 @@ final class SimpleTokens implements UserTokens {
                         Long.parseLong(content.getId()),
                         content.getExpiresAtAsInstant().toEpochMilli());
         if (verified.size() >= TokenExtensions.TOKENS_MAX) {
-            verified.clear();
+            evict();
         }
         var known = new CachedToken(state.tokenKey(), user, expiry);
         verified.put(token, known);
         return known;
+    }
+
+    /// Eviction loses the uses that are not replicated yet. It takes the least recently used tokens
+    /// of the users who have the most, so that no user can shorten the tokens of others.
+    private void evict() {
+        record Candidate(String token, int tokensOfUser, long expiry) {}
+        var counts = new HashMap<String, Integer>();
+        verified.values().forEach(known -> counts.merge(known.user.name(), 1, Integer::sum));
+        var candidates = new ArrayList<Candidate>();
+        verified.forEach((token, known) -> {
+            var count = counts.getOrDefault(known.user.name(), 0);
+            candidates.add(new Candidate(token, count, known.localExpiry));
+        });
+        candidates.sort(
+                Comparator.comparingInt(Candidate::tokensOfUser)
+                        .reversed()
+                        .thenComparingLong(Candidate::expiry));
+        candidates.stream().limit(EVICTED_AT_ONCE).forEach(each -> verified.remove(each.token()));
     }
 
     /// The library would parse a token's JSON before verifying its signature.
