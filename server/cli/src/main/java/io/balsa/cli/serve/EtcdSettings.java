@@ -81,9 +81,9 @@ final class EtcdSettings {
         new EtcdTokens(flags, settings, notes).translate();
         var own = flags.take("initial-advertise-peer-urls", PEER_URL);
         cluster(name, own);
-        var advertised = List.of(EtcdUrls.parse("initial-advertise-peer-urls", own));
+        var advertised = EtcdUrls.parse("initial-advertise-peer-urls", own);
         var tls = new EtcdTls(flags, settings);
-        tls.peers(listenForPeers(own), advertised);
+        tls.peers(listenForPeers(advertised.preferredByPeers()), List.of(advertised));
         tls.clients(listenForClients());
         if (settings.containsKey("tls.auto")) {
             // Where etcd has the certificate, because clients are given that path.
@@ -202,6 +202,7 @@ final class EtcdSettings {
         return urls;
     }
 
+    /// The member connects to its peers with the scheme of the first URL.
     private EtcdUrls listenForPeers(String advertised) {
         var flag = "listen-peer-urls";
         var urls = EtcdUrls.parse(flag, flags.take(flag, PEER_URL)).advertisedFirst(advertised);

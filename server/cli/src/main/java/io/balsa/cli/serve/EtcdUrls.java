@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.server.config.ListenUrl;
 import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.membership.PeerUrls;
 
 import java.util.Comparator;
 import java.util.List;
@@ -42,6 +43,17 @@ record EtcdUrls(String flag, List<ListenUrl> urls) {
     /// The addresses of the URLs that are not Unix sockets.
     List<Address> tcpAddresses() {
         return urls.stream().filter(url -> !url.isUnix()).map(ListenUrl::address).toList();
+    }
+
+    /// Of a member's advertised peer URLs, the one that the others connect to.
+    ///
+    /// @throws CommandLineFailure if they are not peer URLs
+    String preferredByPeers() {
+        try {
+            return new PeerUrls(urls.stream().map(ListenUrl::toString).toList()).preferred();
+        } catch (IllegalArgumentException invalid) {
+            throw CommandLineFailure.usage("--%s: %s".formatted(flag, invalid.getMessage()));
+        }
     }
 
     /// The same URLs, starting with the one that others are most likely to use.

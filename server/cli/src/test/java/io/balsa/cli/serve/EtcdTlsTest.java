@@ -71,6 +71,16 @@ class EtcdTlsTest {
     }
 
     @Test
+    void peersAreDialledWithTheSchemeOfTheMembersAddress() {
+        var urls =
+                "--listen-peer-urls=https://0.0.0.0:2380,http://127.0.0.1:2390"
+                        + " --initial-advertise-peer-urls=https://10.0.0.1:2380,"
+                        + "http://127.0.0.1:2390";
+
+        assertThat(settings(MUTUAL + urls).get("node.listen_urls")).startsWith("https://");
+    }
+
+    @Test
     void withoutACaPeersTrustTheSystem() {
         assertThat(settings(CERTIFICATES)).containsEntry("peer_tls.verify", "server");
         assertThat(settings(CERTIFICATES + "--peer-client-cert-auth"))

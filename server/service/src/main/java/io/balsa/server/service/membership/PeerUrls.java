@@ -40,9 +40,13 @@ public record PeerUrls(List<String> urls) {
     /// The address that the others connect to. It does not depend on the order of the URLs, and is
     /// a loopback address only if all are.
     public Address address() {
-        return addresses().stream()
-                .min(Comparator.comparing(Address::isLoopback).thenComparing(Address::toString))
-                .orElseThrow();
+        return addressOf(preferred());
+    }
+
+    /// The URL of [#address].
+    public String preferred() {
+        var order = Comparator.comparing(Address::isLoopback).thenComparing(Address::toString);
+        return urls.stream().min(Comparator.comparing(PeerUrls::addressOf, order)).orElseThrow();
     }
 
     /// Whether `urls` stand for this peer address. They do not after the member has been moved.
