@@ -7,6 +7,8 @@ import io.balsa.server.config.ListenUrl;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.tls.TlsFiles;
+import io.balsa.tls.TlsPolicy.AllowedNames;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,6 +17,7 @@ import org.slf4j.LoggerFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Logs warnings about the configuration after startup.
 public final class StartupWarnings {
@@ -44,6 +47,7 @@ public final class StartupWarnings {
     public static void logAll(ServerConfig config, RaftNode<?> node) {
         plaintext(config).forEach(LOG::warn);
         unauthenticatedPeers(config).forEach(LOG::warn);
+        outboundRestrictions(config.security().peers()).ifPresent(LOG::warn);
         warnOfSmallHeap(config.limits().store().quota().indexBytes());
         var idle = config.storage().unusedKeys();
         if (!idle.isEmpty()) {
@@ -133,6 +137,20 @@ public final class StartupWarnings {
                 .filter(url -> url.isTls() && isReachable(url))
                 .map(url -> unverifiedPeers(url.location()))
                 .toList();
+    }
+
+    /// A warning if peer certificates are restricted, but inbound connections present none.
+    static Optional<String> outboundRestrictions(@Nullable TlsFiles peers) {
+        if (peers == null
+                || peers.policy().verification().isMutual()
+                || (peers.revocations() == null
+                        && peers.policy().names().equals(AllowedNames.ANY))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "the allowed names and the revocation list for peers apply only to outbound"
+                        + " connections, because inbound ones need no certificate. Set"
+                        + " peer_tls.verify = \"mutual\", or --peer-trusted-ca-file");
     }
 
     private static List<Listener> plaintext(ServerConfig config, Purpose... purposes) {
