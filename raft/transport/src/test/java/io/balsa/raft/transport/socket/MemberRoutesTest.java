@@ -1,0 +1,67 @@
+package io.balsa.raft.transport.socket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.transport.Identity;
+import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.raft.transport.SharedSecret;
+import io.balsa.raft.transport.TransportLimits;
+import io.balsa.raft.transport.TransportTiming;
+import io.balsa.raft.transport.protocol.PeerTls;
+import io.balsa.raft.transport.protocol.ScratchBuffer;
+import io.balsa.raft.transport.protocol.SocketEventLoop;
+import io.balsa.raft.transport.protocol.SocketFamily;
+import io.balsa.raft.transport.protocol.SocketSettings;
+import io.balsa.raft.transport.tcp.TcpProtocol;
+import io.balsa.tls.TlsPolicy.Verification;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.helpers.NOPLogger;
+
+/// The connections of known members are never evicted, so a mere claim must not make one known.
+class MemberRoutesTest {
+    private static final MemberId STRANGER = MemberId.of(9);
+
+    private final SocketEventLoop eventLoop = SocketEventLoop.open("test");
+
+    @AfterEach
+    void close() throws Exception {
+        eventLoop.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({", false", "NONE, false", "SERVER, false", "MUTUAL, true", "ADDRESS, true"})
+    void onlyMutualTlsMakesAnUnlistedMemberKnown(Verification verification, boolean isKnown) {
+        var tls = verification == null ? null : new PeerTls(null, null, verification);
+
+        assertThat(routes(tls, null).isKnown(STRANGER)).isEqualTo(isKnown);
+    }
+
+    @Test
+    void theSecretMakesAnUnlistedMemberKnown() {
+        assertThat(routes(null, SharedSecret.of("0123456789abcdef")).isKnown(STRANGER)).isTrue();
+    }
+
+    private MemberRoutes routes(PeerTls tls, SharedSecret secret) {
+        var self = new Identity(1, MemberId.of(1));
+        var context =
+                new ConnectionContext(
+                        new Handshake(self, () -> "", () -> "", 0, secret),
+                        new TcpProtocol(),
+                        new SocketSettings(
+                                eventLoop,
+                                SocketFamily.TCP,
+                                TransportLimits.DEFAULT,
+                                TransportTiming.DEFAULT,
+                                tls),
+                        new Counters(),
+                        ScratchBuffer.usual(),
+                        new FlushScheduler(eventLoop.loop()));
+        return new MemberRoutes(
+                context, new Receivers(), RateLimitedLog.everyMinute(NOPLogger.NOP_LOGGER));
+    }
+}
