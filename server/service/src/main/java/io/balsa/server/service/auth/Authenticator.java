@@ -2,6 +2,7 @@ package io.balsa.server.service.auth;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
+import io.balsa.server.service.request.RequestFailure;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +50,14 @@ public record Authenticator(
         if (adminToken != null && adminToken.test(token)) {
             return new Identity(ROOT, Identity.Token.ADMIN, hasCertificate);
         }
-        var user = tokens.user(state, token, address);
-        return user == null
-                ? new Identity(Principal.ANONYMOUS, Identity.Token.INVALID, hasCertificate)
-                : new Identity(user, Identity.Token.USER, hasCertificate);
+        try {
+            var user = tokens.user(state, token, address);
+            return user == null
+                    ? new Identity(Principal.ANONYMOUS, Identity.Token.INVALID, hasCertificate)
+                    : new Identity(user, Identity.Token.USER, hasCertificate);
+        } catch (RequestFailure _) {
+            return new Identity(Principal.ANONYMOUS, Identity.Token.UNVERIFIED, hasCertificate);
+        }
     }
 
     private Identity identify(SSLSession session) {

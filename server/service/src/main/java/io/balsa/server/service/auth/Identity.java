@@ -15,6 +15,9 @@ public record Identity(Principal principal, Token token, boolean hasCertificate)
         ADMIN,
 
         /// Malformed, forged, expired or revoked, or too new for a lagging member.
-        INVALID
+        INVALID,
+
+        /// Not verified, because too many forged tokens have just come from the client's network.
+        UNVERIFIED
     }
 }

@@ -117,6 +117,10 @@ public final class JwtKeys {
         return algorithm;
     }
 
+    boolean isSymmetric() {
+        return algorithm.getName().startsWith("HS");
+    }
+
     boolean canSign() {
         return canSign;
     }

@@ -11,6 +11,7 @@ import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.auth.TokenExtensions;
 import io.balsa.kv.store.auth.User;
 import io.balsa.server.service.admission.Requester;
+import io.balsa.server.service.request.RequestFailure;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// them.
 ///
 /// Verifying a signature can take milliseconds of an event loop. So a valid token is verified only
-/// once, and a [ForgeryBudget] limits how many invalid ones are.
+/// once, and a [ForgeryBudget] limits how many invalid ones are, unless the method is symmetric.
 final class JwtTokens implements UserTokens {
     private static final String NAME = "username";
 
@@ -103,7 +104,7 @@ final class JwtTokens implements UserTokens {
 
     @Override
     public Principal.@Nullable User user(
-            AuthState state, String token, @Nullable SocketAddress client) {
+            AuthState state, String token, @Nullable SocketAddress client) throws RequestFailure {
         var now = clock.millis() / 1_000;
         var claims = verified.get(token);
         if (claims == null) {
@@ -119,7 +120,8 @@ final class JwtTokens implements UserTokens {
     }
 
     /// The cheap checks come first, so that clients with expired tokens spend no budget.
-    private @Nullable Claims verify(String token, long now, @Nullable SocketAddress client) {
+    private @Nullable Claims verify(String token, long now, @Nullable SocketAddress client)
+            throws RequestFailure {
         try {
             var content = token.length() > LENGTH_MAX ? null : JWT.decode(token);
             if (content == null || !isCanonical(content)) {
@@ -145,15 +147,18 @@ final class JwtTokens implements UserTokens {
                 && keys.algorithm().getName().equals(token.getAlgorithm());
     }
 
-    private boolean isSigned(DecodedJWT token, Object network) {
-        if (!forgeries.permits(network, token.getToken())) {
+    private boolean isSigned(DecodedJWT token, Object network) throws RequestFailure {
+        var isCostly = !keys.isSymmetric();
+        if (isCostly && !forgeries.permits(network, token.getToken())) {
             return false;
         }
         try {
             keys.algorithm().verify(token);
             return true;
         } catch (RuntimeException _) {
-            forgeries.charge(network, token.getToken());
+            if (isCostly) {
+                forgeries.charge(network, token.getToken());
+            }
             return false;
         }
     }

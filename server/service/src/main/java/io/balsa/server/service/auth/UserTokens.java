@@ -3,6 +3,7 @@ package io.balsa.server.service.auth;
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.auth.User;
+import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
 
@@ -33,7 +34,9 @@ public sealed interface UserTokens permits SimpleTokens, JwtTokens {
     /// since been deleted or changed password.
     ///
     /// @param client null for an in-process client
-    Principal.@Nullable User user(AuthState state, String token, @Nullable SocketAddress client);
+    /// @throws RequestFailure if the client must wait for its token to be verified
+    Principal.@Nullable User user(AuthState state, String token, @Nullable SocketAddress client)
+            throws RequestFailure;
 
     /// Counts a token as in use until the result is run, which must happen once.
     Runnable hold(String token);

@@ -12,6 +12,7 @@ import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.balsa.server.service.request.Credentials;
+import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.PermissionCheck;
 import io.balsa.server.service.request.RequestFailure;
@@ -69,6 +70,11 @@ public record AccessControl(
         }
         if (client.token() == Identity.Token.INVALID) {
             return RequestFailure.of(Problem.INVALID_AUTH_TOKEN);
+        }
+        if (client.token() == Identity.Token.UNVERIFIED) {
+            return RequestFailure.rejected(
+                    FailureCategory.OVERLOADED,
+                    "too many invalid tokens from this network: retry in a second");
         }
         var authorization = Authorization.ignoringLeases(users);
         var problem = ofEndpoint.check(authorization, client.principal());

@@ -73,7 +73,8 @@ public final class Call implements CallerContext {
 
     /// Checks the credentials again after the member has caught up.
     void reauthenticate() {
-        if (identity.token() == Identity.Token.INVALID) {
+        if (identity.token() == Identity.Token.INVALID
+                || identity.token() == Identity.Token.UNVERIFIED) {
             identity = pipeline.access().identify(transport.credentials());
         }
         requester = requesterOf(identity);

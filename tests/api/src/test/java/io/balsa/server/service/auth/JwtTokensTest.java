@@ -12,6 +12,7 @@ import io.balsa.server.VirtualMembers;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
+import io.balsa.simulator.cluster.SimulatedServer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.security.Key;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -107,21 +109,52 @@ class JwtTokensTest {
     }
 
     @Test
-    void aNetworkThatSendsForgeriesGetsNoNewTokenVerifiedForASecond() throws Exception {
-        var server = members.alone(symmetric());
+    void aNetworkThatSendsForgeriesMustRetryNewTokensASecondLater() throws Exception {
+        var keys = generate(JwtKeys.Method.ES256);
+        var server =
+                members.alone(settings(JwtKeys.Method.ES256, PRIVATE_KEY, pem(keys.getPrivate())));
         root.enable(server);
         var known = root.logIn(server);
-        var unseen = issue(9, Algorithm.HMAC256(SECRET));
-        members.advance(ofSeconds(1).minusNanos(members.now().getNano()));
+        var unseen = issue(9, signer(keys));
 
-        for (var forgery = 0; forgery < ForgeryBudget.PER_NETWORK_MAX; forgery++) {
-            assertThat(root.isAccepted(server, issue(forgery, Algorithm.HMAC256("?")))).isFalse();
-        }
+        sendForgeries(server, signer(generate(JwtKeys.Method.ES256)));
 
-        assertThat(root.isAccepted(server, unseen)).isFalse();
+        assertThatThrownBy(() -> root.isAccepted(server, unseen))
+                .hasMessageContaining("too many requests");
         assertThat(root.isAccepted(server, known)).isTrue();
         members.advance(ofSeconds(1));
         assertThat(root.isAccepted(server, unseen)).isTrue();
+    }
+
+    @Test
+    void forgeriesDelayNoTokenThatIsCheapToVerify() throws Exception {
+        var server = members.alone(symmetric());
+        root.enable(server);
+
+        sendForgeries(server, Algorithm.HMAC256("?"));
+
+        assertThat(root.isAccepted(server, issue(9, Algorithm.HMAC256(SECRET)))).isTrue();
+    }
+
+    @Test
+    void forgeriesCostOtherNetworksNothing() throws Exception {
+        var budget = new ForgeryBudget(() -> Instant.EPOCH);
+
+        for (var network = 0; network < 1_000; network++) {
+            assertThat(budget.permits(network, "forged " + network)).isTrue();
+            budget.charge(network, "forged " + network);
+        }
+    }
+
+    private void sendForgeries(SimulatedServer server, Algorithm forger) {
+        members.advance(ofSeconds(1).minusNanos(members.now().getNano()));
+        for (var forgery = 0; forgery < ForgeryBudget.PER_NETWORK_MAX; forgery++) {
+            assertThat(root.isAccepted(server, issue(forgery, forger))).isFalse();
+        }
+    }
+
+    private static Algorithm signer(KeyPair keys) throws Exception {
+        return JwtKeys.of(JwtKeys.Method.ES256, keys.getPublic(), keys.getPrivate()).algorithm();
     }
 
     @Test
