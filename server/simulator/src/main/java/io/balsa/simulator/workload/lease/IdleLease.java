@@ -22,8 +22,8 @@ final class IdleLease {
     private static final int SNAPSHOT_ENTRIES = 10;
     private static final long ISOLATION_NANOS = MILLISECONDS.toNanos(400);
 
-    /// Much longer than the isolation, which the follower does not count.
-    private static final long AGE_NANOS = MILLISECONDS.toNanos(800);
+    /// What the lease would gain from the snapshot: the isolation is not counted anyway.
+    private static final long AGE_NANOS = MILLISECONDS.toNanos(600);
 
     private final WorkloadContext context;
     private final SimulatedApiClient client;

@@ -54,7 +54,7 @@ public final class LeasesWorkload implements Workload {
         if (context.oneIn(3)) {
             context.cluster().limitRevocations(1); // So leases end in several steps.
         }
-        this.idleLease = context.oneIn(4) ? new IdleLease(context) : null;
+        this.idleLease = context.oneIn(2) ? new IdleLease(context) : null;
     }
 
     @Override
