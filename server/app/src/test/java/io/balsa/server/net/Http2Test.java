@@ -354,7 +354,7 @@ class Http2Test {
     }
 
     @Test
-    void throttlesAFloodOfPingsButKeepsTheConnection() throws Exception {
+    void aClientMayPingAtAnyInterval() throws Exception {
         connect(PortFixture.echo(), MIB);
 
         for (var i = 0; i < 100; i++) {
@@ -363,7 +363,7 @@ class Http2Test {
 
         assertThat(responses()).isEmpty();
         assertThat(channel.isOpen()).isTrue();
-        assertThat(channel.config().isAutoRead()).isFalse();
+        assertThat(channel.config().isAutoRead()).isTrue();
     }
 
     @Test

@@ -129,7 +129,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
             ChannelHandlerContext context, Function<Http2Output, Http2Exchange.Factory> exchanges) {
         var output = new Http2Output(this, context);
         unsentHeaderBytes = output::unsentHeaderBytes;
-        decoder().frameListener(new Frames(output, exchanges.apply(output)));
+        decoder().frameListener(new Frames(exchanges.apply(output)));
         connection()
                 .addListener(
                         new Http2ConnectionAdapter() {
@@ -309,13 +309,11 @@ public final class Http2Handler extends Http2ConnectionHandler {
     }
 
     private final class Frames extends Http2FrameAdapter {
-        private final Http2Output output;
         private final Http2Exchange.Factory exchanges;
-        private long writtenAtLastPing = -1;
+
         private int lastStream;
 
-        Frames(Http2Output output, Http2Exchange.Factory exchanges) {
-            this.output = output;
+        Frames(Http2Exchange.Factory exchanges) {
             this.exchanges = exchanges;
         }
 
@@ -362,13 +360,6 @@ public final class Http2Handler extends Http2ConnectionHandler {
         public void onSettingsRead(ChannelHandlerContext context, Http2Settings settings) {
             hasSettings = true;
             client.throttle().penalize(1);
-        }
-
-        /// Clients ping as often as they receive data, to measure the bandwidth.
-        @Override
-        public void onPingRead(ChannelHandlerContext context, long data) {
-            client.throttle().penalize(output.writtenFrames() == writtenAtLastPing ? 1 : 0);
-            writtenAtLastPing = output.writtenFrames();
         }
 
         @Override

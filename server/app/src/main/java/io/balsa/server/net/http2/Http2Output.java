@@ -92,7 +92,7 @@ public final class Http2Output {
     // Confined to the event loop. There is a batch only during a turn.
     private @Nullable ByteBuf batch;
     private List<Frame> batched = new ArrayList<>();
-    private long writtenFrames;
+
     private long unsentHeaderBytes;
 
     Http2Output(Http2ConnectionHandler handler, ChannelHandlerContext context) {
@@ -150,11 +150,6 @@ public final class Http2Output {
         return unsentHeaderBytes;
     }
 
-    /// The number of frames so far. Event loop only.
-    long writtenFrames() {
-        return writtenFrames;
-    }
-
     /// Has the event loop write or drop what is queued.
     public void scheduleTurn() {
         if (isTurnDue.compareAndSet(false, true)) {
@@ -199,7 +194,7 @@ public final class Http2Output {
         if (frame.isLast()) {
             stream.setProperty(endedKey, true);
         }
-        writtenFrames++;
+
         unsentHeaderBytes += headerBytes(frame);
         var isNext = !windows.hasFlowControlled(stream);
         switch (frame) {
