@@ -6,11 +6,11 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.cli.terminal.Terminal;
-import io.balsa.server.config.ServerConfig;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
+import io.balsa.server.config.ServerConfig;
 import io.balsa.server.startup.StartException;
 import io.balsa.server.telemetry.logging.LibraryLogging;
 
