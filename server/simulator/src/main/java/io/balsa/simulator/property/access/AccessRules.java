@@ -74,6 +74,10 @@ public record AccessRules(
         var next = new AccessRules(revision + 1, isOn, new TreeMap<>(users), new TreeMap<>(roles));
         next.editUsers(change, passwords);
         next.editRoles(change);
+        if (change instanceof AuthChange.RotateTokenKey || (isOn && !isEnabled)) {
+            next.users.replaceAll(
+                    (_, user) -> new Account(user.password, next.revision, user.roles));
+        }
         return next;
     }
 
@@ -85,8 +89,6 @@ public record AccessRules(
                     users.computeIfPresent(
                             name,
                             (_, user) -> new Account(passwords.apply(hash), revision, user.roles));
-            case AuthChange.RotateTokenKey _ ->
-                    users.replaceAll((_, user) -> new Account(user.password, revision, user.roles));
             case AuthChange.DeleteUser(var name) -> users.remove(name);
             case AuthChange.GrantRole(var name, var role) ->
                     users.computeIfPresent(name, (_, user) -> user.with(role));

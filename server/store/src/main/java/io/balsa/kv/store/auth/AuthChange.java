@@ -5,7 +5,8 @@ import io.balsa.kv.store.model.KeyRange;
 
 /// A change to users, roles or authentication settings.
 public sealed interface AuthChange {
-    /// Enables authentication. Requires a user `root` with the role `root`.
+    /// Enables authentication. Requires a user `root` with the role `root`. If it was disabled,
+    /// this also acts as [RotateTokenKey].
     ///
     /// @param tokenKey the secret that signs tokens
     record Enable(Bytes tokenKey) implements AuthChange {

@@ -80,8 +80,10 @@ public final class AuthEdit {
         if (!root.roles().contains(Role.ROOT)) {
             return Problem.ROOT_ROLE_MISSING;
         }
+        // As in etcd, no token survives a time without authentication.
+        var wasEnabled = isEnabled;
         isEnabled = true;
-        return initTokenKey(key);
+        return wasEnabled ? initTokenKey(key) : rotateTokenKey(key);
     }
 
     private @Nullable Problem initTokenKey(Bytes key) {

@@ -5,6 +5,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.etcd.AuthDisableRequest;
 import io.balsa.wire.etcd.AuthEnableRequest;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthUserAddRequest;
@@ -36,6 +37,12 @@ record RootLogin(VirtualMembers members) {
     String logIn(SimulatedServer server) {
         var request = AuthenticateRequest.newBuilder().setName(ROOT).setPassword(PASSWORD).build();
         return AuthGrpc.newBlockingStub(members.channel(server)).authenticate(request).getToken();
+    }
+
+    void disableAndEnable(SimulatedServer server, String token) {
+        var auth = AuthGrpc.newBlockingStub(channel(server, token));
+        auth.authDisable(AuthDisableRequest.getDefaultInstance());
+        auth.authEnable(AuthEnableRequest.getDefaultInstance());
     }
 
     void setPasswordAgain(SimulatedServer server, String token) {

@@ -99,6 +99,14 @@ class SimpleTokensTest {
     }
 
     @Test
+    void aTokenDoesNotSurviveATimeWithoutAuthentication() {
+        root.disableAndEnable(issuer, token);
+
+        assertThat(servers).noneMatch(server -> root.isAccepted(server, token));
+        assertThat(root.isAccepted(other, root.logIn(issuer))).isTrue();
+    }
+
+    @Test
     void aNewPasswordRevokesAnExtendedToken() {
         use(2, TTL - 1);
 
