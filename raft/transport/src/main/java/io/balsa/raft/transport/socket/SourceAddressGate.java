@@ -42,7 +42,10 @@ final class SourceAddressGate extends ChannelInboundHandlerAdapter {
                 var _ =
                         check.matches(names, source)
                                 .thenAccept(isMatch -> onChecked(context, names, isMatch));
-            } catch (SSLPeerUnverifiedException | CertificateParsingException unreadable) {
+            } catch (SSLPeerUnverifiedException _) {
+                // A certificate is required, but Netty reports a cancelled handshake as a success.
+                reject(context, "it cancelled the TLS handshake, as after a timeout");
+            } catch (CertificateParsingException unreadable) {
                 reject(context, "its certificate cannot be read: " + unreadable.getMessage());
             }
         }
