@@ -61,7 +61,7 @@ class PeerClientIT {
         var plaintext = new PeerListener(PeerAddress.parse("127.0.0.1:0"), false, false);
         try (var member = kind.open(new Identity(1, MemberId.of(1)), Map.of(), ofMember);
                 var client = new PeerClient(kind.protocol(), plaintext, ofCaller)) {
-            member.serve(request -> {
+            member.serve((request, _) -> {
                 executions.incrementAndGet();
                 return new CompletableFuture<ByteString>()
                         .completeOnTimeout(request.concat(request), 120, MILLISECONDS);

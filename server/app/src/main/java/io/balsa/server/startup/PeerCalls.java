@@ -25,9 +25,9 @@ final class PeerCalls {
     private PeerCalls() {}
 
     static void serve(SocketTransport transport, JoinRequests requests) {
-        transport.serve(bytes ->
+        transport.serve((bytes, caller) ->
                 parse(JoinRequest.parser(), bytes)
-                        .thenCompose(requests::serve)
+                        .thenCompose(request -> requests.serve(request, caller))
                         .thenApply(JoinResponse::toByteString));
     }
 

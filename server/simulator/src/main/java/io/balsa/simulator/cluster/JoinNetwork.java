@@ -38,7 +38,7 @@ public record JoinNetwork(SimulatedCluster cluster, RandomGenerator random, doub
                 .execute(() -> {
                     var _ =
                             member.joins()
-                                    .serve(request)
+                                    .serve(request, "anonymous at a joining process")
                                     .thenAccept(
                                             result -> transmit(() -> response.complete(result)));
                 });

@@ -68,6 +68,12 @@ final class ConnectionLimiter {
         channel.closeFuture().addListener(_ -> connections.remove(address, connection));
     }
 
+    /// Null if the connection from `address` is closed.
+    @Nullable Channel channelOf(Object address) {
+        var connection = connections.get(address);
+        return connection == null ? null : connection.channel;
+    }
+
     /// The caller from `address` has completed the handshake, with all required proofs.
     void onIdentified(Object address, boolean isKnown) {
         var connection = connections.get(address);

@@ -180,7 +180,7 @@ final class InboundConnection implements InboundStream {
             return;
         }
         if (response == null) {
-            response = inboundConnections.serve(frame.getRequest());
+            response = inboundConnections.serve(frame.getRequest(), address);
         }
         if (response.isCompletedExceptionally()) {
             close(CloseReason.DONE, String.valueOf(response.exceptionNow().getMessage()));

@@ -13,17 +13,22 @@ import io.balsa.raft.transport.protocol.ProtocolDetector;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.socket.SourceAddressCheck.Resolver;
 import io.netty.channel.ChannelHandler;
+import io.netty.handler.ssl.SslHandler;
 
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+
+import javax.net.ssl.SSLPeerUnverifiedException;
 
 /// Accepts streams from other members, at most one for each member and kind of traffic. Runs on the
 /// event loop only.
 final class InboundConnections implements InboundStreams {
+    private static final String ANONYMOUS = "anonymous";
+
     private final ConnectionContext context;
     private final Receivers receivers;
     private final MemberRoutes routes;
@@ -32,8 +37,8 @@ final class InboundConnections implements InboundStreams {
     private final ByteString nonce = SharedSecret.nonce();
     private final Map<InboundConnection.Caller, InboundConnection> streams = new HashMap<>();
 
-    private volatile Function<ByteString, CompletableFuture<ByteString>> requests =
-            _ -> CompletableFuture.failedFuture(new IOException("it serves no requests yet"));
+    private volatile BiFunction<ByteString, String, CompletableFuture<ByteString>> requests =
+            (_, _) -> CompletableFuture.failedFuture(new IOException("it serves no requests yet"));
 
     InboundConnections(
             ConnectionContext context,
@@ -98,12 +103,23 @@ final class InboundConnections implements InboundStreams {
     }
 
     /// Can be called on any thread.
-    void serveWith(Function<ByteString, CompletableFuture<ByteString>> handler) {
+    void serveWith(BiFunction<ByteString, String, CompletableFuture<ByteString>> handler) {
         requests = handler;
     }
 
-    CompletableFuture<ByteString> serve(ByteString request) {
-        return requests.apply(request);
+    CompletableFuture<ByteString> serve(ByteString request, Object address) {
+        var from = address.toString().replaceFirst("^/", "");
+        return requests.apply(request, subjectOf(address) + " at " + from);
+    }
+
+    private String subjectOf(Object address) {
+        var channel = connections.channelOf(address);
+        var tls = channel == null ? null : channel.pipeline().get(SslHandler.class);
+        try {
+            return tls == null ? ANONYMOUS : tls.engine().getSession().getPeerPrincipal().getName();
+        } catch (SSLPeerUnverifiedException _) {
+            return ANONYMOUS;
+        }
     }
 
     void deliver(MemberId from, MessageDecoder.Incoming message) {

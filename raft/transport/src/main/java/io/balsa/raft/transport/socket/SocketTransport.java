@@ -38,7 +38,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /// The peer transport over sockets, with or without mutual TLS.
 ///
@@ -213,8 +213,9 @@ public final class SocketTransport implements Transport {
     /// Serves the requests of processes that are not members yet ([PeerClient]). They must pass the
     /// same TLS and shared secret checks as members.
     ///
-    /// @param handler runs on the event loop, so it must not block
-    public void serve(Function<ByteString, CompletableFuture<ByteString>> handler) {
+    /// @param handler runs on the event loop, so it must not block. It takes the request, and the
+    ///   caller for logs, such as `CN=four at 10.0.0.4:41822` or `anonymous at 10.0.0.4:41822`
+    public void serve(BiFunction<ByteString, String, CompletableFuture<ByteString>> handler) {
         inboundConnections.serveWith(handler);
     }
 

@@ -1,8 +1,12 @@
 package io.balsa.raft.transport.tcp;
 
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
 import static io.balsa.raft.testkit.contract.Polling.until;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.GroupId;
@@ -10,7 +14,9 @@ import io.balsa.raft.testkit.contract.ExampleMessages;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PeerAddress;
+import io.balsa.raft.transport.PeerListener;
 import io.balsa.raft.transport.TransportOptions;
+import io.balsa.raft.transport.socket.PeerClient;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsFiles;
@@ -22,6 +28,7 @@ import io.balsa.tls.TlsPolicy.Verification;
 import io.netty.pkitesting.CertificateBuilder;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +43,22 @@ class PeerVerificationIT {
     private static final MemberId TWO = MemberId.of(2);
 
     @TempDir private Path directory;
+
+    @Test
+    void namesTheCallerOfARequestByItsCertificateAndAddress() throws Exception {
+        var own = selfSigned("two", "127.0.0.1");
+        var files = new TlsFiles(own, own.certificate());
+        var options = TransportOptions.DEFAULT.with(Credentials.loadOnce(files));
+        var listener = new PeerListener(PeerAddress.parse("127.0.0.1:0"), false, true);
+
+        try (var two = open(TWO, files, Map.of());
+                var client = new PeerClient(new TcpProtocol(), listener, options)) {
+            two.serve((_, caller) -> completedFuture(copyFromUtf8(caller)));
+            var response = client.call(new PeerAddress("127.0.0.1", two.port()), copyFromUtf8("a"));
+
+            assertThat(response.join().toStringUtf8()).startsWith("CN=two at 127.0.0.1:");
+        }
+    }
 
     /// @param host what the connecting member's certificate names; null if it has none
     @ParameterizedTest

@@ -1,16 +1,26 @@
 package io.balsa.server.service.join;
 
+import static io.balsa.raft.transport.PrintableText.brief;
+
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.core.Membership;
+import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.transport.PrintableText;
+import io.balsa.server.service.admission.Pacer;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.AddNewMember;
+import io.balsa.server.service.membership.ClusterChange.Conditional;
+import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
@@ -18,6 +28,7 @@ import io.balsa.wire.v1.JoinResponse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -28,12 +39,23 @@ public final class JoinRequests {
     /// The peer port may be open to everyone.
     private static final int IN_FLIGHT_MAX = 16;
 
+    /// Members that have added themselves may never start, and each must be removed by hand.
+    private static final int AWAITING_PROMOTION_MAX = 2;
+
+    /// A burst of 100 rejections is logged, and one per second after that.
+    private static final long REJECTION_NANOS = SECONDS.toNanos(1);
+
+    private static final int REJECTION_BURST = 100;
+
     private static final Logger LOG = LoggerFactory.getLogger(JoinRequests.class);
 
     private final long cluster;
     private final ReplicatedStore store;
     private final ClusterAdmin admin;
     private final Policy policy;
+    private final AuditSink audit;
+    private final Scheduler clock;
+    private final Pacer rejections = new Pacer(REJECTION_BURST * REJECTION_NANOS);
     private final Semaphore capacity = new Semaphore(IN_FLIGHT_MAX);
 
     /// Who may add itself to the cluster.
@@ -57,7 +79,15 @@ public final class JoinRequests {
         }
     }
 
-    public JoinRequests(long cluster, ReplicatedStore store, ClusterAdmin admin, Policy policy) {
+    public JoinRequests(
+            long cluster,
+            ReplicatedStore store,
+            ClusterAdmin admin,
+            Policy policy,
+            AuditSink audit,
+            Scheduler clock) {
+        this.audit = audit;
+        this.clock = clock;
         this.cluster = cluster;
         this.store = store;
         this.admin = admin;
@@ -65,7 +95,9 @@ public final class JoinRequests {
     }
 
     /// Never fails: errors are a part of the response.
-    public CompletableFuture<JoinResponse> serve(JoinRequest request) {
+    ///
+    /// @param caller its certificate and address, for the audit log
+    public CompletableFuture<JoinResponse> serve(JoinRequest request, String caller) {
         if (!capacity.tryAcquire()) {
             var busy =
                     RequestFailure.rejected(FailureCategory.OVERLOADED, "too many join requests");
@@ -74,8 +106,8 @@ public final class JoinRequests {
         CompletableFuture<JoinResponse> response =
                 switch (request.getAction()) {
                     case DESCRIBE -> completedFuture(list(store.state().membership()));
-                    case LIST -> current();
-                    case ADD -> current().thenCompose(members -> add(request, members));
+                    case LIST -> current().thenApply(state -> list(state.membership()));
+                    case ADD -> current().thenCompose(state -> add(request, state, caller));
                     case UNRECOGNIZED ->
                             failedFuture(RequestFailure.invalid("unknown request: upgrade Balsa"));
                 };
@@ -84,37 +116,70 @@ public final class JoinRequests {
     }
 
     /// The members as of now. An uncommitted membership may be lost, and its new id given again.
-    private CompletableFuture<JoinResponse> current() {
+    private CompletableFuture<RaftState> current() {
         return store.queryAsCluster(_ -> store.state(), Consistency.LINEARIZABLE)
                 .thenCompose(state ->
                         state.committed().equals(state.effective())
                                         && state.lastEntry().index() >= state.appliedIndex()
-                                ? completedFuture(list(state.membership()))
+                                ? completedFuture(state)
                                 : failedFuture(
                                         RequestFailure.rejected(
                                                 FailureCategory.CHANGE_REJECTED,
                                                 "the membership is changing")));
     }
 
-    private CompletableFuture<JoinResponse> add(JoinRequest request, JoinResponse current) {
+    private CompletableFuture<JoinResponse> add(
+            JoinRequest request, RaftState state, String caller) {
         var address = request.getPeerAddress();
-        var members = current.getMembersList();
-        if (members.stream().anyMatch(member -> member.getPeerAddress().equals(address))) {
-            return completedFuture(current);
+        if (state.membership().addresses().containsValue(address)) {
+            return completedFuture(list(state.membership()));
         }
-        if (!policy.permits(request, store.auth().isEnabled())) {
-            return failedFuture(denied());
-        }
-        for (var member : members) {
-            if (!member.getName().isEmpty() && member.getName().equals(request.getName())) {
-                return failedFuture(nameTaken(member));
-            }
-        }
-        return admin.submit(new AddNewMember(address, true).unconditional(), () -> false)
+        return submit(request, state)
+                .whenComplete((_, failure) -> audit(caller, address, failure))
                 .thenApply(entry -> {
                     LOG.info("added the member at {}, at its own request", address);
                     return list(entry.membership());
                 });
+    }
+
+    /// The change is conditional, so that concurrent requests cannot all pass the checks.
+    private CompletableFuture<MembershipEntry> submit(JoinRequest request, RaftState state) {
+        if (!policy.permits(request, store.auth().isEnabled())) {
+            return failedFuture(denied());
+        }
+        for (var member : list(state.membership()).getMembersList()) {
+            if (!member.getName().isEmpty() && member.getName().equals(request.getName())) {
+                return failedFuture(nameTaken(member));
+            }
+        }
+        var waiting = state.membership().promotable();
+        if (waiting.size() >= AWAITING_PROMOTION_MAX) {
+            return failedFuture(
+                    RequestFailure.rejected(
+                            FailureCategory.CHANGE_REJECTED,
+                            "the members %s have not caught up yet: start or remove them first"
+                                    .formatted(waiting)));
+        }
+        var change = new AddNewMember(request.getPeerAddress(), true);
+        return admin.submit(new Conditional(change, state.effective().id()), () -> false);
+    }
+
+    private void audit(String caller, String address, @Nullable Throwable failure) {
+        var outcome = "allowed";
+        if (failure != null) {
+            var cause = FailureCauses.of(failure);
+            if (cause instanceof RequestFailure known && known.mayHaveBeenApplied()) {
+                outcome = "may have been applied: " + cause.getMessage();
+            } else if (rejections.tryCharge(this, REJECTION_NANOS, clock.nanoTime())) {
+                outcome = "rejected: " + cause.getMessage();
+            } else {
+                return;
+            }
+        }
+        if (audit.isEnabled(Level.INFO)) {
+            var line = "%s: join as %s: %s".formatted(caller, brief(address), brief(outcome));
+            audit.write(Level.INFO, PrintableText.of(line));
+        }
     }
 
     private static RequestFailure denied() {

@@ -273,7 +273,13 @@ public final class Member implements AutoCloseable {
                         access.authenticatesPeers(),
                         access.requiresClientCertificates() || access.adminCertificates(),
                         environment.adminToken());
-        return new JoinRequests(environment.cluster(), store, membership.admin(), policy);
+        return new JoinRequests(
+                environment.cluster(),
+                store,
+                membership.admin(),
+                policy,
+                environment.audit(),
+                scheduler);
     }
 
     /// Completes with the cause as soon as the member can no longer serve. It must then be shut

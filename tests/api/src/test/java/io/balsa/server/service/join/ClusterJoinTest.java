@@ -7,6 +7,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.server.startup.ClusterId;
 import io.balsa.simulator.cluster.JoinNetwork;
 import io.balsa.simulator.cluster.SimulatedCluster;
@@ -22,8 +23,10 @@ import io.balsa.wire.etcd.MemberRemoveRequest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.slf4j.event.Level;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -142,6 +145,18 @@ class ClusterJoinTest {
     }
 
     @Test
+    void onlyTwoMembersThatNeverStartCanAddThemselves() {
+        var servers = members.three();
+        for (var port = 1; port <= 4; port++) {
+            var _ = through(servers).add("new-" + port, OWN.withPort(port), "");
+        }
+        members.advance(Duration.ofSeconds(5));
+
+        assertFails(through(servers).add("d", OWN, ""), "start or remove them first");
+        assertThat(servers.getFirst().state().membership().learners()).hasSize(2);
+    }
+
+    @Test
     void rejectsANameThatIsTaken() {
         var server = members.alone();
         awaitNames(server, 1);
@@ -172,6 +187,35 @@ class ClusterJoinTest {
         assertFails(join.add("d", OWN, "another-token"), "may not add itself");
         assertThat(server.state().membership().members()).hasSize(1);
         assertThat(members.await(join.add("d", OWN, TOKEN))).isEqualTo(identity(server, 2));
+    }
+
+    @Test
+    void auditsAdditionsAndALimitedNumberOfRejections() {
+        var lines = new ArrayList<String>();
+        members.cluster().setAdminToken(TOKEN);
+        members.cluster().auditTo(_ -> new Recorder(lines));
+        var join = through(List.of(members.alone()));
+
+        for (var attempt = 0; attempt < 200; attempt++) {
+            assertFails(join.add("d", OWN, ""), "may not add itself");
+        }
+        members.await(join.add("d", OWN, TOKEN));
+
+        var start = "anonymous at a joining process: join as " + OWN;
+        assertThat(lines).hasSizeLessThan(200).endsWith(start + ": allowed");
+        assertThat(lines.getFirst()).startsWith(start + ": rejected: this member may not add");
+    }
+
+    private record Recorder(List<String> lines) implements AuditSink {
+        @Override
+        public boolean isEnabled(Level level) {
+            return true;
+        }
+
+        @Override
+        public void write(Level level, String line) {
+            lines.add(line);
+        }
     }
 
     @Test
