@@ -1,26 +1,19 @@
 package io.balsa.server.service.join;
 
-import static io.balsa.raft.transport.PrintableText.brief;
-
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
-import io.balsa.raft.transport.PrintableText;
-import io.balsa.server.service.admission.Pacer;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.AddNewMember;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
-import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
-import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
@@ -28,7 +21,6 @@ import io.balsa.wire.v1.JoinResponse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -42,20 +34,13 @@ public final class JoinRequests {
     /// Members that have added themselves may never start, and each must be removed by hand.
     private static final int AWAITING_PROMOTION_MAX = 2;
 
-    /// A burst of 100 rejections is logged, and one per second after that.
-    private static final long REJECTION_NANOS = SECONDS.toNanos(1);
-
-    private static final int REJECTION_BURST = 100;
-
     private static final Logger LOG = LoggerFactory.getLogger(JoinRequests.class);
 
     private final long cluster;
     private final ReplicatedStore store;
     private final ClusterAdmin admin;
     private final Policy policy;
-    private final AuditSink audit;
-    private final Scheduler clock;
-    private final Pacer rejections = new Pacer(REJECTION_BURST * REJECTION_NANOS);
+    private final JoinAudit audit;
     private final Semaphore capacity = new Semaphore(IN_FLIGHT_MAX);
 
     /// Who may add itself to the cluster.
@@ -84,10 +69,8 @@ public final class JoinRequests {
             ReplicatedStore store,
             ClusterAdmin admin,
             Policy policy,
-            AuditSink audit,
-            Scheduler clock) {
+            JoinAudit audit) {
         this.audit = audit;
-        this.clock = clock;
         this.cluster = cluster;
         this.store = store;
         this.admin = admin;
@@ -135,7 +118,7 @@ public final class JoinRequests {
             return completedFuture(list(state.membership()));
         }
         return submit(request, state)
-                .whenComplete((_, failure) -> audit(caller, address, failure))
+                .whenComplete((_, failure) -> audit.record(caller, address, failure))
                 .thenApply(entry -> {
                     LOG.info("added the member at {}, at its own request", address);
                     return list(entry.membership());
@@ -162,24 +145,6 @@ public final class JoinRequests {
         }
         var change = new AddNewMember(request.getPeerAddress(), true);
         return admin.submit(new Conditional(change, state.effective().id()), () -> false);
-    }
-
-    private void audit(String caller, String address, @Nullable Throwable failure) {
-        var outcome = "allowed";
-        if (failure != null) {
-            var cause = FailureCauses.of(failure);
-            if (cause instanceof RequestFailure known && known.mayHaveBeenApplied()) {
-                outcome = "may have been applied: " + cause.getMessage();
-            } else if (rejections.tryCharge(this, REJECTION_NANOS, clock.nanoTime())) {
-                outcome = "rejected: " + cause.getMessage();
-            } else {
-                return;
-            }
-        }
-        if (audit.isEnabled(Level.INFO)) {
-            var line = "%s: join as %s: %s".formatted(caller, brief(address), brief(outcome));
-            audit.write(Level.INFO, PrintableText.of(line));
-        }
     }
 
     private static RequestFailure denied() {

@@ -30,6 +30,7 @@ import io.balsa.server.service.health.CheckResults;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.health.LeaderPresence;
 import io.balsa.server.service.health.Readiness;
+import io.balsa.server.service.join.JoinAudit;
 import io.balsa.server.service.join.JoinRequests;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.lock.Locks;
@@ -278,8 +279,7 @@ public final class Member implements AutoCloseable {
                 store,
                 membership.admin(),
                 policy,
-                environment.audit(),
-                scheduler);
+                new JoinAudit(environment.audit(), scheduler));
     }
 
     /// Completes with the cause as soon as the member can no longer serve. It must then be shut
