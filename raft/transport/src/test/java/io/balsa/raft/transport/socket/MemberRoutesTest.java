@@ -24,7 +24,7 @@ import org.slf4j.helpers.NOPLogger;
 
 /// The connections of known members are never evicted, so a mere claim must not make one known.
 class MemberRoutesTest {
-    private static final MemberId STRANGER = MemberId.of(9);
+    private static final MemberId UNLISTED = MemberId.of(9);
 
     private final SocketEventLoop eventLoop = SocketEventLoop.open("test");
 
@@ -38,12 +38,12 @@ class MemberRoutesTest {
     void onlyMutualTlsMakesAnUnlistedMemberKnown(Verification verification, boolean isKnown) {
         var tls = verification == null ? null : new PeerTls(null, null, verification);
 
-        assertThat(routes(tls, null).isKnown(STRANGER)).isEqualTo(isKnown);
+        assertThat(routes(tls, null).isKnown(UNLISTED)).isEqualTo(isKnown);
     }
 
     @Test
     void theSecretMakesAnUnlistedMemberKnown() {
-        assertThat(routes(null, SharedSecret.of("0123456789abcdef")).isKnown(STRANGER)).isTrue();
+        assertThat(routes(null, SharedSecret.of("0123456789abcdef")).isKnown(UNLISTED)).isTrue();
     }
 
     private MemberRoutes routes(PeerTls tls, SharedSecret secret) {
