@@ -167,7 +167,9 @@ public final class LeaseClock implements LeaseListener {
     public synchronized void onContact(long term, Duration age) {
         var now = clock.getAsLong();
         var gap = now - age.toMillis() - contactAt;
-        if (gap <= 0) {
+        // A new term may show before the end of the outage, which must be credited before any
+        // grace.
+        if (gap <= 0 || (term != this.term && age.toMillis() >= outageMillisMin)) {
             return;
         }
         if (gap >= outageMillisMin || term != this.term) {

@@ -166,6 +166,18 @@ class LeaseClockTest {
     }
 
     @Test
+    void aNewTermWithAnOldContactGivesNoGraceOnTopOfTheOutage() {
+        clock.onUpdated(lease(1, 20_000));
+        runUntil(10_000);
+        now += 9_000;
+
+        clock.onContact(++term, Duration.ofMillis(8_999));
+        clock.onContact(term, Duration.ZERO);
+
+        assertThat(clock.remainingMillis(1)).hasValue(10_000);
+    }
+
+    @Test
     void theGracePeriodsBetweenTwoRenewalsAddUpToOneTtl() {
         var lease = lease(1, 10_000);
         clock.onUpdated(lease);
