@@ -139,8 +139,7 @@ public final class ClientApis implements AutoCloseable {
 
     private EtcdCluster cluster(ResponseHeaders headers) {
         var isStrict = config.cluster().hasStrictReconfigCheck();
-        return new EtcdCluster(
-                member.store(), member.membership(), headers, urls::peerUrl, isStrict);
+        return new EtcdCluster(member, headers, urls::peerUrl, isStrict);
     }
 
     /// Creates the HTTP routes. Call it once.

@@ -48,6 +48,7 @@ import java.util.function.UnaryOperator;
 public final class EtcdCluster {
     private final ReplicatedStore store;
     private final MembershipRequests changes;
+    private final Function<MemberId, MemberAttributes> directory;
     private final ResponseHeaders headers;
     private final UnaryOperator<String> usualPeerUrl;
     private final boolean isStrict;
@@ -55,13 +56,13 @@ public final class EtcdCluster {
     /// @param usualPeerUrl the URL of a peer address for which no other has been given
     /// @param isStrict whether to reject changes that endanger the quorum
     public EtcdCluster(
-            ReplicatedStore store,
-            MembershipRequests changes,
+            io.balsa.server.service.member.Member self,
             ResponseHeaders headers,
             UnaryOperator<String> usualPeerUrl,
             boolean isStrict) {
-        this.store = store;
-        this.changes = changes;
+        this.store = self.store();
+        this.changes = self.membership();
+        this.directory = self::attributesOf;
         this.headers = headers;
         this.usualPeerUrl = usualPeerUrl;
         this.isStrict = isStrict;
@@ -124,7 +125,7 @@ public final class EtcdCluster {
     private CompletableFuture<MembershipEntry> storeUrls(PeerUrls urls, MembershipEntry entry) {
         var id = memberAt(urls, entry);
         var isUsual = urls.urls().equals(List.of(usualPeerUrl.apply(urls.address().toString())));
-        if (isUsual && attributes(id).peerUrls().isEmpty()) {
+        if (isUsual && directory.apply(id).peerUrls().isEmpty()) {
             return completedFuture(entry);
         }
         return store.executeAsCluster(new SetPeerUrls(id, urls.urls()))
@@ -218,7 +219,7 @@ public final class EtcdCluster {
     /// A member that was added as a voter is shown as one, although it is a learner until it has
     /// caught up. Until then it has no name, which is how etcd marks a member as unstarted.
     private Member member(MemberId id, Membership membership) {
-        var attributes = attributes(id);
+        var attributes = directory.apply(id);
         var address = membership.addresses().getOrDefault(id, "");
         return Member.newBuilder()
                 .setID(id.value())
@@ -231,9 +232,5 @@ public final class EtcdCluster {
                 .setIsLearner(
                         membership.learners().contains(id) && !membership.promotable().contains(id))
                 .build();
-    }
-
-    private MemberAttributes attributes(MemberId id) {
-        return store.members().getOrDefault(id, MemberAttributes.NONE);
     }
 }

@@ -8,6 +8,7 @@ import io.balsa.kv.store.RequestValidation;
 import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftNode;
@@ -74,6 +75,7 @@ public final class Member implements AutoCloseable {
     private final RaftNode<LazyResult> node;
     private final RequestDeadlines deadlines;
     private final ReplicatedStore store;
+    private final MemberPublication publication;
     private final StoreRequests requests;
     private final AdmissionController admission;
     private final Login login;
@@ -118,6 +120,7 @@ public final class Member implements AutoCloseable {
         this.deadlines =
                 new RequestDeadlines(scheduler, tuning.baseTimeoutNanos() + 2 * electionNanos);
         this.store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, replica));
+        this.publication = new MemberPublication(store, scheduler);
         var validation = new RequestValidation(settings.requests());
         this.requests = new StoreRequests(store, validation, environment.listener());
         this.admission = new AdmissionController(runtime, deadlines.timeoutNanos());
@@ -263,7 +266,12 @@ public final class Member implements AutoCloseable {
     /// Tells the cluster this member's name and URLs. Call it once, when they are known. Completes
     /// when this member lists them, which needs a quorum.
     public CompletableFuture<Void> publish(MemberAttributes own) {
-        return new MemberPublication(store, scheduler).start(own);
+        return publication.start(own);
+    }
+
+    /// The name and URLs of a member, for lists of members.
+    public MemberAttributes attributesOf(MemberId member) {
+        return publication.attributesOf(member);
     }
 
     /// Creates what serves new members on the peer port. Call it once.

@@ -7,6 +7,7 @@ import io.balsa.kv.store.command.Command.ForgetMember;
 import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.RaftState;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -27,6 +28,8 @@ public final class MemberPublication {
     private final Scheduler clock;
     private final CompletableFuture<Void> published = new CompletableFuture<>();
 
+    private volatile MemberAttributes own = MemberAttributes.NONE;
+
     // Confined to the scheduler thread.
     private boolean isBusy;
 
@@ -37,26 +40,41 @@ public final class MemberPublication {
 
     /// Starts the periodic check, which runs until the scheduler shuts down. Completes when the
     /// cluster has these attributes.
-    public CompletableFuture<Void> start(MemberAttributes own) {
-        clock.repeat(() -> poll(own), PERIOD_NANOS);
+    public CompletableFuture<Void> start(MemberAttributes attributes) {
+        own = attributes;
+        clock.repeat(this::poll, PERIOD_NANOS);
         return published;
+    }
+
+    /// The name and URLs of a member. This one lists its own even before they are replicated, or a
+    /// client that takes its endpoints from the list could be left with none.
+    public MemberAttributes attributesOf(MemberId member) {
+        var known = store.members().getOrDefault(member, MemberAttributes.NONE);
+        var state = store.state();
+        return member.equals(state.member()) && !own.name().isEmpty() && !awaitsPromotion(state)
+                ? new MemberAttributes(own.name(), own.clientUrls(), known.peerUrls())
+                : known;
     }
 
     /// A member that was added as a voter waits until it is one. Operators take a name as the sign
     /// that it has joined, and may then remove the member that it replaces.
-    private void poll(MemberAttributes own) {
+    private static boolean awaitsPromotion(RaftState state) {
+        return state.committed().membership().promotable().contains(state.member());
+    }
+
+    private void poll() {
         var state = store.state();
         if (isBusy
                 || state.leader() == null
                 || !state.membership().isMember(state.member())
-                || state.committed().membership().promotable().contains(state.member())) {
+                || awaitsPromotion(state)) {
             return;
         }
         if (!store.hasCaughtUp()) { // It may not know yet what it has published before.
             track(store.catchUp());
             return;
         }
-        var change = change(own, state);
+        var change = change(state);
         if (change == null) {
             published.complete(null);
         } else {
@@ -65,7 +83,7 @@ public final class MemberPublication {
     }
 
     /// The next difference between the store and what it should hold; null if there is none.
-    private @Nullable ChangeMember change(MemberAttributes own, RaftState state) {
+    private @Nullable ChangeMember change(RaftState state) {
         var self = state.member();
         var known = store.members().getOrDefault(self, MemberAttributes.NONE);
         if (!known.name().equals(own.name()) || !known.clientUrls().equals(own.clientUrls())) {
