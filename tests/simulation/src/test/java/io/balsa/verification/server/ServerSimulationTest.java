@@ -9,27 +9,36 @@ import io.balsa.simulator.Shrinker;
 import io.balsa.simulator.Story;
 import io.balsa.verification.mutation.ServerSeeds;
 
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 /// The seeds of the whole server that every build runs. `balsa simulate` runs more.
 class ServerSimulationTest {
-    @Test
-    void allPropertiesHoldInTheSituationsThatMatter() {
-        var runner = new SeedRunner(1, ServerSeeds.IN_A_BUILD);
+    private static final int PARTS = 10;
 
-        runner.work(() -> true);
+    private static final SeedRunner RUNNER = new SeedRunner(1, ServerSeeds.IN_A_BUILD);
 
-        var failure = runner.failure();
+    /// In parts, because the timeout of a test is meant for a hang, not for the sum of all seeds.
+    @RepeatedTest(value = PARTS, failureThreshold = 1)
+    void allPropertiesHoldInTheSituationsThatMatter(RepetitionInfo part) {
+        var seeds = (long) ServerSeeds.IN_A_BUILD * part.getCurrentRepetition() / PARTS;
+
+        RUNNER.work(() -> RUNNER.passed() < seeds);
+
+        var failure = RUNNER.failure();
         if (failure != null) {
             var story = new Story(Shrinker.shrink(failure)).brief();
             throw new AssertionError(
                     "balsa simulate --seed %d%n%s".formatted(failure.plan().seed(), story),
                     failure.violation());
         }
-        var coverage = runner.coverage();
-        assertThat(RequiredSituations.all().filter(situation -> coverage.of(situation) == 0))
-                .as("situations that no seed has met")
-                .isEmpty();
+        if (seeds == ServerSeeds.IN_A_BUILD) {
+            var coverage = RUNNER.coverage();
+            assertThat(RequiredSituations.all().filter(situation -> coverage.of(situation) == 0))
+                    .as("situations that no seed has met")
+                    .isEmpty();
+        }
     }
 
     /// Otherwise a failed seed could not be debugged.
