@@ -40,7 +40,7 @@ class RapidResetIT {
                 // The connection was closed before everything was read.
             }
 
-            assertThat(all(socket.getInputStream())).contains("too_many_rststreams");
+            assertThat(all(socket.getInputStream())).contains("Maximum number of RST frames");
         }
         try (var socket = new Socket(address.host(), address.port())) {
             var scrape = "GET /metrics HTTP/1.0\r\n\r\n";

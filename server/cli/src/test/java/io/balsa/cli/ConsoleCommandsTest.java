@@ -40,7 +40,7 @@ class ConsoleCommandsTest {
 
         assertThat(commands)
                 .contains("auth enable", "cas --if-absent --lease 1 1 1", "lease grant 60")
-                .anyMatch(command -> command.matches("serve .* cluster.peers=1"));
+                .anyMatch(command -> command.matches("serve .* --join 1"));
         assertThat(commands).allSatisfy(ConsoleCommandsTest::assertExists);
     }
 

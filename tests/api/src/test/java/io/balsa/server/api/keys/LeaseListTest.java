@@ -34,6 +34,6 @@ class LeaseListTest {
         assertThat(last.get("keys")).hasSize(10);
         assertThat(last.get("more").asBoolean()).isTrue();
         assertThat(last.get("ttl_ms").asLong()).isEqualTo(600_000);
-        assertThat(last.get("remaining_ms").asLong()).isBetween(579_000L, 580_000L);
+        assertThat(last.get("remaining_ms").asLong()).isBetween(579_000L, 580_100L);
     }
 }

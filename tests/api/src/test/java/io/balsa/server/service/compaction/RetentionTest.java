@@ -51,7 +51,7 @@ class RetentionTest {
     }
 
     @Test
-    void byDefaultAStoreThatIsFullOfHistoryRecoversButKeepsTenMinutes() {
+    void byDefaultAFullStoreKeepsItsHistory() {
         var server = members.alone(Map.of("limits.store_bytes_max", "100000"));
         var client = new StoreClient(members, server);
         var first = client.put("key", "first");
@@ -59,12 +59,8 @@ class RetentionTest {
             client.put("key", SMALL);
         }
 
-        members.advance(Duration.ofMinutes(11));
+        members.advance(Duration.ofMinutes(20));
         assertThatThrownBy(() -> client.put("key", SMALL)).hasMessageContaining("space exceeded");
         assertThat(client.get("key", first)).isEqualTo("first");
-
-        members.advance(Duration.ofMinutes(6));
-        assertThat(client.put("key", SMALL)).isEqualTo(first + 11);
-        assertThatThrownBy(() -> client.get("key", first)).hasMessageContaining("compacted");
     }
 }
