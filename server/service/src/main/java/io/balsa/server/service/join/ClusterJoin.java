@@ -47,6 +47,10 @@ public final class ClusterJoin {
     /// Members that are started together may have to wait for the first one.
     private static final long ADD_TIMEOUT_NANOS = SECONDS.toNanos(60);
 
+    /// While no member responds. On a busy machine, a new JVM needs several attempts to complete a
+    /// TLS handshake in time.
+    private static final long NO_RESPONSE_TIMEOUT_NANOS = SECONDS.toNanos(60);
+
     private static final long RETRY_NANOS = MILLISECONDS.toNanos(250);
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
@@ -175,8 +179,7 @@ public final class ClusterJoin {
 
     private <T> CompletableFuture<T> retry(JoinRequest request, Reader<T> reader, long nanos) {
         var search = new Search<>(request, reader);
-        var deadline = clock.nanoTime() + nanos;
-        clock.execute(() -> search.repeatUntil(deadline));
+        clock.execute(() -> search.repeat(nanos));
         return search.result;
     }
 
@@ -187,7 +190,9 @@ public final class ClusterJoin {
         private final JoinRequest request;
         private final Reader<T> reader;
         private final Map<String, String> problems = new TreeMap<>();
+        private final long startNanos = clock.nanoTime();
         private int callsInFlight;
+        private boolean hasResponse;
         private String logged = "";
 
         Search(JoinRequest request, Reader<T> reader) {
@@ -195,13 +200,14 @@ public final class ClusterJoin {
             this.reader = reader;
         }
 
-        void repeatUntil(long deadline) {
+        void repeat(long timeoutNanos) {
             callAll(() -> {
                 var why =
                         problems.entrySet().stream()
                                 .map(problem -> problem.getKey() + ": " + problem.getValue())
                                 .collect(Collectors.joining("; "));
-                if (clock.nanoTime() - deadline >= 0) {
+                var nanosMax = hasResponse ? timeoutNanos : NO_RESPONSE_TIMEOUT_NANOS;
+                if (clock.nanoTime() - startNanos >= nanosMax) {
                     result.completeExceptionally(new JoinFailure(why, false));
                     return;
                 }
@@ -209,7 +215,7 @@ public final class ClusterJoin {
                     logged = why;
                     LOG.info("waiting to join the cluster: {}", why);
                 }
-                clock.schedule(() -> repeatUntil(deadline), RETRY_NANOS);
+                clock.schedule(() -> repeat(timeoutNanos), RETRY_NANOS);
             });
         }
 
@@ -232,6 +238,7 @@ public final class ClusterJoin {
 
         private void onEnd(
                 Address peer, @Nullable JoinResponse response, @Nullable Throwable failure) {
+            hasResponse |= response != null;
             try {
                 result.complete(reader.read(accepted(response, failure)));
             } catch (JoinFailure problem) {

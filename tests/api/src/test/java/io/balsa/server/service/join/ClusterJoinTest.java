@@ -90,6 +90,19 @@ class ClusterJoinTest {
     }
 
     @Test
+    void keepsTryingWhileNoMemberResponds() {
+        var servers = members.three();
+        var id = memberAdd(servers.getFirst());
+        members.stop(servers.getFirst());
+        var join = through(List.of(servers.getFirst())).asAdded(OWN::equals);
+        members.advance(Duration.ofSeconds(30));
+
+        servers.getFirst().start();
+
+        assertThat(members.await(join)).isEqualTo(identity(servers.getFirst(), id));
+    }
+
+    @Test
     void saysThatItWasNotAddedOrThatNoMemberResponds() {
         var server = members.alone();
         assertFails(through(List.of(server)).asAdded(OWN::equals), "'etcdctl member add'");
