@@ -35,6 +35,7 @@ nav:
   - Operate:
       - docs/operate/README.md
       - docs/operate/deploy.md
+      - docs/operate/kubernetes.md
       - docs/operate/configuration.md
       - docs/operate/etcd-flags.md
       - docs/operate/limits.md

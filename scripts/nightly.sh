@@ -37,6 +37,8 @@ h2spec          | go openssl       | tests/compatibility/h2spec/run.sh
 grpc-interop    | go               | tests/compatibility/grpc-interop/run.sh
 go-client       | go openssl       | tests/compatibility/go-client/run.sh
 kubernetes      | go               | tests/compatibility/kubernetes/run.sh
+kubeadm         | etcdctl ip jq micromamba | tests/compatibility/kubeadm/run.sh
+control-plane   | etcdctl ip jq micromamba go | tests/compatibility/control-plane/run.sh
 valkeyrie       | go               | tests/compatibility/valkeyrie/run.sh
 coredns         | go               | tests/compatibility/coredns/run.sh
 python          | python3 openssl  | tests/compatibility/python/run.sh
