@@ -9,34 +9,27 @@ final class TokenExtensionTask {
 
     private final SimpleTokens tokens;
     private final ReplicatedStore store;
-    private final Scheduler tasks;
 
-    /// Confined to the scheduler thread.
-    private boolean isProposing;
-
-    private TokenExtensionTask(SimpleTokens tokens, ReplicatedStore store, Scheduler tasks) {
+    private TokenExtensionTask(SimpleTokens tokens, ReplicatedStore store) {
         this.tokens = tokens;
         this.store = store;
-        this.tasks = tasks;
     }
 
     /// Runs until `tasks` shuts down.
     static void start(SimpleTokens tokens, ReplicatedStore store, Scheduler tasks) {
-        var task = new TokenExtensionTask(tokens, store, tasks);
+        var task = new TokenExtensionTask(tokens, store);
         tasks.repeat(task::poll, tokens.resolution().toNanos());
         tasks.repeat(
                 () -> tokens.useHeld(store.auth()),
                 tokens.ttl().dividedBy(USES_OF_HELD_TOKENS_PER_TTL).toNanos());
     }
 
-    /// If a proposal fails, its extensions are still due at the next poll.
+    /// Extensions stay due until they are applied, so one lost proposal delays them by one poll,
+    /// not by its timeout.
     private void poll() {
-        var due = isProposing ? null : tokens.dueExtensions(store.auth());
+        var due = tokens.dueExtensions(store.auth());
         if (due != null) {
-            isProposing = true;
-            var _ =
-                    store.executeAsCluster(due)
-                            .whenCompleteAsync((_, _) -> isProposing = false, tasks);
+            var _ = store.executeAsCluster(due);
         }
     }
 }
