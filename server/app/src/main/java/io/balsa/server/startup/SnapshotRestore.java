@@ -189,6 +189,11 @@ public final class SnapshotRestore {
         }
 
         @Override
+        public boolean isBumped() {
+            return skippedRevisions > 0 || content.isBumped();
+        }
+
+        @Override
         public List<Lease> leases() throws IOException {
             return content.leases().stream()
                     .map(lease ->

@@ -479,9 +479,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         var compacted = content.compactedRevision();
 
         setAuth(content.auth());
-        var revisions =
-                new Revisions(
-                        content.revision(), compacted, compacted < 0 ? compacted : compacted + 1);
+        var changesFrom = compacted < 0 || content.isBumped() ? compacted : compacted + 1;
+        var revisions = new Revisions(content.revision(), compacted, changesFrom);
         store.load(
                 revisions,
                 consumer -> {

@@ -19,6 +19,12 @@ public interface StoreContent {
     /// The oldest readable revision; negative if the store was never compacted.
     long compactedRevision();
 
+    /// Whether the compacted revision is known to have no changes, because a restore has skipped to
+    /// it. Otherwise they are lost, and no watch can start there.
+    default boolean isBumped() {
+        return false;
+    }
+
     /// The leases, ordered by id.
     List<Lease> leases() throws IOException;
 

@@ -57,6 +57,7 @@ public final class SnapshotFile implements StoreContent, Closeable {
     private final Map<String, byte[]> meta = new HashMap<>();
     private final long compactedRevision;
     private final long revision;
+    private boolean isBumped;
 
     private SnapshotFile(BoltReader database, String checksum, long bytes, Progress progress)
             throws IOException {
@@ -88,7 +89,8 @@ public final class SnapshotFile implements StoreContent, Closeable {
         var last = new RowKey[] {new RowKey(FIRST_REVISION, Long.MAX_VALUE, false)};
         rows(
                 "reading",
-                (row, _) -> {
+                (row, value) -> {
+                    isBumped |= row.revision() == compactedRevision && value.length == 0;
                     if (RowKey.ORDER.compare(last[0], row) >= 0) {
                         throw corrupt("revision %d is out of order".formatted(row.revision()));
                     }
@@ -200,6 +202,11 @@ public final class SnapshotFile implements StoreContent, Closeable {
             throw corrupt("two leases have the same ID");
         }
         return leases;
+    }
+
+    @Override
+    public boolean isBumped() {
+        return isBumped;
     }
 
     @Override

@@ -91,7 +91,7 @@ class SnapshotRangesTest {
     }
 
     @Test
-    void acceptsARevisionThatEtcdutlHasBumped() throws IOException {
+    void acceptsARevisionThatEtcdutlHasBumpedAndWatchesFromIt() throws Exception {
         var bumped = 1_000_000_002L;
         var empty =
                 Row.of(SnapshotWriter.CHANGES, new RowKey(bumped, 0, false).encoded(), new byte[0]);
@@ -102,6 +102,7 @@ class SnapshotRangesTest {
         }
         assertThat(store.revision()).isEqualTo(bumped);
         assertThat(store.space().keyStats().keys()).isEqualTo(1);
+        assertThat(store.changes().since(bumped, 1)).isEmpty();
     }
 
     private void expect(String message, Row... rows) {
