@@ -6,9 +6,8 @@ import static java.time.Duration.ofMillis;
 
 import io.balsa.server.VirtualMembers;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Map;
 
@@ -17,23 +16,27 @@ class LostTokenExtensionTest {
 
     private final RootLogin root = new RootLogin(members);
 
-    /// Each partition is shorter than an election timeout. One of them drops the first proposal.
-    @ParameterizedTest
-    @ValueSource(ints = {0, 400, 800, 1_200, 1_600})
-    void isProposedAgainAtTheNextPoll(int delayMillis) {
-        var servers = members.three(Map.of("auth.token_ttl_secs", "8"));
+    /// The leader's response to the first extension is lost, so its outcome stays unknown for long.
+    @Test
+    void doesNotHoldUpTheNextOnes() {
+        var servers =
+                members.three(
+                        Map.of("auth.token_ttl_secs", "2", "raft.election_timeout_ms", "5000"));
+        var leader = members.leader(servers);
         var follower = members.followers(servers).getFirst();
         root.enable(follower);
         var token = root.logIn(follower);
-        members.advance(ofMillis(4_500));
+        members.advance(ofMillis(1_400));
         assertThat(root.isAccepted(follower, token)).isTrue();
 
-        members.advance(ofMillis(delayMillis));
-        members.separate(follower);
-        members.advance(ofMillis(400));
+        members.cluster().peers().cut(leader.id(), follower.id());
+        members.advance(ofMillis(1_200));
         members.heal();
-        members.advance(ofMillis(5_500 - delayMillis));
+        for (var use = 0; use < 20; use++) {
+            assertThat(root.isAccepted(follower, token)).isTrue();
+            members.advance(ofMillis(100));
+        }
 
-        assertThat(root.isAccepted(members.leader(servers), token)).isTrue();
+        assertThat(root.isAccepted(leader, token)).isTrue();
     }
 }
