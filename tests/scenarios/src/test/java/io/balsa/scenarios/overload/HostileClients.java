@@ -194,6 +194,7 @@ final class HostileClients {
             throws IOException, InterruptedException {
         var data = RawGrpc.encode(request.build());
         try (var socket = connect()) {
+            Thread.ofVirtual().start(() -> closeAtDeadline(socket));
             var grpc = new RawGrpc(socket);
             grpc.closeWindow();
             for (var call = 0; call < STREAMS_PER_CONNECTION; call++) {
@@ -204,6 +205,15 @@ final class HostileClients {
             }
             grpc.flush();
             return holdUntilDeadline();
+        }
+    }
+
+    /// Ends a write that is blocked because the member throttles the connection.
+    private void closeAtDeadline(Socket socket) {
+        try (socket) {
+            holdUntilDeadline();
+        } catch (IOException | InterruptedException _) {
+            // The attack is over either way.
         }
     }
 
