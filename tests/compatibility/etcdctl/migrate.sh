@@ -18,7 +18,7 @@ ctl() {
 # Everything that must be the same on both sides.
 content() {
   ctl "$1" get --prefix '' -w json | sed -E 's/"header":\{[^}]*\},//'
-  ctl "$1" lease list
+  ctl "$1" lease list | sort # It is in the order of expiry, which a migration does not keep.
   timeout 3 etcdctl --endpoints "$1" watch --prefix '' --rev "$first" || true
 }
 
