@@ -226,6 +226,18 @@ public record ServerConfig(
                     forcesNew);
         }
 
+        public Cluster withId(long chosen) {
+            return new Cluster(
+                    name,
+                    bootstrap,
+                    isJoining,
+                    peers,
+                    chosen,
+                    discovery,
+                    hasStrictReconfigCheck,
+                    forcesNew);
+        }
+
         /// A copy for a member of the existing cluster `found`.
         ///
         /// @param hasPeers whether the cluster is known to have other members

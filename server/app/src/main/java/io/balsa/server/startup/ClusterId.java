@@ -9,6 +9,7 @@ import io.balsa.server.service.codec.Sha256;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.security.SecureRandom;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,6 +19,10 @@ import java.util.TreeMap;
 /// Each initial member computes it from its own configuration, so members whose configurations
 /// differ reject each other. Later starts use the id in the data directory, because the peer list
 /// may have been updated. Only the name must stay the same.
+///
+/// A member that founds a cluster alone has no one to agree with, and draws the lower half at
+/// random. If it loses its data and starts with the same settings, it then founds another cluster,
+/// instead of writing a second history for the one that has since grown around it.
 ///
 /// A joining member gets the id from a running member ([MemberIdentity]), or is given it.
 public final class ClusterId {
@@ -33,6 +38,11 @@ public final class ClusterId {
                         .map(DataDirectory.Owner::cluster)
                         .orElse(configured);
         return haveSameName(kept, configured) ? kept : configured;
+    }
+
+    /// A new id with the name of `id`.
+    static long unique(long id) {
+        return id ^ Integer.toUnsignedLong(new SecureRandom().nextInt());
     }
 
     static boolean haveSameName(long one, long other) {

@@ -100,6 +100,10 @@ public final class MemberIdentity {
         }
         try {
             var initial = initial(listing());
+            if (foundsAlone(initial)
+                    && ClusterId.haveSameName(owner.cluster(), ClusterId.of(initial))) {
+                initial = withCluster(initial, owner.cluster());
+            }
             return identityOf(initial).equals(identity)
                     ? initial
                     : existing(identity, !initial.cluster().peers().isEmpty());
@@ -137,7 +141,18 @@ public final class MemberIdentity {
         if (!peers.isEmpty()) {
             PeerCalls.await(config, peers, join -> join.checkIsNew(identityOf(initial)));
         }
-        return initial;
+        return foundsAlone(initial)
+                ? withCluster(initial, ClusterId.unique(ClusterId.of(initial)))
+                : initial;
+    }
+
+    private static boolean foundsAlone(ServerConfig initial) {
+        var cluster = initial.cluster();
+        return cluster.bootstrap() && cluster.peers().isEmpty() && cluster.id() == null;
+    }
+
+    private static ServerConfig withCluster(ServerConfig config, long id) {
+        return config.with(config.node(), config.cluster().withId(id));
     }
 
     private static List<Address> others(List<Address> listed, Predicate<Address> isOwn)

@@ -80,6 +80,22 @@ class MemberIdentityTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {"cluster.initial_members=a=http://127.0.0.1:1", "cluster.bootstrap=true"})
+    void aSoleFounderThatLostItsDataFoundsAnotherCluster(String more) throws Exception {
+        var config = config("a", more + " node.advertise_urls=http://127.0.0.1:1");
+
+        var first = ClusterId.of(MemberIdentity.resolve(config));
+        var second = ClusterId.of(MemberIdentity.resolve(config));
+
+        assertThat(second).isNotEqualTo(first);
+        DataDirectory.open(directory, second, MemberId.of(1)).close();
+        var afterACrash = MemberIdentity.resolve(config);
+        assertThat(ClusterId.of(afterACrash)).isEqualTo(second);
+        assertThat(afterACrash.cluster().bootstrap()).isTrue();
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "http://192.0.2.1:1, http://192.0.2.1:1",
         "http://127.0.0.1:1, http://localhost:1",
