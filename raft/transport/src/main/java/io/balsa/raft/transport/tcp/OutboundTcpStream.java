@@ -79,8 +79,8 @@ final class OutboundTcpStream
     @Override
     public void onWrongPreface() {
         onEnd(
-                "it does not respond with frames over TCP: give all members the"
-                        + " same raft.transport");
+                "it does not respond with frames over TCP: use its peer address, not its client"
+                        + " address, and give all members the same raft.transport");
     }
 
     @Override
