@@ -93,8 +93,10 @@ step 'kubeadm reset on node-2'
 # kubeadm takes the name of the node from the kubelet's certificate.
 init_configuration 2 >init.yaml
 must on 2 kubeadm init phase kubeconfig kubelet --config init.yaml
-# The removed member may exit.
+# The removed member exits.
+removed=${pids[etcd-2]}
 unset 'pids[etcd-2]'
 must on 2 kubeadm reset phase remove-etcd-member --v 2
+must timeout 30 tail --pid "$removed" -f /dev/null
 await 'two voters are left' prints 'node-1 node-3' voters 1
 await 'Kubernetes still writes' quietly kubectl create configmap after-reset

@@ -106,6 +106,13 @@ public final class Server implements AutoCloseable {
         return ready.copy();
     }
 
+    /// Completes when the member learns that it was removed from its cluster. It keeps running, and
+    /// tells its clients to use another member. It may complete on a thread that must not be
+    /// blocked.
+    public CompletableFuture<Void> removed() {
+        return member.removed();
+    }
+
     /// Starts an election now. A caller that knows that all members of a new cluster are up can use
     /// this to skip the election timeout.
     public void campaign() {

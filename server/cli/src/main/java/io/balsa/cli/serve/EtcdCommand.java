@@ -62,7 +62,7 @@ public final class EtcdCommand implements Callable<Integer> {
         ProcessShutdown.onOutOfMemory();
         var settings = EtcdSettings.of(flags);
         var overrides = settings.overrides(System.getenv());
-        var member = new ForegroundMember(null, overrides, spec.commandLine().getErr());
+        var member = new ForegroundMember(null, overrides, spec.commandLine().getErr(), true);
         return member.run(config -> {
             var log = LoggerFactory.getLogger(EtcdCommand.class);
             flags.warnings().forEach(log::warn);

@@ -28,7 +28,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 ///
 /// @param config the configuration file; null for the defaults
 /// @param err receives start-up progress
-record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter err) {
+/// @param exitsWhenRemoved whether to shut down once removed from the cluster, as etcd does
+record ForegroundMember(
+        @Nullable Path config, Overrides overrides, PrintWriter err, boolean exitsWhenRemoved) {
     /// The JVM caches DNS lookups for 30 s, and failed ones for 10 s. That is too long for members
     /// that change their address.
     private static final String NAMES_SECONDS = "1";
@@ -55,6 +57,9 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
         ProcessShutdown.onSignal(server);
         ProcessShutdown.onFailure(server);
         announceWhenReady(server);
+        if (exitsWhenRemoved) {
+            shutDownWhenRemoved(server);
+        }
         try {
             server.termination().join();
             return ExitCode.OK;
@@ -78,6 +83,16 @@ record ForegroundMember(@Nullable Path config, Overrides overrides, PrintWriter 
                     systemd.send("READY=1", "STATUS=");
                 };
         var _ = server.ready().thenRunAsync(announce, Thread.ofPlatform().daemon()::start);
+    }
+
+    private static void shutDownWhenRemoved(Server server) {
+        Runnable shutDown =
+                () -> {
+                    LoggerFactory.getLogger(Server.class)
+                            .info("shutting down: this member was removed from its cluster");
+                    server.close();
+                };
+        var _ = server.removed().thenRunAsync(shutDown, Thread.ofPlatform()::start);
     }
 
     /// Prints a progress message if start-up takes more than a second.

@@ -47,7 +47,7 @@ public final class ServeCommand implements Callable<Integer> {
             ProcessShutdown.followStdin();
         }
         var err = spec.commandLine().getErr();
-        return new ForegroundMember(config, options.overrides(), err)
+        return new ForegroundMember(config, options.overrides(), err, false)
                 .run(read -> EtcdDataDirectory.checkIsNotOne(read.node().dataDirectory()));
     }
 }

@@ -83,6 +83,7 @@ public final class Member implements AutoCloseable {
     private final MembershipRequests membership;
     private final WatchHub watches;
     private final Subscription removal;
+    private final CompletableFuture<Void> removed = new CompletableFuture<>();
     private final Leases leases;
     private final Locks locks;
     private final Readiness readiness;
@@ -130,7 +131,7 @@ public final class Member implements AutoCloseable {
                 new Pipeline(accessControl(tokens), admission, environment.audit(), runtime);
         this.membership = membership(electionNanos);
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
-        this.removal = node.watchGroup(this::closeWatchesIfRemoved);
+        this.removal = node.watchGroup(this::checkRemoval);
         var leaseLimits = Leases.Limits.of(electionNanos, settings.leasesMax());
         this.leases = Leases.start(requests, core.leaseClock, leaseLimits, runtime);
         this.locks = Locks.start(requests, watches, leases, scheduler);
@@ -223,10 +224,17 @@ public final class Member implements AutoCloseable {
     }
 
     /// A removed member receives no more changes, so clients must watch at another member.
-    private void closeWatchesIfRemoved(RaftState state) {
+    private void checkRemoval(RaftState state) {
         if (NotAMember.isRemoved(state)) {
             watches.close();
+            removed.complete(null);
         }
+    }
+
+    /// Completes when this member learns that it was removed from its cluster, on a thread that
+    /// must not be blocked.
+    public CompletableFuture<Void> removed() {
+        return removed.copy();
     }
 
     private BackupFactory backupFactory(KvStore replica) {
