@@ -144,8 +144,8 @@ public final class ClusterJoin {
         }
         throw new JoinFailure(
                 ("cluster %x is already running, with members at %s, and this member is not one of"
-                                + " its initial members. To join it, run 'etcdctl member add' unless"
-                                + " its address is listed, and start with"
+                                + " its initial members. To join it, run 'etcdctl member add'"
+                                + " unless its address is listed, and start with"
                                 + " --initial-cluster-state existing")
                         .formatted(response.getCluster(), addresses(response)),
                 false);
@@ -256,10 +256,9 @@ public final class ClusterJoin {
                 @Nullable JoinResponse response, @Nullable Throwable failure) throws JoinFailure {
             if (response == null) {
                 var why = FailureCauses.of(requireNonNull(failure)).getMessage();
+                var advice = "check that it is running, and that its cluster has a quorum";
                 throw new JoinFailure(
-                        "no response from this peer address (%s): check that the member is running, and that its cluster has a quorum"
-                                .formatted(why),
-                        true);
+                        "no response from this peer address (%s): %s".formatted(why, advice), true);
             }
             if (!response.getError().isEmpty()) {
                 throw new JoinFailure(response.getError(), response.getIsRetryable());
