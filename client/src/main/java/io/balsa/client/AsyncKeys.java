@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
@@ -46,11 +44,11 @@ public final class AsyncKeys {
 
     /// Writes a key without a lease. The response contains the previous key-value.
     public CompletableFuture<KvResponse.Put> put(String key, String value) {
-        return put(KeyValue.utf8(key), KeyValue.utf8(value));
+        return put(Bytes.of(key), Bytes.of(value));
     }
 
     /// Writes a key without a lease. The response contains the previous key-value.
-    public CompletableFuture<KvResponse.Put> put(ByteString key, ByteString value) {
+    public CompletableFuture<KvResponse.Put> put(Bytes key, Bytes value) {
         return put(key, value, 0);
     }
 
@@ -58,13 +56,21 @@ public final class AsyncKeys {
     ///
     /// @param lease the lease id, 0 for none. Fails with [FailureReason#NOT_FOUND] if the lease
     ///   does not exist
-    public CompletableFuture<KvResponse.Put> put(ByteString key, ByteString value, long lease) {
-        return put(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease));
+    public CompletableFuture<KvResponse.Put> put(Bytes key, Bytes value, long lease) {
+        return put(
+                PutRequest.newBuilder()
+                        .setKey(key.toProto())
+                        .setValue(value.toProto())
+                        .setLease(lease));
     }
 
     /// Updates an existing key and keeps its lease.
-    public CompletableFuture<KvResponse.Put> putKeepingLease(ByteString key, ByteString value) {
-        return put(PutRequest.newBuilder().setKey(key).setValue(value).setIgnoreLease(true));
+    public CompletableFuture<KvResponse.Put> putKeepingLease(Bytes key, Bytes value) {
+        return put(
+                PutRequest.newBuilder()
+                        .setKey(key.toProto())
+                        .setValue(value.toProto())
+                        .setIgnoreLease(true));
     }
 
     private CompletableFuture<KvResponse.Put> put(PutRequest.Builder put) {
@@ -75,7 +81,10 @@ public final class AsyncKeys {
 
     /// Deletes all keys in a range.
     public CompletableFuture<KvResponse.Deleted> delete(KeyRange keys) {
-        var delete = DeleteRangeRequest.newBuilder().setKey(keys.first()).setRangeEnd(keys.end());
+        var delete =
+                DeleteRangeRequest.newBuilder()
+                        .setKey(keys.first().toProto())
+                        .setRangeEnd(keys.end().toProto());
         return write(KVGrpc.getDeleteRangeMethod(), delete.build())
                 .thenApply(response ->
                         KvResponse.Deleted.of(
@@ -95,11 +104,11 @@ public final class AsyncKeys {
 
     /// Reads a key linearizably. Use [#range] for other consistency levels.
     public CompletableFuture<Optional<KeyValue>> get(String key) {
-        return get(KeyValue.utf8(key));
+        return get(Bytes.of(key));
     }
 
     /// Reads a key linearizably.
-    public CompletableFuture<Optional<KeyValue>> get(ByteString key) {
+    public CompletableFuture<Optional<KeyValue>> get(Bytes key) {
         return range(RangeQuery.of(KeyRange.of(key))).thenApply(KvResponse.Page::first);
     }
 
@@ -114,10 +123,10 @@ public final class AsyncKeys {
     ///
     /// @param limit the maximum number of changes; 0 for the server's limit of 1,000
     public CompletableFuture<KvResponse.History> history(
-            ByteString key, int limit, Consistency consistency) {
+            Bytes key, int limit, Consistency consistency) {
         var history =
                 History.newBuilder()
-                        .setKey(key)
+                        .setKey(key.toProto())
                         .setLimit(limit)
                         .setConsistency(consistency.toProto());
         var request = ExecuteRequest.newBuilder().setHistory(history).build();

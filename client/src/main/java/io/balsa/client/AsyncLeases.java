@@ -1,5 +1,7 @@
 package io.balsa.client;
 
+import com.google.protobuf.ByteString;
+
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
@@ -153,7 +155,7 @@ public final class AsyncLeases {
                                             id,
                                             Duration.ofMillis(lease.getTtlMillis()),
                                             Duration.ofMillis(lease.getRemainingMillis()),
-                                            lease.getKeysList()))
+                                            keysOf(lease.getKeysList())))
                             : Optional.empty();
                 });
     }
@@ -169,7 +171,11 @@ public final class AsyncLeases {
                                                 id,
                                                 Duration.ofSeconds(lease.getGrantedTTL()),
                                                 Duration.ofSeconds(lease.getTTL()),
-                                                lease.getKeysList())));
+                                                keysOf(lease.getKeysList()))));
+    }
+
+    private static List<Bytes> keysOf(List<ByteString> keys) {
+        return keys.stream().map(Bytes::wrap).toList();
     }
 
     /// Reads the ids of all leases.

@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.wire.etcd.Compare;
 import io.balsa.wire.etcd.Compare.CompareResult;
 import io.balsa.wire.etcd.Compare.CompareTarget;
@@ -41,21 +39,21 @@ public final class Condition {
 
     /// The key does not exist.
     public static Condition absent(String key) {
-        return absent(KeyValue.utf8(key));
+        return absent(Bytes.of(key));
     }
 
     /// The key does not exist.
-    public static Condition absent(ByteString key) {
+    public static Condition absent(Bytes key) {
         return compare(KeyRange.of(key), Attribute.VERSION, Relation.EQUAL, 0);
     }
 
     /// The key has this value.
     public static Condition value(String key, String value) {
-        return value(KeyValue.utf8(key), KeyValue.utf8(value));
+        return value(Bytes.of(key), Bytes.of(value));
     }
 
     /// The key has this value.
-    public static Condition value(ByteString key, ByteString value) {
+    public static Condition value(Bytes key, Bytes value) {
         return compareValue(KeyRange.of(key), Relation.EQUAL, value);
     }
 
@@ -65,7 +63,7 @@ public final class Condition {
     }
 
     /// The key was last modified at this revision; 0 if it must not exist.
-    public static Condition unchangedSince(ByteString key, long modRevision) {
+    public static Condition unchangedSince(Bytes key, long modRevision) {
         return compare(KeyRange.of(key), Attribute.MOD_REVISION, Relation.EQUAL, modRevision);
     }
 
@@ -85,15 +83,18 @@ public final class Condition {
 
     /// Compares the value of each key in the range with a given value. Always false for a key that
     /// does not exist.
-    public static Condition compareValue(KeyRange keys, Relation relation, ByteString value) {
+    public static Condition compareValue(KeyRange keys, Relation relation, Bytes value) {
         return new Condition(
-                begin(keys, relation).setTarget(CompareTarget.VALUE).setValue(value).build());
+                begin(keys, relation)
+                        .setTarget(CompareTarget.VALUE)
+                        .setValue(value.toProto())
+                        .build());
     }
 
     private static Compare.Builder begin(KeyRange keys, Relation relation) {
         return Compare.newBuilder()
-                .setKey(keys.first())
-                .setRangeEnd(keys.end())
+                .setKey(keys.first().toProto())
+                .setRangeEnd(keys.end().toProto())
                 .setResult(relation.toProto());
     }
 

@@ -1,15 +1,13 @@
 package io.balsa.client;
 
-import com.google.protobuf.ByteString;
-
 /// A range of keys, in the order of their bytes.
 ///
 /// @param first the first key in it
 /// @param end the first key after the range; empty for the one key `first`, a single zero byte for
 ///   all keys from `first` on
-public record KeyRange(ByteString first, ByteString end) {
+public record KeyRange(Bytes first, Bytes end) {
     /// Appended to a key, it gives the next possible key.
-    static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+    static final Bytes ZERO = Bytes.copyOf(new byte[1]);
 
     private static final int BYTE_MAX = 0xff;
 
@@ -18,35 +16,35 @@ public record KeyRange(ByteString first, ByteString end) {
 
     /// One key.
     public static KeyRange of(String key) {
-        return of(KeyValue.utf8(key));
+        return of(Bytes.of(key));
     }
 
     /// One key.
-    public static KeyRange of(ByteString key) {
-        return new KeyRange(key, ByteString.EMPTY);
+    public static KeyRange of(Bytes key) {
+        return new KeyRange(key, Bytes.EMPTY);
     }
 
     /// This key and all after it.
-    public static KeyRange from(ByteString first) {
+    public static KeyRange from(Bytes first) {
         return new KeyRange(first, ZERO);
     }
 
     /// All keys that start with `prefix`; every key if it is empty.
     public static KeyRange startingWith(String prefix) {
-        return startingWith(KeyValue.utf8(prefix));
+        return startingWith(Bytes.of(prefix));
     }
 
     /// All keys that start with `prefix`; every key if it is empty.
-    public static KeyRange startingWith(ByteString prefix) {
+    public static KeyRange startingWith(Bytes prefix) {
         var length = prefix.size();
-        while (length > 0 && Byte.toUnsignedInt(prefix.byteAt(length - 1)) == BYTE_MAX) {
+        while (length > 0 && Byte.toUnsignedInt(prefix.at(length - 1)) == BYTE_MAX) {
             length--;
         }
         if (length == 0) {
             return prefix.isEmpty() ? ALL : from(prefix);
         }
-        var end = prefix.substring(0, length).toByteArray();
+        var end = prefix.slice(0, length).toArray();
         end[length - 1]++;
-        return new KeyRange(prefix, ByteString.copyFrom(end));
+        return new KeyRange(prefix, Bytes.copyOf(end));
     }
 }

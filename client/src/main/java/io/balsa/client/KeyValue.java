@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import com.google.protobuf.ByteString;
-
 /// A key with its value and metadata at some revision.
 ///
 /// @param createRevision the revision of the write that created the key
@@ -9,16 +7,11 @@ import com.google.protobuf.ByteString;
 /// @param version the number of writes since it was created; 0 in a delete event
 /// @param lease the id of the attached lease; 0 for none
 public record KeyValue(
-        ByteString key,
-        ByteString value,
-        long createRevision,
-        long modRevision,
-        long version,
-        long lease) {
+        Bytes key, Bytes value, long createRevision, long modRevision, long version, long lease) {
     static KeyValue of(io.balsa.wire.etcd.KeyValue wire) {
         return new KeyValue(
-                wire.getKey(),
-                wire.getValue(),
+                Bytes.wrap(wire.getKey()),
+                Bytes.wrap(wire.getValue()),
                 wire.getCreateRevision(),
                 wire.getModRevision(),
                 wire.getVersion(),
@@ -27,8 +20,8 @@ public record KeyValue(
 
     static KeyValue of(io.balsa.wire.v1.KeyValue wire) {
         return new KeyValue(
-                wire.getKey(),
-                wire.getValue(),
+                Bytes.wrap(wire.getKey()),
+                Bytes.wrap(wire.getValue()),
                 wire.getCreateRevision(),
                 wire.getModRevision(),
                 wire.getVersion(),
@@ -49,22 +42,10 @@ public record KeyValue(
         return text(value, "value");
     }
 
-    private static String text(ByteString bytes, String what) {
-        if (!bytes.isValidUtf8()) {
+    private static String text(Bytes bytes, String what) {
+        if (!bytes.isText()) {
             throw new IllegalStateException("the %s is not UTF-8: use its bytes".formatted(what));
         }
-        return bytes.toStringUtf8();
-    }
-
-    /// Encodes text as UTF-8.
-    ///
-    /// @throws IllegalArgumentException if it contains an unpaired surrogate, which UTF-8 cannot
-    ///   represent
-    static ByteString utf8(String text) {
-        var bytes = ByteString.copyFromUtf8(text);
-        if (!bytes.toStringUtf8().equals(text)) {
-            throw new IllegalArgumentException("the text contains an unpaired surrogate");
-        }
-        return bytes;
+        return bytes.text();
     }
 }

@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.call.BlockingCalls;
 
 import java.time.Duration;
@@ -31,21 +29,21 @@ public final class Keys {
 
     /// Writes a key and attaches it to a lease.
     public KvResponse.Put put(String key, String value, long lease) {
-        return put(KeyValue.utf8(key), KeyValue.utf8(value), lease);
+        return put(Bytes.of(key), Bytes.of(value), lease);
     }
 
     /// See [AsyncKeys#put].
-    public KvResponse.Put put(ByteString key, ByteString value) {
+    public KvResponse.Put put(Bytes key, Bytes value) {
         return put(key, value, 0);
     }
 
-    /// See [AsyncKeys#put(ByteString, ByteString, long)].
-    public KvResponse.Put put(ByteString key, ByteString value, long lease) {
+    /// See [AsyncKeys#put(Bytes, Bytes, long)].
+    public KvResponse.Put put(Bytes key, Bytes value, long lease) {
         return BlockingCalls.change(keys.put(key, value, lease));
     }
 
     /// See [AsyncKeys#putKeepingLease].
-    public KvResponse.Put putKeepingLease(ByteString key, ByteString value) {
+    public KvResponse.Put putKeepingLease(Bytes key, Bytes value) {
         return BlockingCalls.change(keys.putKeepingLease(key, value));
     }
 
@@ -90,7 +88,7 @@ public final class Keys {
     }
 
     /// See [AsyncKeys#get].
-    public Optional<KeyValue> get(ByteString key) {
+    public Optional<KeyValue> get(Bytes key) {
         return BlockingCalls.read(keys.get(key));
     }
 
@@ -112,7 +110,7 @@ public final class Keys {
     }
 
     /// See [AsyncKeys#history].
-    public KvResponse.History history(ByteString key, int limit, Consistency consistency) {
+    public KvResponse.History history(Bytes key, int limit, Consistency consistency) {
         return BlockingCalls.read(keys.history(key, limit, consistency));
     }
 

@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import com.google.protobuf.ByteString;
-
 import java.time.Duration;
 import java.util.List;
 
@@ -10,4 +8,4 @@ import java.util.List;
 /// @param ttl the granted time to live
 /// @param remaining the time until it expires without a renewal
 /// @param keys the attached keys, if they were requested
-public record LeaseStatus(long id, Duration ttl, Duration remaining, List<ByteString> keys) {}
+public record LeaseStatus(long id, Duration ttl, Duration remaining, List<Bytes> keys) {}

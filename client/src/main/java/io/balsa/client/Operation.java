@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RequestOp;
@@ -16,20 +14,28 @@ public final class Operation {
 
     /// Writes a key without a lease.
     public static Operation put(String key, String value) {
-        return put(KeyValue.utf8(key), KeyValue.utf8(value), 0);
+        return put(Bytes.of(key), Bytes.of(value), 0);
     }
 
     /// Writes a key and attaches it to a lease.
     ///
     /// @param lease the lease id; 0 for none
-    public static Operation put(ByteString key, ByteString value, long lease) {
-        var put = PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease);
+    public static Operation put(Bytes key, Bytes value, long lease) {
+        var put =
+                PutRequest.newBuilder()
+                        .setKey(key.toProto())
+                        .setValue(value.toProto())
+                        .setLease(lease);
         return new Operation(RequestOp.newBuilder().setRequestPut(put.setPrevKv(true)));
     }
 
     /// Updates an existing key and keeps its lease.
-    public static Operation putKeepingLease(ByteString key, ByteString value) {
-        var put = PutRequest.newBuilder().setKey(key).setValue(value).setIgnoreLease(true);
+    public static Operation putKeepingLease(Bytes key, Bytes value) {
+        var put =
+                PutRequest.newBuilder()
+                        .setKey(key.toProto())
+                        .setValue(value.toProto())
+                        .setIgnoreLease(true);
         return new Operation(RequestOp.newBuilder().setRequestPut(put.setPrevKv(true)));
     }
 
@@ -40,7 +46,10 @@ public final class Operation {
 
     /// Deletes all keys in a range.
     public static Operation delete(KeyRange keys) {
-        var delete = DeleteRangeRequest.newBuilder().setKey(keys.first()).setRangeEnd(keys.end());
+        var delete =
+                DeleteRangeRequest.newBuilder()
+                        .setKey(keys.first().toProto())
+                        .setRangeEnd(keys.end().toProto());
         return new Operation(RequestOp.newBuilder().setRequestDeleteRange(delete));
     }
 

@@ -35,7 +35,10 @@ public final class RangeQuery {
     /// A linearizable read of all key-values in this range at the latest revision, in key order.
     public static RangeQuery of(KeyRange keys) {
         return new RangeQuery(
-                RangeRequest.newBuilder().setKey(keys.first()).setRangeEnd(keys.end()).build(),
+                RangeRequest.newBuilder()
+                        .setKey(keys.first().toProto())
+                        .setRangeEnd(keys.end().toProto())
+                        .build(),
                 Consistency.LINEARIZABLE);
     }
 

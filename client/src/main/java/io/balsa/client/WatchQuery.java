@@ -32,8 +32,8 @@ public record WatchQuery(KeyRange keys, long startRevision, Content content) {
 
     WatchCreateRequest toProto() {
         return WatchCreateRequest.newBuilder()
-                .setKey(keys.first())
-                .setRangeEnd(keys.end())
+                .setKey(keys.first().toProto())
+                .setRangeEnd(keys.end().toProto())
                 .setStartRevision(startRevision)
                 .setPrevKv(content == Content.CHANGE_AND_PREVIOUS)
                 .setProgressNotify(true)

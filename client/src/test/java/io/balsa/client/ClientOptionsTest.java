@@ -1,12 +1,7 @@
 package io.balsa.client;
 
-import static com.google.protobuf.ByteString.copyFrom;
-import static com.google.protobuf.ByteString.copyFromUtf8;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import com.google.protobuf.ByteString;
 
 import org.junit.jupiter.api.Test;
 
@@ -42,17 +37,17 @@ class ClientOptionsTest {
 
     @Test
     void computeTheRangeEndOfAPrefix() {
-        assertThat(KeyRange.startingWith(copyFromUtf8("ab")).end()).isEqualTo(copyFromUtf8("ac"));
+        assertThat(KeyRange.startingWith(Bytes.of("ab")).end()).isEqualTo(Bytes.of("ac"));
         assertThat(KeyRange.startingWith(bytes(1, 0xff)).end()).isEqualTo(bytes(2));
         assertThat(KeyRange.startingWith(bytes(0xff)).end()).isEqualTo(bytes(0));
-        assertThat(KeyRange.startingWith(ByteString.EMPTY)).isEqualTo(KeyRange.ALL);
+        assertThat(KeyRange.startingWith(Bytes.EMPTY)).isEqualTo(KeyRange.ALL);
     }
 
-    private static ByteString bytes(int... values) {
+    private static Bytes bytes(int... values) {
         var bytes = new byte[values.length];
         for (var i = 0; i < values.length; i++) {
             bytes[i] = (byte) values[i];
         }
-        return copyFrom(bytes);
+        return Bytes.copyOf(bytes);
     }
 }

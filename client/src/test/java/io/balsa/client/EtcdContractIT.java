@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import static com.google.protobuf.ByteString.copyFromUtf8;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -172,7 +170,7 @@ class EtcdContractIT {
         var lease = client.leases().keepAlive(Duration.ofSeconds(2));
         client.keys().put("a", "1", lease.id());
         var status = client.leases().status(lease.id(), true).orElseThrow();
-        assertThat(status.keys()).containsExactly(copyFromUtf8("a"));
+        assertThat(status.keys()).containsExactly(Bytes.of("a"));
         assertThat(client.leases().list()).containsExactly(lease.id());
 
         var end = System.nanoTime() + 2 * status.ttl().toNanos();

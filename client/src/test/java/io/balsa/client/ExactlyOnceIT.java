@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import static com.google.protobuf.ByteString.copyFromUtf8;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,7 +27,7 @@ import java.util.stream.IntStream;
 
 /// Every write is applied exactly once, whichever messages are lost.
 class ExactlyOnceIT {
-    private static final ByteString KEY = copyFromUtf8("k");
+    private static final Bytes KEY = Bytes.of("k");
     private static final int WRITERS = 8;
     private static final int WRITES_EACH = 25;
 
@@ -48,10 +46,10 @@ class ExactlyOnceIT {
                         .withAttemptTimeout(Duration.ofSeconds(60))
                         .withTimeout(Duration.ofSeconds(60));
         var keys = cluster.client(options).asyncKeys();
-        keys.put(KEY, copyFromUtf8("first")).get(60, TimeUnit.SECONDS);
+        keys.put(KEY, Bytes.of("first")).get(60, TimeUnit.SECONDS);
 
         lossy.dropResponses();
-        var second = keys.put(KEY, copyFromUtf8("second"));
+        var second = keys.put(KEY, Bytes.of("second"));
         LiveCluster.await(() -> direct.keys().text("k").orElse("").equals("second"));
         assertThat(second).isNotDone();
         lossy.close();
@@ -131,13 +129,13 @@ class ExactlyOnceIT {
     private static void evictOtherSessions(BalsaClient client) throws Exception {
         var put =
                 Put.newBuilder()
-                        .setKey(copyFromUtf8("large"))
+                        .setKey(ByteString.copyFromUtf8("large"))
                         .setValue(ByteString.copyFrom(new byte[1 << 20]))
                         .setPrevious(true);
         for (var serial = 0; serial < 70; serial++) {
             var once =
                     IdempotencyKey.newBuilder()
-                            .setClientId(copyFromUtf8("another"))
+                            .setClientId(ByteString.copyFromUtf8("another"))
                             .setSerial(serial)
                             .setOpens(true);
             send(client, ExecuteRequest.newBuilder().setPut(put).setIdempotencyKey(once).build())

@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import static com.google.protobuf.ByteString.copyFromUtf8;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 class KeyWatchIT {
-    private static final WatchQuery KEY = WatchQuery.of(KeyRange.of(copyFromUtf8("k")));
+    private static final WatchQuery KEY = WatchQuery.of(KeyRange.of(Bytes.of("k")));
 
     @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
@@ -126,7 +124,7 @@ class KeyWatchIT {
             last = client.keys().put("k", "" + i).origin().revision();
         }
         var _ = client.asyncKeys().compact(last).get(60, TimeUnit.SECONDS);
-        var keys = new KeyRange(copyFromUtf8("b"), copyFromUtf8("a"));
+        var keys = new KeyRange(Bytes.of("b"), Bytes.of("a"));
 
         var compacted = client.asyncKeys().watch(KEY.from(last - 1), this::add);
         var empty = client.asyncKeys().watch(WatchQuery.of(keys), this::add);

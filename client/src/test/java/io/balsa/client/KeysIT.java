@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import static com.google.protobuf.ByteString.copyFromUtf8;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -30,8 +28,8 @@ class KeysIT {
         assertThat(value(second.previous())).isEqualTo("1");
         assertThat(second.origin().revision()).isEqualTo(first.origin().revision() + 1);
         assertThat(keys.text("a")).contains("2");
-        assertThat(keys.delete(KeyRange.of(copyFromUtf8("a"))).count()).isEqualTo(1);
-        assertThat(keys.delete(KeyRange.of(copyFromUtf8("a"))).count()).isZero();
+        assertThat(keys.delete(KeyRange.of(Bytes.of("a"))).count()).isEqualTo(1);
+        assertThat(keys.delete(KeyRange.of(Bytes.of("a"))).count()).isZero();
         assertThat(keys.text("a")).isEmpty();
     }
 
@@ -116,7 +114,7 @@ class KeysIT {
             keys.put(key, "v");
         }
 
-        var all = RangeQuery.of(KeyRange.startingWith(copyFromUtf8("a")));
+        var all = RangeQuery.of(KeyRange.startingWith(Bytes.of("a")));
         var two = keys.range(all.limit(2));
         var names = keys.range(all.with(Content.KEYS).with(Consistency.LOCAL));
 

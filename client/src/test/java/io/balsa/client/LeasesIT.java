@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import static com.google.protobuf.ByteString.copyFromUtf8;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -45,7 +43,7 @@ class LeasesIT {
 
         var lease = leases.status(id, true).orElseThrow();
         assertThat(lease.ttl()).isEqualTo(LONG);
-        assertThat(lease.keys()).containsExactly(copyFromUtf8("a"));
+        assertThat(lease.keys()).containsExactly(Bytes.of("a"));
         assertThat(leases.list()).containsExactly(id);
 
         leases.revoke(id);
@@ -62,12 +60,12 @@ class LeasesIT {
         var client = cluster.client(List.of(cluster.alone()));
         var keys = client.keys();
         var id = client.leases().grant(LONG).id();
-        var key = copyFromUtf8("a");
-        var put = Operation.put(key, copyFromUtf8("1"), id);
+        var key = Bytes.of("a");
+        var put = Operation.put(key, Bytes.of("1"), id);
 
         assertThat(keys.commit(Transaction.when(Condition.absent("a")).then(put)).succeeded())
                 .isTrue();
-        keys.putKeepingLease(key, copyFromUtf8("2"));
+        keys.putKeepingLease(key, Bytes.of("2"));
         var kept = keys.put("a", "3").previous().orElseThrow();
         var removed = keys.put("a", "4").previous().orElseThrow();
 

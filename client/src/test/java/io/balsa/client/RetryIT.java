@@ -1,12 +1,8 @@
 package io.balsa.client;
 
-import static com.google.protobuf.ByteString.copyFromUtf8;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-
-import com.google.protobuf.ByteString;
 
 import io.balsa.wire.v1.ExecuteRequest;
 import io.grpc.Status;
@@ -20,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Checks which requests are retried, and what a failure reports.
 class RetryIT {
-    private static final ByteString KEY = copyFromUtf8("k");
+    private static final Bytes KEY = Bytes.of("k");
 
     @RegisterExtension final LiveCluster cluster = new LiveCluster();
 

@@ -2,10 +2,9 @@ package io.balsa.client.recipes;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.AsyncLeases;
+import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeptLease;
@@ -132,7 +131,7 @@ final class Acquisition {
         Results.ignore(lease.end().whenComplete((nothing, thrown) -> fail(ended(lease, thrown))));
         var steps = new ArrayList<Operation>();
         request.queues.forEach(queue -> steps.add(Operation.range(queue.predecessors())));
-        var value = ByteString.copyFromUtf8(request.value);
+        var value = Bytes.of(request.value);
         for (var queue : request.queues) {
             steps.add(Operation.put(queue.key(lease.id()), value, lease.id()));
         }

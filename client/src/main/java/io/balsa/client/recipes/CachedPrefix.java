@@ -2,9 +2,8 @@ package io.balsa.client.recipes;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.AsyncKeys;
+import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientRuntime;
 import io.balsa.client.FailureReason;
@@ -50,7 +49,7 @@ public final class CachedPrefix implements AutoCloseable {
 
     // The fields below are guarded by this.
     private final List<Waiter> waiters = new ArrayList<>();
-    private SortedMap<ByteString, KeyValue> keyValues = newMap();
+    private SortedMap<Bytes, KeyValue> keyValues = newMap();
     private long revision;
     private @Nullable State state;
     private @Nullable KeyFollower follower;
@@ -58,7 +57,7 @@ public final class CachedPrefix implements AutoCloseable {
     /// An immutable snapshot of the keys at a revision.
     ///
     /// @param keyValues by key, in byte order
-    public record State(long revision, SortedMap<ByteString, KeyValue> keyValues) {}
+    public record State(long revision, SortedMap<Bytes, KeyValue> keyValues) {}
 
     private record Waiter(long revision, CompletableFuture<Void> reached) {}
 
@@ -84,17 +83,17 @@ public final class CachedPrefix implements AutoCloseable {
                 });
     }
 
-    private static SortedMap<ByteString, KeyValue> newMap() {
-        return new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+    private static SortedMap<Bytes, KeyValue> newMap() {
+        return new TreeMap<>();
     }
 
     /// Reads a key from the cache.
     public Optional<KeyValue> get(String key) {
-        return get(ByteString.copyFromUtf8(key));
+        return get(Bytes.of(key));
     }
 
     /// Reads a key from the cache.
-    public synchronized Optional<KeyValue> get(ByteString key) {
+    public synchronized Optional<KeyValue> get(Bytes key) {
         return Optional.ofNullable(keyValues.get(key));
     }
 

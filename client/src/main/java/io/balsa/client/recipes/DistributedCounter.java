@@ -1,8 +1,7 @@
 package io.balsa.client.recipes;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.AsyncKeys;
+import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Condition;
 import io.balsa.client.KeyValue;
@@ -113,7 +112,7 @@ public final class DistributedCounter {
     private CompletableFuture<Boolean> replace(Optional<KeyValue> read, long update) {
         var since = read.map(KeyValue::modRevision).orElse(0L);
         var change =
-                Transaction.when(Condition.unchangedSince(ByteString.copyFromUtf8(name), since))
+                Transaction.when(Condition.unchangedSince(Bytes.of(name), since))
                         .then(Operation.put(name, "" + update));
         return keys.commit(change).thenApply(Committed::succeeded);
     }

@@ -2,8 +2,7 @@ package io.balsa.client.recipes;
 
 import static java.util.Comparator.comparingLong;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
 import io.balsa.client.Operation;
@@ -57,7 +56,7 @@ public final class Election {
     ///
     /// @return false if this process is no longer the leader
     public boolean proclaim(HeldLock leadership, String value) {
-        var change = Operation.putKeepingLease(leadership.key(), ByteString.copyFromUtf8(value));
+        var change = Operation.putKeepingLease(leadership.key(), Bytes.of(value));
         return BlockingCalls.change(
                         recipes.keys()
                                 .commit(Transaction.when(leadership.stillHeld()).then(change)))

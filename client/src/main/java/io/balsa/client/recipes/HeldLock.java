@@ -1,8 +1,7 @@
 package io.balsa.client.recipes;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.AsyncLeases;
+import io.balsa.client.Bytes;
 import io.balsa.client.Condition;
 import io.balsa.client.KeptLease;
 import io.balsa.client.KeyRange;
@@ -18,7 +17,7 @@ import java.util.function.Consumer;
 /// acquire it. But a paused process may resume in the middle of an operation, and complete it
 /// before checking the state. So the protected resource must check the [#fencingToken] itself.
 public final class HeldLock implements AutoCloseable {
-    private final ByteString key;
+    private final Bytes key;
     private final long fencingToken;
     private final KeptLease lease;
     private final AsyncLeases leases;
@@ -28,7 +27,7 @@ public final class HeldLock implements AutoCloseable {
     private int count = 1;
 
     HeldLock(
-            ByteString key,
+            Bytes key,
             long fencingToken,
             KeptLease lease,
             AsyncLeases leases,
@@ -59,7 +58,7 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /// The key that exists for as long as this process holds the lock.
-    public ByteString key() {
+    public Bytes key() {
         return key;
     }
 

@@ -1,7 +1,6 @@
 package io.balsa.client.recipes;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
 import io.balsa.client.RangeQuery.SortBy;
@@ -39,8 +38,8 @@ record Queue(String own, String ahead, int permits) {
     }
 
     /// The key of the waiter with this lease, named as in etcd's own client.
-    ByteString key(long lease) {
-        return ByteString.copyFromUtf8(own + Long.toHexString(lease));
+    Bytes key(long lease) {
+        return Bytes.of(own + Long.toHexString(lease));
     }
 
     /// Reads up to `permits` predecessors, enough to know whether to wait. The newest come first,

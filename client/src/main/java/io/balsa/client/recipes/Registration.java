@@ -1,7 +1,6 @@
 package io.balsa.client.recipes;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.client.Bytes;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeptLease;
 import io.balsa.client.LeaseState;
@@ -22,7 +21,7 @@ public final class Registration implements AutoCloseable {
     private static final int CHECKS_PER_TTL = 3;
 
     private final Recipes recipes;
-    private final ByteString key;
+    private final Bytes key;
     private final ServiceInstance instance;
     private final BooleanSupplier isHealthy;
 
@@ -37,7 +36,7 @@ public final class Registration implements AutoCloseable {
     private Registration(
             Recipes recipes, String key, ServiceInstance instance, BooleanSupplier isHealthy) {
         this.recipes = recipes;
-        this.key = ByteString.copyFromUtf8(key);
+        this.key = Bytes.of(key);
         this.instance = instance;
         this.isHealthy = isHealthy;
     }
@@ -119,7 +118,7 @@ public final class Registration implements AutoCloseable {
     }
 
     private CompletableFuture<Void> register(KeptLease fresh) {
-        var value = ByteString.copyFromUtf8(InstanceFormat.write(instance));
+        var value = Bytes.of(InstanceFormat.write(instance));
         return recipes.keys()
                 .put(key, value, fresh.id())
                 .thenAccept(Results::ignore)

@@ -1,5 +1,7 @@
 package io.balsa.client.users;
 
+import com.google.protobuf.ByteString;
+
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.KeyRange;
@@ -180,8 +182,8 @@ public final class AsyncUsers {
         var permission =
                 Permission.newBuilder()
                         .setPermType(access)
-                        .setKey(keys.first())
-                        .setRangeEnd(keys.end());
+                        .setKey(ByteString.copyFrom(keys.first().buffer()))
+                        .setRangeEnd(ByteString.copyFrom(keys.end().buffer()));
         return change(
                 AuthGrpc.getRoleGrantPermissionMethod(),
                 AuthRoleGrantPermissionRequest.newBuilder()
@@ -196,8 +198,8 @@ public final class AsyncUsers {
                 AuthGrpc.getRoleRevokePermissionMethod(),
                 AuthRoleRevokePermissionRequest.newBuilder()
                         .setRole(role)
-                        .setKey(keys.first())
-                        .setRangeEnd(keys.end())
+                        .setKey(ByteString.copyFrom(keys.first().buffer()))
+                        .setRangeEnd(ByteString.copyFrom(keys.end().buffer()))
                         .build());
     }
 

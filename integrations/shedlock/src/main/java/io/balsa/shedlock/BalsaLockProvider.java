@@ -2,9 +2,8 @@ package io.balsa.shedlock;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.BalsaClient;
+import io.balsa.client.Bytes;
 import io.balsa.client.Condition;
 import io.balsa.client.Condition.Attribute;
 import io.balsa.client.Condition.Relation;
@@ -46,15 +45,15 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
 
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
-        var key = ByteString.copyFromUtf8(prefix + configuration.getName());
+        var key = Bytes.of(prefix + configuration.getName());
         return write(key, Condition.absent(key), configuration.getLockAtMostFor())
                 .map(lease -> new Held(configuration, key, lease));
     }
 
     /// Writes a key that expires after `time`, if the condition holds. Returns its lease.
-    private Optional<Long> write(ByteString key, Condition condition, Duration time) {
+    private Optional<Long> write(Bytes key, Condition condition, Duration time) {
         var lease = client.leases().grant(time);
-        var put = Operation.put(key, ByteString.copyFromUtf8(Utils.getHostname()), lease.id());
+        var put = Operation.put(key, Bytes.of(Utils.getHostname()), lease.id());
         try {
             if (client.keys().commit(Transaction.when(condition).then(put)).succeeded()) {
                 return Optional.of(lease.id());
@@ -77,10 +76,10 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
     }
 
     private final class Held extends AbstractSimpleLock {
-        private final ByteString key;
+        private final Bytes key;
         private final long lease;
 
-        Held(LockConfiguration configuration, ByteString key, long lease) {
+        Held(LockConfiguration configuration, Bytes key, long lease) {
             super(configuration);
             this.key = key;
             this.lease = lease;

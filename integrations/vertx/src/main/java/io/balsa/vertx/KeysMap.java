@@ -1,9 +1,8 @@
 package io.balsa.vertx;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.AsyncLeases;
+import io.balsa.client.Bytes;
 import io.balsa.client.Condition;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
@@ -24,12 +23,12 @@ import java.util.function.Function;
 /// A Vert.x map that stores each entry as a key.
 ///
 /// @param prefix the prefix of the keys
-record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
+record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, Bytes prefix) {
     KeysMap(AsyncKeys keys, AsyncLeases leases, String prefix) {
-        this(keys, leases, ByteString.copyFromUtf8(prefix));
+        this(keys, leases, Bytes.of(prefix));
     }
 
-    private ByteString key(K key) {
+    private Bytes key(K key) {
         return prefix.concat(ValueFormat.encode(key));
     }
 
@@ -47,7 +46,7 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
     ///
     /// @param millis the entry's TTL; 0 for none
     CompletableFuture<Change<V>> put(
-            K key, V value, long millis, Function<ByteString, Condition[]> when) {
+            K key, V value, long millis, Function<Bytes, Condition[]> when) {
         var name = key(key);
         var bytes = ValueFormat.encode(value);
         if (millis == 0) {
@@ -68,7 +67,7 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
     }
 
     /// Removes an entry if the condition holds, and returns the previous value.
-    CompletableFuture<Change<V>> remove(K key, Function<ByteString, Condition[]> when) {
+    CompletableFuture<Change<V>> remove(K key, Function<Bytes, Condition[]> when) {
         var name = key(key);
         return change(name, when, Operation.delete(KeyRange.of(name)));
     }
@@ -78,7 +77,7 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
     record Change<V>(boolean succeeded, @Nullable V before) {}
 
     private CompletableFuture<Change<V>> change(
-            ByteString name, Function<ByteString, Condition[]> when, Operation what) {
+            Bytes name, Function<Bytes, Condition[]> when, Operation what) {
         var read = Operation.range(RangeQuery.of(KeyRange.of(name)));
         var change = Transaction.when(when.apply(name)).then(read, what).otherwise(read);
         return keys.commit(change)
@@ -92,22 +91,22 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
                 });
     }
 
-    static Condition[] always(ByteString key) {
+    static Condition[] always(Bytes key) {
         return new Condition[0];
     }
 
-    static Condition[] ifAbsent(ByteString key) {
+    static Condition[] ifAbsent(Bytes key) {
         return new Condition[] {Condition.absent(key)};
     }
 
-    static Condition[] ifPresent(ByteString key) {
+    static Condition[] ifPresent(Bytes key) {
         return new Condition[] {
             Condition.compare(
                     KeyRange.of(key), Condition.Attribute.VERSION, Condition.Relation.GREATER, 0)
         };
     }
 
-    static Function<ByteString, Condition[]> ifValue(Object value) {
+    static Function<Bytes, Condition[]> ifValue(Object value) {
         return key -> new Condition[] {Condition.value(key, ValueFormat.encode(value))};
     }
 
@@ -130,7 +129,7 @@ record KeysMap<K, V>(AsyncKeys keys, AsyncLeases leases, ByteString prefix) {
                     var entries = new HashMap<K, V>();
                     for (var keyValue : page.keyValues()) {
                         entries.put(
-                                ValueFormat.decode(keyValue.key().substring(prefix.size())),
+                                ValueFormat.decode(keyValue.key().slice(prefix.size())),
                                 value(keyValue));
                     }
                     return entries;

@@ -1,8 +1,7 @@
 package io.balsa.vertx;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.BalsaClient;
+import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeptLease;
@@ -32,7 +31,7 @@ final class NodeKeys {
 
     // The fields below are guarded by this. Keys are rewritten in their original order, so that
     // others learn the node's address before its subscriptions.
-    private final Map<String, ByteString> keys = new LinkedHashMap<>();
+    private final Map<String, Bytes> keys = new LinkedHashMap<>();
     private CompletableFuture<KeptLease> lease;
     private boolean isClosed;
 
@@ -56,7 +55,7 @@ final class NodeKeys {
                         });
     }
 
-    synchronized CompletableFuture<Void> put(String key, ByteString value) {
+    synchronized CompletableFuture<Void> put(String key, Bytes value) {
         keys.put(key, value);
         return lease.thenCompose(kept -> write(key, value, kept.id())).thenApply(done -> null);
     }
@@ -104,8 +103,8 @@ final class NodeKeys {
         return !isClosed();
     }
 
-    private CompletableFuture<?> write(String key, ByteString value, long id) {
-        return client.asyncKeys().put(ByteString.copyFromUtf8(key), value, id);
+    private CompletableFuture<?> write(String key, Bytes value, long id) {
+        return client.asyncKeys().put(Bytes.of(key), value, id);
     }
 
     private synchronized boolean isClosed() {

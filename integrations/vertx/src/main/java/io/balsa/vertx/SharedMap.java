@@ -1,7 +1,6 @@
 package io.balsa.vertx;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.client.Bytes;
 import io.balsa.client.Condition;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,7 +32,7 @@ final class SharedMap<K, V> implements AsyncMap<K, V> {
     }
 
     private Future<@Nullable V> put(
-            K key, V value, long millis, Function<ByteString, Condition[]> when) {
+            K key, V value, long millis, Function<Bytes, Condition[]> when) {
         return future(entries.put(key, value, millis, when).thenApply(KeysMap.Change::before));
     }
 

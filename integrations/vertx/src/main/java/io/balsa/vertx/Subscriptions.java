@@ -1,7 +1,6 @@
 package io.balsa.vertx;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyValue;
 import io.balsa.client.recipes.CachedPrefix;
 import io.vertx.core.buffer.Buffer;
@@ -28,7 +27,7 @@ final class Subscriptions implements AutoCloseable {
     private final CachedPrefix all;
     private final @Nullable RegistrationListener listener;
     private final Map<String, List<RegistrationInfo>> local = new ConcurrentHashMap<>();
-    private Map<ByteString, KeyValue> known = Map.of();
+    private Map<Bytes, KeyValue> known = Map.of();
 
     Subscriptions(KeyNames names, CachedPrefix all, @Nullable RegistrationListener listener) {
         this.names = names;
@@ -41,15 +40,15 @@ final class Subscriptions implements AutoCloseable {
         return "%s%s/%d".formatted(names.subscriptions(address), wanted.nodeId(), wanted.seq());
     }
 
-    static ByteString encode(RegistrationInfo wanted) {
+    static Bytes encode(RegistrationInfo wanted) {
         var buffer = Buffer.buffer();
         wanted.writeToBuffer(buffer);
-        return ByteString.copyFrom(buffer.getBytes());
+        return Bytes.copyOf(buffer.getBytes());
     }
 
     private static RegistrationInfo decode(KeyValue keyValue) {
         var wanted = new RegistrationInfo();
-        wanted.readFromBuffer(0, Buffer.buffer(keyValue.value().toByteArray()));
+        wanted.readFromBuffer(0, Buffer.buffer(keyValue.value().toArray()));
         return wanted;
     }
 
@@ -79,7 +78,7 @@ final class Subscriptions implements AutoCloseable {
 
     private List<RegistrationInfo> known(String address) {
         var found = new ArrayList<>(local.getOrDefault(address, List.of()));
-        var prefix = ByteString.copyFromUtf8(names.subscriptions(address));
+        var prefix = Bytes.of(names.subscriptions(address));
         for (var keyValue : all.state().keyValues().tailMap(prefix).values()) {
             if (!keyValue.key().startsWith(prefix)) {
                 break;

@@ -2,8 +2,7 @@ package io.balsa.vertx;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.client.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.ClusterSerializable;
 
@@ -24,7 +23,7 @@ final class ValueFormat {
 
     private ValueFormat() {}
 
-    static ByteString encode(Object value) {
+    static Bytes encode(Object value) {
         if (value instanceof String text) {
             return tagged(TEXT, text.getBytes(UTF_8));
         }
@@ -45,18 +44,18 @@ final class ValueFormat {
         return tagged(SERIALIZABLE, bytes.toByteArray());
     }
 
-    private static ByteString tagged(byte kind, byte[] content) {
-        return ByteString.copyFrom(new byte[] {kind}).concat(ByteString.copyFrom(content));
+    private static Bytes tagged(byte kind, byte[] content) {
+        return Bytes.copyOf(new byte[] {kind}).concat(Bytes.copyOf(content));
     }
 
     /// @param <T> what the map was declared with; its users must agree
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    static <T> T decode(ByteString bytes) {
-        var content = bytes.substring(1);
+    static <T> T decode(Bytes bytes) {
+        var content = bytes.slice(1);
         try {
             return (T)
-                    switch (bytes.byteAt(0)) {
-                        case TEXT -> content.toStringUtf8();
+                    switch (bytes.at(0)) {
+                        case TEXT -> content.text();
                         case CLUSTER_SERIALIZABLE -> clusterSerializable(content);
                         case SERIALIZABLE -> serializable(content);
                         default ->
@@ -69,9 +68,8 @@ final class ValueFormat {
         }
     }
 
-    private static Object clusterSerializable(ByteString content)
-            throws ReflectiveOperationException {
-        var buffer = Buffer.buffer(content.toByteArray());
+    private static Object clusterSerializable(Bytes content) throws ReflectiveOperationException {
+        var buffer = Buffer.buffer(content.toArray());
         var begin = Integer.BYTES + buffer.getInt(0);
         var type = type(buffer.getString(Integer.BYTES, begin));
         var value =
@@ -80,10 +78,8 @@ final class ValueFormat {
         return value;
     }
 
-    private static Object serializable(ByteString content)
-            throws IOException, ClassNotFoundException {
-        try (var in =
-                new ContextObjectInputStream(new ByteArrayInputStream(content.toByteArray()))) {
+    private static Object serializable(Bytes content) throws IOException, ClassNotFoundException {
+        try (var in = new ContextObjectInputStream(new ByteArrayInputStream(content.toArray()))) {
             return in.readObject();
         }
     }

@@ -1,8 +1,7 @@
 package io.balsa.vertx;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.BalsaClient;
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyValue;
 import io.balsa.client.recipes.HeldLock;
 import io.vertx.core.Completable;
@@ -104,7 +103,7 @@ public final class VertxCluster implements ClusterManager {
         blocking(
                 () -> {
                     var keys = new NodeKeys(client, ttl, this::onReturn);
-                    keys.put(names.nodes() + nodeId, ByteString.EMPTY).join();
+                    keys.put(names.nodes() + nodeId, Bytes.EMPTY).join();
                     var recipes = client.recipes();
                     joined =
                             new Joined(
@@ -172,7 +171,7 @@ public final class VertxCluster implements ClusterManager {
         nodeInfo = info;
         var buffer = Buffer.buffer();
         info.writeToBuffer(buffer);
-        var value = ByteString.copyFrom(buffer.getBytes());
+        var value = Bytes.copyOf(buffer.getBytes());
         forward(joined().keys.put(names.nodes() + nodeId, value), promise);
     }
 
@@ -195,7 +194,7 @@ public final class VertxCluster implements ClusterManager {
             throw new VertxException("no such node: " + id, true);
         }
         var info = new NodeInfo();
-        info.readFromBuffer(0, Buffer.buffer(keyValue.get().value().toByteArray()));
+        info.readFromBuffer(0, Buffer.buffer(keyValue.get().value().toArray()));
         return info;
     }
 

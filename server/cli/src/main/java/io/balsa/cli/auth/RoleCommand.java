@@ -1,10 +1,9 @@
 package io.balsa.cli.auth;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.Terminal;
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 import io.balsa.client.users.AsyncUsers;
 import io.balsa.wire.etcd.Permission;
@@ -47,7 +46,7 @@ public final class RoleCommand {
                     throw CommandLineFailure.usage(
                             "--from-key takes one KEY and cannot be combined with --prefix");
                 }
-                return KeyRange.from(ByteString.copyFromUtf8(keys[0]));
+                return KeyRange.from(Bytes.of(keys[0]));
             }
             if (keys.length == 0 && isPrefix) {
                 return KeyRange.ALL;
@@ -56,13 +55,11 @@ public final class RoleCommand {
                 throw CommandLineFailure.usage(
                         "expected one KEY, one KEY with --prefix, or the two KEYs of a range");
             }
-            var first = ByteString.copyFromUtf8(keys[0]);
+            var first = Bytes.of(keys[0]);
             if (isPrefix) {
                 return KeyRange.startingWith(first);
             }
-            return keys.length == 1
-                    ? KeyRange.of(first)
-                    : new KeyRange(first, ByteString.copyFromUtf8(keys[1]));
+            return keys.length == 1 ? KeyRange.of(first) : new KeyRange(first, Bytes.of(keys[1]));
         }
     }
 
@@ -133,7 +130,10 @@ public final class RoleCommand {
 
     private static String text(Permission permission) {
         var access = permission.getPermType().name().toLowerCase(Locale.ROOT);
-        var keys = new KeyRange(permission.getKey(), permission.getRangeEnd());
+        var keys =
+                new KeyRange(
+                        Bytes.copyOf(permission.getKey().toByteArray()),
+                        Bytes.copyOf(permission.getRangeEnd().toByteArray()));
         return "%-9s %s".formatted(access, text(keys));
     }
 
@@ -152,7 +152,7 @@ public final class RoleCommand {
                         : "[%s, %s)".formatted(first, text(keys.end()));
     }
 
-    private static String text(ByteString key) {
-        return Terminal.sanitize(key.toStringUtf8());
+    private static String text(Bytes key) {
+        return Terminal.sanitize(key.toString());
     }
 }

@@ -1,7 +1,5 @@
 package io.balsa.cli.keys;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -10,6 +8,7 @@ import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.LeaseIdConverter;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.Table;
+import io.balsa.client.Bytes;
 import io.balsa.client.Condition;
 import io.balsa.client.Condition.Attribute;
 import io.balsa.client.Condition.Relation;
@@ -106,7 +105,7 @@ public final class CasCommand implements Callable<Integer> {
                 })
         private boolean isLockHeld;
 
-        Condition expected(ByteString key) {
+        Condition expected(Bytes key) {
             if (isLockHeld) {
                 return lockHeld();
             }
@@ -172,7 +171,7 @@ public final class CasCommand implements Callable<Integer> {
         }
     }
 
-    private Operation update(ByteString name) {
+    private Operation update(Bytes name) {
         if (isDelete == (value != null)) {
             throw CommandLineFailure.usage("specify either a VALUE to write or --delete");
         }

@@ -1,12 +1,11 @@
 package io.balsa.cli.keys;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KvResponse;
 import io.balsa.client.RangeQuery;
@@ -88,8 +87,8 @@ public final class GetCommand implements Callable<Integer> {
     }
 
     /// Bypasses the text writer, because the value is binary.
-    private static void write(ByteString value) {
-        System.out.writeBytes(value.toByteArray());
+    private static void write(Bytes value) {
+        System.out.writeBytes(value.toArray());
         System.out.flush();
     }
 }

@@ -1,8 +1,7 @@
 package io.balsa.cli.keys;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.client.Bytes;
 
 import java.io.IOException;
 
@@ -24,7 +23,7 @@ public final class KeyValueArguments {
     /// Converts a key.
     ///
     /// @throws CommandLineFailure if the key is invalid
-    static ByteString key(String typed) {
+    static Bytes key(String typed) {
         if (typed.isEmpty()) {
             throw CommandLineFailure.usage("KEY is empty: a key has at least one byte");
         }
@@ -35,18 +34,18 @@ public final class KeyValueArguments {
     ///
     /// @param name the name of the option or parameter
     /// @throws CommandLineFailure if the argument is invalid in the process's charset
-    public static ByteString text(String name, String typed) {
+    public static Bytes text(String name, String typed) {
         if (typed.indexOf(LOST) >= 0) {
             throw CommandLineFailure.usage(name + " is not valid in this terminal's character set")
                     .hint("Set LC_ALL=C.UTF-8, or pass the VALUE through standard input: -");
         }
-        return ByteString.copyFromUtf8(typed);
+        return Bytes.of(typed);
     }
 
     /// A value.
     ///
     /// @throws CommandLineFailure if standard input cannot be read, or is too large
-    static ByteString value(String typed) {
+    static Bytes value(String typed) {
         if (!typed.equals(STDIN)) {
             return text("VALUE", typed);
         }
@@ -56,7 +55,7 @@ public final class KeyValueArguments {
                 throw CommandLineFailure.usage(
                         "standard input is larger than %d bytes".formatted(STDIN_BYTES_MAX));
             }
-            return ByteString.copyFrom(bytes);
+            return Bytes.copyOf(bytes);
         } catch (IOException failure) {
             throw CommandLineFailure.failed(
                     "cannot read standard input: " + failure.getMessage(), failure);

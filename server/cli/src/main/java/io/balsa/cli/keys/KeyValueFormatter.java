@@ -1,5 +1,7 @@
 package io.balsa.cli.keys;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -8,6 +10,7 @@ import io.balsa.cli.terminal.LeaseIdConverter;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.Table;
 import io.balsa.cli.terminal.Terminal;
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyValue;
 import io.balsa.client.KvResponse;
 
@@ -41,8 +44,7 @@ final class KeyValueFormatter {
             err.printf("and %,d more: raise --limit%n", page.count() - page.keyValues().size());
         }
         if (output == OutputFormat.SIMPLE
-                && !page.keyValues().stream()
-                        .allMatch(keyValue -> keyValue.value().isValidUtf8())) {
+                && !page.keyValues().stream().allMatch(keyValue -> keyValue.value().isText())) {
             err.println("a value is not UTF-8: use --raw for its bytes, or -o json for Base64");
         }
         err.flush();
@@ -60,7 +62,7 @@ final class KeyValueFormatter {
             text.append(
                             switch (part) {
                                 case KEY -> PrintableBytes.text(keyValue.key());
-                                case VALUE -> value(keyValue.value().toStringUtf8());
+                                case VALUE -> value(keyValue.value());
                                 case KEY_VALUE ->
                                         PrintableBytes.text(keyValue.key())
                                                 + "\t"
@@ -72,7 +74,8 @@ final class KeyValueFormatter {
     }
 
     /// Escapes control characters for a terminal; pipes and files get the value unchanged.
-    private static String value(String text) {
+    private static String value(Bytes value) {
+        var text = new String(value.toArray(), UTF_8);
         return Terminal.isInteractive() ? Terminal.sanitize(text) : text;
     }
 

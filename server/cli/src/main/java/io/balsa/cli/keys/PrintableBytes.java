@@ -1,8 +1,8 @@
 package io.balsa.cli.keys;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.protobuf.ByteString;
 
+import io.balsa.client.Bytes;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import java.util.Base64;
@@ -12,22 +12,20 @@ public final class PrintableBytes {
     private PrintableBytes() {}
 
     /// Adds the bytes as text if they are UTF-8, otherwise in Base64 as `name_base64`.
-    public static void put(ObjectNode json, String name, ByteString bytes) {
-        if (bytes.isValidUtf8()) {
-            json.put(name, bytes.toStringUtf8());
+    public static void put(ObjectNode json, String name, Bytes bytes) {
+        if (bytes.isText()) {
+            json.put(name, bytes.text());
         } else {
             json.put(name + "_base64", base64(bytes));
         }
     }
 
     /// For a table cell: on one line.
-    public static String text(ByteString bytes) {
-        return bytes.isValidUtf8()
-                ? TerminalSafeText.of(bytes.toStringUtf8())
-                : "base64:" + base64(bytes);
+    public static String text(Bytes bytes) {
+        return bytes.isText() ? TerminalSafeText.of(bytes.text()) : "base64:" + base64(bytes);
     }
 
-    private static String base64(ByteString bytes) {
-        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    private static String base64(Bytes bytes) {
+        return Base64.getEncoder().encodeToString(bytes.toArray());
     }
 }

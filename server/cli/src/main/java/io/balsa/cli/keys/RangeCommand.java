@@ -1,7 +1,5 @@
 package io.balsa.cli.keys;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.cli.keys.KeyValueFormatter.Part;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
@@ -95,7 +93,7 @@ public final class RangeCommand implements Callable<Integer> {
             return KeyRange.from(first);
         }
         var end = KeyValueArguments.text("--to", to);
-        if (ByteString.unsignedLexicographicalComparator().compare(first, end) >= 0) {
+        if (first.compareTo(end) >= 0) {
             throw CommandLineFailure.usage(
                     "empty range: --from '%s' is not before --to '%s'".formatted(from, to));
         }

@@ -1,13 +1,12 @@
 package io.balsa.cli.keys;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.Table;
+import io.balsa.client.Bytes;
 import io.balsa.client.Condition;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KvResponse;
@@ -111,7 +110,7 @@ public final class TxnCommand implements Callable<Integer> {
     }
 
     /// @param words alternating keys and values
-    private static <T> List<T> each(List<String> words, BiFunction<ByteString, String, T> form) {
+    private static <T> List<T> each(List<String> words, BiFunction<Bytes, String, T> form) {
         var all = new ArrayList<T>();
         for (var i = 0; i < words.size(); i += 2) {
             all.add(form.apply(KeyValueArguments.key(words.get(i)), words.get(i + 1)));
@@ -119,7 +118,7 @@ public final class TxnCommand implements Callable<Integer> {
         return all;
     }
 
-    private static ByteString value(String typed) {
+    private static Bytes value(String typed) {
         return KeyValueArguments.text("VALUE", typed);
     }
 

@@ -75,7 +75,7 @@ final class CommandUnderLock {
         if (name.isEmpty()) {
             throw CommandLineFailure.usage("NAME is empty");
         }
-        return KeyValueArguments.text("NAME", name).toStringUtf8();
+        return KeyValueArguments.text("NAME", name).text();
     }
 
     private String loss() {
@@ -87,7 +87,7 @@ final class CommandUnderLock {
                 "BALSA_FENCING_TOKEN",
                 "" + lock.fencingToken(),
                 "BALSA_LOCK_KEY",
-                lock.key().toStringUtf8());
+                lock.key().text());
     }
 
     /// Waits until the lock is acquired, the attempt fails, a signal arrives, or `--wait` expires.
@@ -127,7 +127,7 @@ final class CommandUnderLock {
         if (options.client().output(OutputFormat.SIMPLE) == OutputFormat.JSON) {
             return Json.object()
                     .put("name", name)
-                    .put("key", lock.key().toStringUtf8())
+                    .put("key", lock.key().text())
                     .put("fencing_token", lock.fencingToken())
                     .toString();
         }

@@ -56,7 +56,7 @@ public final class ElectCommand implements Callable<Integer> {
                 ? showLeader()
                 : new CommandUnderLock(
                                 name,
-                                KeyValueArguments.text("VALUE", value).toStringUtf8(),
+                                KeyValueArguments.text("VALUE", value).text(),
                                 command,
                                 options)
                         .run(spec.commandLine(), "leads");

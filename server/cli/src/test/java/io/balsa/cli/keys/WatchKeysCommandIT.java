@@ -2,11 +2,10 @@ package io.balsa.cli.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.client.BalsaClient;
+import io.balsa.client.Bytes;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.KeyRange;
 import io.balsa.testkit.TestCluster;
@@ -82,7 +81,7 @@ class WatchKeysCommandIT {
             client.keys().put("a/1", "x");
             client.keys().put("b", "x");
             client.keys().put("a/1", "y");
-            client.keys().delete(KeyRange.of(ByteString.copyFromUtf8("a/1")));
+            client.keys().delete(KeyRange.of(Bytes.of("a/1")));
         }
     }
 

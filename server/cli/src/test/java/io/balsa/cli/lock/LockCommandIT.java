@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.cli.CliProcess;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
 import io.balsa.client.BalsaClient;
+import io.balsa.client.Bytes;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.AfterEach;
@@ -99,7 +98,7 @@ class LockCommandIT {
     void aBinaryValueIsShownInBase64() throws Exception {
         var members = TestCluster.endpoint(cluster.alone());
         var client = cluster.keep(BalsaClient.of(members));
-        client.keys().put(ByteString.copyFromUtf8("e/1"), ByteString.fromHex("ff00"));
+        client.keys().put(Bytes.of("e/1"), Bytes.copyOf(new byte[] {-1, 0}));
 
         assertThat(run(members, "elect", "e").out()).isEqualTo("base64:/wA=\n");
         assertThat(run(members, "elect", "e", "-o", "json").out())

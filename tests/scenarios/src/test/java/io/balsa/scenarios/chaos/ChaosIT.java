@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.concurrent.TimeUnit.HOURS;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Consistency;
 import io.balsa.client.KeyRange;
@@ -144,11 +143,11 @@ class ChaosIT {
     }
 
     private static Set<String> receipts(ChaosCluster cluster, int member) {
-        var range = KeyRange.startingWith(ByteString.copyFromUtf8(ClientWorkload.RECEIPTS));
+        var range = KeyRange.startingWith(Bytes.of(ClientWorkload.RECEIPTS));
         var found = new TreeSet<String>();
         for (var kv : cluster.only(member).keys().range(RangeQuery.of(range)).keyValues()) {
-            var key = kv.key().toStringUtf8();
-            assertThat(kv.value().toStringUtf8()).isEqualTo("text of " + key);
+            var key = kv.key().text();
+            assertThat(kv.value().text()).isEqualTo("text of " + key);
             found.add(key);
         }
         return found;

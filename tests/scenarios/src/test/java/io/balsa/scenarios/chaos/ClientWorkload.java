@@ -1,8 +1,7 @@
 package io.balsa.scenarios.chaos;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.BalsaClient;
+import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Condition;
 import io.balsa.client.Consistency;
@@ -163,8 +162,8 @@ final class ClientWorkload implements AutoCloseable {
         if (!isFlooding) {
             TimeUnit.MILLISECONDS.sleep(BULK_PAUSE_MILLIS);
         }
-        var key = ByteString.copyFromUtf8("bulk-" + count % BULK_KEYS);
-        everywhere.keys().put(key, ByteString.copyFrom(new byte[BULK_BYTES]));
+        var key = Bytes.of("bulk-" + count % BULK_KEYS);
+        everywhere.keys().put(key, Bytes.copyOf(new byte[BULK_BYTES]));
     }
 
     /// A client of the registers.
@@ -203,7 +202,7 @@ final class ClientWorkload implements AutoCloseable {
 
     /// Executes an action of the checker's register model through a client.
     static Result execute(Keys keys, String name, Action action, Consistency consistency) {
-        var key = ByteString.copyFromUtf8(name);
+        var key = Bytes.of(name);
         return switch (action) {
             case Action.Get() ->
                     new Result.Value(

@@ -1,8 +1,7 @@
 package io.balsa.scenarios.chaos;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.BalsaClient;
+import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.KeptLease;
 import io.balsa.client.KeyRange;
@@ -103,7 +102,7 @@ final class LeaseHolders implements AutoCloseable {
     }
 
     private boolean isAllGone() {
-        var keys = KeyRange.startingWith(ByteString.copyFromUtf8(PREFIX));
+        var keys = KeyRange.startingWith(Bytes.of(PREFIX));
         try {
             return client.leases().list().isEmpty()
                     && client.keys().range(RangeQuery.of(keys)).keyValues().isEmpty();

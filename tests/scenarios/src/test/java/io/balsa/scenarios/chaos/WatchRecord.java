@@ -1,7 +1,6 @@
 package io.balsa.scenarios.chaos;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyChanges.Change;
 import io.balsa.client.KeyRange;
@@ -74,11 +73,10 @@ final class WatchRecord {
         return violations;
     }
 
-    private boolean isWanted(ByteString key) {
-        var order = ByteString.unsignedLexicographicalComparator();
+    private boolean isWanted(Bytes key) {
         return keys.end().isEmpty()
                 ? key.equals(keys.first())
-                : order.compare(key, keys.first()) >= 0 && order.compare(key, keys.end()) < 0;
+                : key.compareTo(keys.first()) >= 0 && key.compareTo(keys.end()) < 0;
     }
 
     /// Revisions increase from response to response and never span two. No event is older than a
@@ -98,7 +96,7 @@ final class WatchRecord {
                 if (revision < latest) {
                     violations.add("revision %d is behind %d".formatted(revision, latest));
                 }
-                if (!seen.add(revision + " " + kv.key().toStringUtf8())) {
+                if (!seen.add(revision + " " + kv.key().text())) {
                     violations.add("revision %d changes a key twice".formatted(revision));
                 }
                 latest = revision;
@@ -111,7 +109,7 @@ final class WatchRecord {
     /// The previous value of each event must be the result of the key's preceding event.
     private List<String> previousValueViolations() {
         var violations = new ArrayList<String>();
-        Map<ByteString, Change> latest = new HashMap<>();
+        Map<Bytes, Change> latest = new HashMap<>();
         for (var event : events()) {
             var kv = event.current();
             var before = latest.put(kv.key(), event);

@@ -1,11 +1,8 @@
 package io.balsa.scenarios.chaos;
 
-import static com.google.protobuf.ByteString.copyFromUtf8;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyChanges.Change;
 import io.balsa.client.KeyRange;
@@ -25,7 +22,7 @@ class WatchRecordTest {
     private static final Change FOURTH = put("a", 5, 5, 1);
     private static final List<Change> ALL = List.of(FIRST, SECOND, OTHER, THIRD, FOURTH);
 
-    private final WatchRecord record = new WatchRecord("test", KeyRange.of(copyFromUtf8("a")), 2);
+    private final WatchRecord record = new WatchRecord("test", KeyRange.of(Bytes.of("a")), 2);
 
     @Test
     void acceptsACorrectHistory() {
@@ -66,7 +63,7 @@ class WatchRecordTest {
 
     @Test
     void detectsARevisionInTwoResponses() {
-        var both = new WatchRecord("test", new KeyRange(copyFromUtf8("a"), copyFromUtf8("c")), 2);
+        var both = new WatchRecord("test", new KeyRange(Bytes.of("a"), Bytes.of("c")), 2);
         both.add(response(2, FIRST));
         both.add(response(3, SECOND));
         both.add(response(3, OTHER));
@@ -95,7 +92,7 @@ class WatchRecordTest {
     }
 
     private static Change put(String key, long created, long modified, long version) {
-        var kv = new KeyValue(copyFromUtf8(key), ByteString.EMPTY, created, modified, version, 0);
+        var kv = new KeyValue(Bytes.of(key), Bytes.EMPTY, created, modified, version, 0);
         return new Change(kv, Optional.empty());
     }
 

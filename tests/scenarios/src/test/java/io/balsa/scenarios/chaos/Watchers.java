@@ -1,8 +1,7 @@
 package io.balsa.scenarios.chaos;
 
-import com.google.protobuf.ByteString;
-
 import io.balsa.client.BalsaClient;
+import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.KeyChanges.Change;
 import io.balsa.client.KeyRange;
@@ -56,7 +55,7 @@ final class Watchers implements AutoCloseable {
     }
 
     private static KeyRange startingWith(String prefix) {
-        return KeyRange.startingWith(ByteString.copyFromUtf8(prefix));
+        return KeyRange.startingWith(Bytes.of(prefix));
     }
 
     /// Waits until all watches have seen a final write, and returns the violations. All other
@@ -65,7 +64,7 @@ final class Watchers implements AutoCloseable {
         var violations = new ArrayList<String>();
         for (var keys : List.of(REGISTERS, RECEIPTS)) {
             var matching = watchers.stream().filter(each -> each.keys.equals(keys)).toList();
-            var last = write(keys.first().concat(ByteString.copyFromUtf8("end")));
+            var last = write(keys.first().concat(Bytes.of("end")));
             for (var watcher : matching) {
                 Polling.untilTrue(
                         "%s has seen revision %d".formatted(watcher.name, last),
@@ -99,13 +98,13 @@ final class Watchers implements AutoCloseable {
         return one.size() >= other.size() ? one : other;
     }
 
-    private long write(ByteString key) throws Exception {
+    private long write(Bytes key) throws Exception {
         return Polling.until(
                 "a last write",
                 () -> {
                     try {
-                        var text = "text of " + key.toStringUtf8(); // The value of a receipt.
-                        var response = everywhere.keys().put(key.toStringUtf8(), text);
+                        var text = "text of " + key.text(); // The value of a receipt.
+                        var response = everywhere.keys().put(key.text(), text);
                         return Optional.of(response.origin().revision());
                     } catch (CallFailure _) {
                         return Optional.empty();

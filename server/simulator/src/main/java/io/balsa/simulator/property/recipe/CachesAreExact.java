@@ -1,10 +1,8 @@
 package io.balsa.simulator.property.recipe;
 
-import com.google.protobuf.ByteString;
-
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyValue;
 import io.balsa.client.recipes.CachedPrefix;
-import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.property.Property;
@@ -47,13 +45,13 @@ public record CachesAreExact(World world, Ledger ledger) implements Property {
     }
 
     private List<KeyValue> stored(String prefix, long revision) {
-        var keys = KeyRange.prefix(Bytes.of(prefix));
+        var keys = KeyRange.prefix(io.balsa.kv.store.model.Bytes.of(prefix));
         return ledger.keyValuesAt(revision).values().stream()
                 .filter(each -> keys.contains(each.key()))
                 .map(each ->
                         new KeyValue(
-                                ByteString.copyFrom(each.key().array()),
-                                ByteString.copyFrom(each.value().array()),
+                                Bytes.copyOf(each.key().array()),
+                                Bytes.copyOf(each.value().array()),
                                 each.createRevision(),
                                 each.modRevision(),
                                 each.version(),

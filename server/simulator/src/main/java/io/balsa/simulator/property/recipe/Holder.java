@@ -13,7 +13,7 @@ public record Holder(SimulatedApiClient client, RecipeKind kind, HeldLock lock) 
     }
 
     Bytes key() {
-        return Bytes.owning(lock.key().toByteArray());
+        return Bytes.owning(lock.key().toArray());
     }
 
     @Override
