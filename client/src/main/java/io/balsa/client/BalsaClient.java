@@ -7,6 +7,7 @@ import io.balsa.client.admin.Maintenance;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.DefaultClientRuntime;
 import io.balsa.client.call.ExactlyOnceWriter;
+import io.balsa.client.internal.ClientRuntime;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
 import io.balsa.client.users.Users;

@@ -2,6 +2,7 @@ package io.balsa.client;
 
 import io.balsa.client.call.BlockingCalls;
 import io.balsa.client.call.Results;
+import io.balsa.client.internal.ClientRuntime;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,6 +6,7 @@ import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.client.call.GrpcFailures;
 import io.balsa.client.call.Results;
+import io.balsa.client.internal.ClientRuntime;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseKeepAliveRequest;
 import io.balsa.wire.etcd.LeaseKeepAliveResponse;

@@ -3,6 +3,7 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.call.DefaultClientRuntime;
+import io.balsa.client.internal.ClientRuntime;
 import io.balsa.raft.testkit.network.FaultProxy;
 
 import org.junit.jupiter.api.BeforeEach;

@@ -2,8 +2,8 @@ package io.balsa.client.call;
 
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ClientRuntime;
 import io.balsa.client.FailureReason;
+import io.balsa.client.internal.ClientRuntime;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

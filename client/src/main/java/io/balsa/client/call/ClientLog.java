@@ -4,9 +4,9 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.client.CallFailure;
-import io.balsa.client.ClientRuntime;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
+import io.balsa.client.internal.ClientRuntime;
 
 import java.lang.System.Logger.Level;
 import java.util.Map;

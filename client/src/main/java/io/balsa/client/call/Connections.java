@@ -6,10 +6,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ClientRuntime;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
+import io.balsa.client.internal.ClientRuntime;
 import io.balsa.wire.v1.MemberAddress;
 import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;

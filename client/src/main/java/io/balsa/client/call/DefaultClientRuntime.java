@@ -2,7 +2,7 @@ package io.balsa.client.call;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.client.ClientRuntime;
+import io.balsa.client.internal.ClientRuntime;
 
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;

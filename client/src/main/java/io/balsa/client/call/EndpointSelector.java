@@ -1,10 +1,10 @@
 package io.balsa.client.call;
 
 import io.balsa.client.CallFailure;
-import io.balsa.client.ClientRuntime;
 import io.balsa.client.Endpoint;
 import io.balsa.client.RetryBackoff;
 import io.balsa.client.call.CallRequest.Target;
+import io.balsa.client.internal.ClientRuntime;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.balsa.client.call;
 
 import io.balsa.client.ClientOptions.Login;
-import io.balsa.client.ClientRuntime;
+import io.balsa.client.internal.ClientRuntime;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthenticateRequest;
 import io.balsa.wire.etcd.AuthenticateResponse;

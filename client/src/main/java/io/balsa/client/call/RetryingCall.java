@@ -2,10 +2,10 @@ package io.balsa.client.call;
 
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ClientRuntime;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.call.CallRequest.Target;
+import io.balsa.client.internal.ClientRuntime;
 import io.grpc.CallOptions;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;

@@ -5,7 +5,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
-import io.balsa.client.ClientRuntime;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyFollower;
@@ -14,6 +13,7 @@ import io.balsa.client.KeyValue;
 import io.balsa.client.RangeQuery;
 import io.balsa.client.call.BlockingCalls;
 import io.balsa.client.call.Results;
+import io.balsa.client.internal.ClientRuntime;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.balsa.client.recipes;
 
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.AsyncLeases;
-import io.balsa.client.ClientRuntime;
 import io.balsa.client.KeyRange;
 import io.balsa.client.call.BlockingCalls;
+import io.balsa.client.internal.ClientRuntime;
 import io.balsa.client.recipes.ThreadLocks.Access;
 
 import java.time.Duration;

@@ -6,9 +6,9 @@ import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.client.CallFailure;
-import io.balsa.client.ClientRuntime;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
+import io.balsa.client.internal.ClientRuntime;
 
 import org.junit.jupiter.api.Test;
 

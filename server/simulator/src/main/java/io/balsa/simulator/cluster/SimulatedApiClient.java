@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ClientRuntime;
 import io.balsa.client.ConnectionSecurity.InProcess;
+import io.balsa.client.internal.ClientRuntime;
 import io.balsa.simulator.network.ClientProcess;
 import io.balsa.simulator.network.Connection;
 import io.balsa.simulator.network.SimulatedChannel;

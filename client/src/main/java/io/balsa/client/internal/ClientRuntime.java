@@ -1,7 +1,8 @@
-package io.balsa.client;
+package io.balsa.client.internal;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.client.ConnectionSecurity;
 import io.grpc.Deadline;
 
 import java.lang.System.Logger.Level;
