@@ -1,4 +1,5 @@
 /// The Java client. `io.balsa.client` is the package to start with.
+@SuppressWarnings("module") // The simulator and the embedded server are compiled later.
 module io.balsa.client {
     requires transitive com.google.protobuf;
     requires transitive io.balsa.tls;
@@ -20,4 +21,7 @@ module io.balsa.client {
     exports io.balsa.client.admin;
     exports io.balsa.client.recipes;
     exports io.balsa.client.users;
+    exports io.balsa.client.internal to
+            io.balsa.embedded,
+            io.balsa.simulator;
 }

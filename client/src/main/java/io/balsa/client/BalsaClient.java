@@ -8,6 +8,7 @@ import io.balsa.client.call.CallContext;
 import io.balsa.client.call.DefaultClientRuntime;
 import io.balsa.client.call.ExactlyOnceWriter;
 import io.balsa.client.internal.ClientRuntime;
+import io.balsa.client.internal.InProcessTransport;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
 import io.balsa.client.users.Users;
@@ -41,9 +42,21 @@ public final class BalsaClient implements AutoCloseable {
         return of(options, new DefaultClientRuntime());
     }
 
-    /// Creates a client that runs on the clock and threads of a simulator.
-    public static BalsaClient of(ClientOptions options, ClientRuntime runtime) {
-        return new BalsaClient(CallContext.of(options, runtime));
+    static BalsaClient of(ClientOptions options, ClientRuntime runtime) {
+        return new BalsaClient(CallContext.of(options, runtime, null));
+    }
+
+    /// @hidden for the embedded server
+    @SuppressWarnings("exports")
+    public static BalsaClient of(ClientOptions options, InProcessTransport transport) {
+        return of(options, transport, new DefaultClientRuntime());
+    }
+
+    /// @hidden for the simulator
+    @SuppressWarnings("exports")
+    public static BalsaClient of(
+            ClientOptions options, InProcessTransport transport, ClientRuntime runtime) {
+        return new BalsaClient(CallContext.of(options, runtime, transport));
     }
 
     /// Blocking key-value operations.

@@ -4,6 +4,9 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.FailureReason;
 import io.balsa.client.internal.ClientRuntime;
+import io.balsa.client.internal.InProcessTransport;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -23,8 +26,10 @@ public record CallContext(
         EndpointSelector endpointSelector,
         Semaphore permits,
         AtomicBoolean isEtcd) {
-    public static CallContext of(ClientOptions options, ClientRuntime runtime) {
-        var connections = new Connections(options, runtime);
+    /// @param inProcess null to use sockets
+    public static CallContext of(
+            ClientOptions options, ClientRuntime runtime, @Nullable InProcessTransport inProcess) {
+        var connections = new Connections(options, runtime, inProcess);
         var log = new ClientLog(runtime);
         return new CallContext(
                 options,

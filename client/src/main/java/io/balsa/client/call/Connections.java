@@ -6,10 +6,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.internal.ClientRuntime;
+import io.balsa.client.internal.InProcessTransport;
 import io.balsa.wire.v1.MemberAddress;
 import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
@@ -40,23 +40,22 @@ public final class Connections implements AutoCloseable {
 
     private final ClientOptions options;
     private final ClientRuntime runtime;
+    private final @Nullable InProcessTransport inProcess;
     private final @Nullable SocketChannels sockets;
     private final Map<Endpoint, ManagedChannel> open = new HashMap<>();
     private boolean isClosed;
 
-    Connections(ClientOptions options, ClientRuntime runtime) {
+    Connections(
+            ClientOptions options, ClientRuntime runtime, @Nullable InProcessTransport inProcess) {
         this.options = options;
         this.runtime = runtime;
-        this.sockets =
-                options.security() instanceof ConnectionSecurity.InProcess
-                        ? null
-                        : new SocketChannels(options.security());
+        this.inProcess = inProcess;
+        this.sockets = inProcess == null ? new SocketChannels(options.security()) : null;
     }
 
     /// Whether it can connect to members that are not among the endpoints.
     boolean canReachOthers() {
-        return !(options.security() instanceof ConnectionSecurity.InProcess local)
-                || local.reachesAllMembers();
+        return inProcess == null || inProcess.reachesAllMembers();
     }
 
     /// The connection to this member, which is created when first needed.
@@ -116,8 +115,8 @@ public final class Connections implements AutoCloseable {
         if (options.login() != null) {
             interceptors.add(new LoginInterceptor(options.login(), runtime));
         }
-        if (options.security() instanceof ConnectionSecurity.InProcess local) {
-            return local.connector().connect(endpoint, interceptors, runtime::start);
+        if (inProcess != null) {
+            return inProcess.connector().connect(endpoint, interceptors, runtime::start);
         }
         return requireNonNull(sockets)
                 .to(endpoint)

@@ -2,15 +2,13 @@ package io.balsa.client.internal;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.balsa.client.ConnectionSecurity;
 import io.grpc.Deadline;
 
 import java.lang.System.Logger.Level;
 import java.util.random.RandomGenerator;
 
 /// The clock, threads, randomness and log of a client. A simulator replaces them to run all
-/// non-blocking operations in virtual time; applications need not implement this interface.
-/// [ConnectionSecurity.InProcess] replaces its sockets.
+/// non-blocking operations in virtual time.
 public interface ClientRuntime {
     /// Monotonic time in nanoseconds, from an arbitrary origin.
     long nanoTime();

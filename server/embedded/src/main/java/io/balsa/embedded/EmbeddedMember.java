@@ -2,7 +2,8 @@ package io.balsa.embedded;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ConnectionSecurity;
+import io.balsa.client.Endpoint;
+import io.balsa.client.internal.InProcessTransport;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
@@ -17,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 /// A complete member, with its store, log and Raft node, embedded in an application. Thread-safe.
 ///
@@ -27,9 +29,14 @@ import java.util.concurrent.CompletableFuture;
 ///
 /// Its client has the full API and needs no socket. Several members can run in one process.
 public final class EmbeddedMember implements AutoCloseable {
+    /// The member itself, for the calls of an in-process client that name a member.
+    public static final Endpoint SELF = Endpoint.parse("in-process:1");
+
+    private static final ClientOptions CLIENT_OPTIONS = ClientOptions.of(SELF.toString());
+
     private final Server server;
     private final io.grpc.Server services;
-    private final ClientOptions clientOptions;
+    private final InProcessTransport transport;
     private final BalsaClient client;
 
     private EmbeddedMember(Server server) {
@@ -38,12 +45,12 @@ public final class EmbeddedMember implements AutoCloseable {
         var builder = InProcessServerBuilder.forName(name).directExecutor();
         server.services().forEach(builder::addService);
         this.services = start(builder);
-        this.clientOptions = ClientOptions.of("in-process:1").withSecurity(connectionTo(name));
-        this.client = BalsaClient.of(clientOptions);
+        this.transport = transportTo(name);
+        this.client = BalsaClient.of(CLIENT_OPTIONS, transport);
     }
 
-    private static ConnectionSecurity connectionTo(String serverName) {
-        return new ConnectionSecurity.InProcess(
+    private static InProcessTransport transportTo(String serverName) {
+        return new InProcessTransport(
                 (_, interceptors, callbacks) ->
                         InProcessChannelBuilder.forName(serverName)
                                 .executor(callbacks)
@@ -92,10 +99,11 @@ public final class EmbeddedMember implements AutoCloseable {
         return client;
     }
 
-    /// Options for additional in-process clients, for example with a login: `BalsaClient.of(…)`.
-    /// Close them before the member.
-    public ClientOptions clientOptions() {
-        return clientOptions;
+    /// Creates another in-process client, for example with a login. Close it before the member.
+    ///
+    /// @param configure changes the default options
+    public BalsaClient newClient(UnaryOperator<ClientOptions> configure) {
+        return BalsaClient.of(configure.apply(CLIENT_OPTIONS), transport);
     }
 
     /// The client address for other processes, such as `127.0.0.1:2379`; empty if it has no client

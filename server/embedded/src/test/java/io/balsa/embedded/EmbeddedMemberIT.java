@@ -150,8 +150,7 @@ class EmbeddedMemberIT {
     }
 
     private static long leader(EmbeddedMember member) {
-        var self = member.clientOptions().endpoints().get(0);
-        return member.client().admin().status(self).getLeader().getId();
+        return member.client().admin().status(EmbeddedMember.SELF).getLeader().getId();
     }
 
     @Test

@@ -202,7 +202,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             "integrations/shedlock",
                             "io.balsa.shedlock..",
                             List.of("client"),
-                            with("com.google.protobuf..", "net.javacrumbs.shedlock..")),
+                            with("net.javacrumbs.shedlock..")),
                     module(
                             "integrations/spring",
                             "io.balsa.spring..",
@@ -217,7 +217,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             "integrations/vertx",
                             "io.balsa.vertx..",
                             List.of("client"),
-                            with("org.slf4j..", "com.google.protobuf..", "io.vertx.core..")),
+                            with("org.slf4j..", "io.vertx.core..")),
                     module(
                             "server/cli",
                             "io.balsa.cli..",

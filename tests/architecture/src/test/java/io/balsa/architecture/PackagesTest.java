@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 
 /// Every package is documented, null-checked, meaningfully named and limited in size.
 class PackagesTest {
-    private static final Pattern GENERIC_NAME = Pattern.compile(".*/(impl|utils?|common|internal)");
+    /// The client's `internal` is public only for other modules of Balsa, and its name warns users.
+    private static final Pattern GENERIC_NAME =
+            Pattern.compile(".*/(impl|utils?|common|(?<!client/)internal)");
 
     private static final long TYPES_MAX = 30;
 

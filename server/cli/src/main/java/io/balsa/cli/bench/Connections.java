@@ -43,7 +43,7 @@ final class Connections implements AutoCloseable {
         var socket = isNative ? EpollSocketChannel.class : NioSocketChannel.class;
         var tls =
                 switch (security) {
-                    case ConnectionSecurity.Plaintext _, ConnectionSecurity.InProcess _ -> null;
+                    case ConnectionSecurity.Plaintext _ -> null;
                     case ConnectionSecurity.Tls(var credentials) ->
                             NettyTls.forClient(credentials, List.of(NettyTls.HTTP_2));
                 };

@@ -171,8 +171,6 @@ final class EtcdConnection implements AutoCloseable {
                 var tls = NettyTls.forClient(credentials, List.of(NettyTls.HTTP_2));
                 yield builder.sslContext(tls.context()).build();
             }
-            case ConnectionSecurity.InProcess _ ->
-                    throw new IllegalArgumentException("etcd does not run in this process");
         };
     }
 

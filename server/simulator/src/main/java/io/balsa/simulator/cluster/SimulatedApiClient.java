@@ -4,8 +4,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
-import io.balsa.client.ConnectionSecurity.InProcess;
 import io.balsa.client.internal.ClientRuntime;
+import io.balsa.client.internal.InProcessTransport;
 import io.balsa.simulator.network.ClientProcess;
 import io.balsa.simulator.network.Connection;
 import io.balsa.simulator.network.SimulatedChannel;
@@ -61,12 +61,12 @@ public final class SimulatedApiClient implements ClientRuntime {
 
     /// A Java client whose calls pass `proxies` after its own interceptors.
     public BalsaClient javaClient(ClientOptions options, List<ClientInterceptor> proxies) {
-        InProcess.Connector connector =
+        InProcessTransport.Connector connector =
                 (member, own, _) ->
                         connect(
                                 member.toString(),
                                 Stream.concat(proxies.stream(), own.stream()).toList());
-        return BalsaClient.of(options.withSecurity(new InProcess(connector, true)), this);
+        return BalsaClient.of(options, new InProcessTransport(connector, true), this);
     }
 
     /// The channel to a client address.
