@@ -87,7 +87,7 @@ public final class AsyncLeases {
     /// @param ttl how long its keys outlive this process. It must be longer than a leader election,
     ///   or the lease may expire during a failover
     /// @param listener notified of state changes. It may block: it then misses intermediate states,
-    ///   but never the latest. If it throws, the lease is no longer renewed
+    ///   but never the latest. See [Listenable]
     public CompletableFuture<KeptLease> keepAlive(Duration ttl, Consumer<LeaseState> listener) {
         var start = runtime().nanoTime();
         return grant(ttl)

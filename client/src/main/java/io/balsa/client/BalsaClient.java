@@ -124,5 +124,6 @@ public final class BalsaClient implements AutoCloseable {
         renewals.finish();
         renewals.close();
         callContext.connections().close();
+        callContext.runtime().close();
     }
 }

@@ -102,7 +102,7 @@ final class LeaseRenewals {
     private synchronized void wake() {
         if (!isWoken) {
             isWoken = true;
-            runtime.start(this::check);
+            runtime.control(this::check);
         }
     }
 
@@ -121,7 +121,7 @@ final class LeaseRenewals {
         var at = runtime.nanoTime() + nanos;
         if (nextCheck == null || at - nextCheck < 0) {
             nextCheck = at;
-            runtime.startAfter(nanos, () -> checkAt(at));
+            runtime.controlAfter(nanos, () -> checkAt(at));
         }
     }
 
@@ -265,7 +265,8 @@ final class LeaseRenewals {
         Stream(Endpoint endpoint) {
             this.endpoint = endpoint;
             var channel = callContext.connections().to(endpoint);
-            var call = channel.newCall(LeaseGrpc.getLeaseKeepAliveMethod(), CallOptions.DEFAULT);
+            var options = CallOptions.DEFAULT.withExecutor(runtime::control);
+            var call = channel.newCall(LeaseGrpc.getLeaseKeepAliveMethod(), options);
             this.requests = ClientCalls.asyncBidiStreamingCall(call, this);
         }
 

@@ -161,7 +161,7 @@ class LeasesIT {
         assertThat(lease.state()).isEqualTo(LeaseState.LOST);
         assertThat(failure(lease).reason()).isEqualTo(FailureReason.TIMED_OUT);
         assertThat(failure(lease)).hasMessageContaining("was not renewed in time; 127.0.0.1:");
-        assertThat(states).endsWith(LeaseState.LOST);
+        LiveCluster.await(() -> states.contains(LeaseState.LOST));
     }
 
     @Test
@@ -171,7 +171,7 @@ class LeasesIT {
         client.leases().revoke(lease.id());
 
         assertThat(failure(lease).reason()).isEqualTo(FailureReason.NOT_FOUND);
-        assertThat(states).endsWith(LeaseState.LOST);
+        LiveCluster.await(() -> states.contains(LeaseState.LOST));
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /// GraalVM needs metadata for everything accessed by reflection. After a change to the .proto
@@ -33,17 +32,13 @@ class ReachabilityMetadataTest {
                             "^java/io/Object(In|Out)putStream",
                             "NettyChannelBuilder\\.channelType"));
 
-    private static Path metadataOf(String module) {
-        return Path.of(
-                "..",
-                Map.of("wire", "server/api", "tls", "raft/tls").getOrDefault(module, module),
-                "src/main/resources/META-INF/native-image/io.balsa",
-                "balsa-" + module,
-                "reflect-config.json");
-    }
+    private static final Path METADATA =
+            Path.of(
+                    "../server/api/src/main/resources/META-INF/native-image",
+                    "io.balsa/balsa-wire/reflect-config.json");
 
     @Test
-    void usesReflectionOnlyForVirtualThreads() throws Exception {
+    void usesNoReflection() throws Exception {
         var found = new ArrayList<String>();
         for (var module : List.of(BalsaClient.class, Credentials.class, PutRequest.class)) {
             for (var type : Bytecode.moduleOf(module)) {
@@ -53,8 +48,7 @@ class ReachabilityMetadataTest {
             }
         }
 
-        assertThat(found).singleElement().asString().contains("WorkerThreads", "findStatic");
-        assertThat(metadataOf("client")).content().contains("newVirtualThreadPerTaskExecutor");
+        assertThat(found).isEmpty();
     }
 
     /// Protocol Buffers looks up their accessors by reflection, for example to print a message.
@@ -68,10 +62,10 @@ class ReachabilityMetadataTest {
                         .map(ReachabilityMetadataTest::entry)
                         .collect(joining(",\n", "[\n", "\n]\n"));
         if (System.getProperty("golden.rewrite") != null) {
-            Files.writeString(metadataOf("wire"), expected);
+            Files.writeString(METADATA, expected);
         }
 
-        assertThat(metadataOf("wire")).as("-Dgolden.rewrite records it").hasContent(expected);
+        assertThat(METADATA).as("-Dgolden.rewrite records it").hasContent(expected);
     }
 
     private static String entry(String type) {

@@ -125,11 +125,21 @@ class WatchOutageIT {
 
         @Override
         public void startAfter(long nanos, Runnable task) {
+            controlAfter(nanos, () -> start(task));
+        }
+
+        @Override
+        public void control(Runnable task) {
+            var _ = awake.thenRun(() -> real.control(task));
+        }
+
+        @Override
+        public void controlAfter(long nanos, Runnable task) {
             if (skipsWaits) {
                 skippedNanos.addAndGet(nanos);
-                start(task);
+                control(task);
             } else {
-                real.startAfter(nanos, () -> start(task));
+                real.controlAfter(nanos, () -> control(task));
             }
         }
 
@@ -139,7 +149,7 @@ class WatchOutageIT {
         }
 
         @Override
-        public void log(Level level, String line) {
+        public void log(Level level, String line, Throwable failure) {
             lines.add(level + " " + line);
         }
     }

@@ -2,9 +2,8 @@ package io.balsa.client.admin;
 
 import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
-import io.balsa.client.call.Connections;
+import io.balsa.client.call.CallContext;
 import io.balsa.client.call.GrpcFailures;
-import io.balsa.client.call.WorkerThreads;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.SnapshotRequest;
 import io.grpc.CallOptions;
@@ -23,34 +22,38 @@ public final class SnapshotDownload {
 
     private SnapshotDownload() {}
 
-    static SnapshotDownload start(Connections connections, Endpoint member, OutputStream to) {
+    static SnapshotDownload start(CallContext callContext, Endpoint member, OutputStream to) {
         var download = new SnapshotDownload();
         var call =
-                connections
+                callContext
+                        .connections()
                         .toOnly(member)
                         .newCall(MaintenanceGrpc.getSnapshotMethod(), CallOptions.DEFAULT);
-        WorkerThreads.start(() -> {
-            try {
-                var parts =
-                        ClientCalls.blockingServerStreamingCall(
-                                call, SnapshotRequest.getDefaultInstance());
-                for (var received = 0L; parts.hasNext(); ) {
-                    var part = parts.next();
-                    part.getBlob().writeTo(to);
-                    received += part.getBlob().size();
-                    download.receivedBytes = received;
-                    download.leftBytes = part.getRemainingBytes();
-                }
-                download.end.complete(null);
-            } catch (StatusRuntimeException failure) {
-                download.end.completeExceptionally(GrpcFailures.of(failure, member, false));
-            } catch (IOException | RuntimeException failure) {
-                // Otherwise the member would wait for a timeout, and serve no other snapshot
-                // meanwhile.
-                call.cancel("the snapshot cannot be written", failure);
-                download.end.completeExceptionally(failure);
-            }
-        });
+        callContext
+                .runtime()
+                .start(() -> {
+                    try {
+                        var parts =
+                                ClientCalls.blockingServerStreamingCall(
+                                        call, SnapshotRequest.getDefaultInstance());
+                        for (var received = 0L; parts.hasNext(); ) {
+                            var part = parts.next();
+                            part.getBlob().writeTo(to);
+                            received += part.getBlob().size();
+                            download.receivedBytes = received;
+                            download.leftBytes = part.getRemainingBytes();
+                        }
+                        download.end.complete(null);
+                    } catch (StatusRuntimeException failure) {
+                        download.end.completeExceptionally(GrpcFailures.of(failure, member, false));
+                    } catch (IOException | RuntimeException failure) {
+                        // Otherwise the member would wait for a timeout, and serve no other
+                        // snapshot
+                        // meanwhile.
+                        call.cancel("the snapshot cannot be written", failure);
+                        download.end.completeExceptionally(failure);
+                    }
+                });
         return download;
     }
 

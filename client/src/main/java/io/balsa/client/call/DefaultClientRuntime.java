@@ -1,17 +1,74 @@
 package io.balsa.client.call;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.client.internal.ClientRuntime;
 
+import org.jspecify.annotations.Nullable;
+
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.random.RandomGenerator;
 
-/// The clock, the threads and the log of this process.
+/// The clock of this process, and the threads of one client.
+///
+/// All are platform threads, which the operating system preempts. Virtual threads and the common
+/// pool are shared with the application, which can keep them busy for longer than a lease lasts.
+///
+/// - The *control* thread runs the timers, renews leases and reads watch streams. It runs no user
+///   code.
+/// - *Workers* complete futures and call listeners. Their pool has no queue: if all are busy, it
+///   starts another one, so that no task ever waits for user code.
+/// - The *log* thread calls the application's log appenders, which may block too.
+///
+/// Threads start on demand, and end when they are idle.
 public final class DefaultClientRuntime implements ClientRuntime {
+    private static final long IDLE_MILLIS = 10_000;
+    private static final long IDLE_MILLIS_WHEN_CLOSED = 10;
+
+    /// Further lines are dropped while the log blocks.
+    private static final int QUEUED_LINES_MAX = 1_000;
+
+    private static final long THREAD_RETRY_NANOS = MILLISECONDS.toNanos(10);
+
     private final SecureRandom random = new SecureRandom();
+    private final ScheduledThreadPoolExecutor control =
+            new ScheduledThreadPoolExecutor(1, threads("control"));
+    private final ThreadPoolExecutor workers =
+            pool("worker", Integer.MAX_VALUE, new SynchronousQueue<>());
+    private final ThreadPoolExecutor log =
+            pool("log", 1, new LinkedBlockingQueue<>(QUEUED_LINES_MAX));
+
+    public DefaultClientRuntime() {
+        control.setKeepAliveTime(IDLE_MILLIS, MILLISECONDS);
+        control.allowCoreThreadTimeOut(true);
+        log.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    private static ThreadPoolExecutor pool(
+            String name, int threadsMax, BlockingQueue<Runnable> queue) {
+        return new ThreadPoolExecutor(
+                0, threadsMax, IDLE_MILLIS, MILLISECONDS, queue, threads(name));
+    }
+
+    /// A thread inherits nothing from the one that happens to need it first.
+    private static ThreadFactory threads(String name) {
+        var classLoader = Thread.currentThread().getContextClassLoader();
+        return task -> {
+            var thread = new Thread(null, task, "balsa-client-" + name, 0, false);
+            thread.setContextClassLoader(classLoader);
+            thread.setDaemon(true);
+            return thread;
+        };
+    }
 
     @Override
     public long nanoTime() {
@@ -19,13 +76,36 @@ public final class DefaultClientRuntime implements ClientRuntime {
     }
 
     @Override
+    public void control(Runnable task) {
+        controlAfter(0, task);
+    }
+
+    @Override
+    public void controlAfter(long nanos, Runnable task) {
+        Results.ignore(control.schedule(() -> runLogged(task), nanos, NANOSECONDS));
+    }
+
+    /// The executor would keep a failure in a future that nobody reads.
+    private void runLogged(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error failure) {
+            log(Level.ERROR, "internal error: " + failure, failure);
+        }
+    }
+
+    @Override
     public void start(Runnable task) {
-        WorkerThreads.start(task);
+        try {
+            workers.execute(task);
+        } catch (OutOfMemoryError noThread) { // The task may be the signal that a lock is lost.
+            startAfter(THREAD_RETRY_NANOS, task);
+        }
     }
 
     @Override
     public void startAfter(long nanos, Runnable task) {
-        CompletableFuture.delayedExecutor(nanos, NANOSECONDS, WorkerThreads::start).execute(task);
+        controlAfter(nanos, () -> start(task));
     }
 
     @Override
@@ -33,10 +113,22 @@ public final class DefaultClientRuntime implements ClientRuntime {
         return random;
     }
 
-    /// A blocked log must not delay lease renewals. The logger is looked up lazily, so a client
-    /// that logs nothing does not initialize logging.
+    /// The logger is looked up lazily, so a client that logs nothing does not initialize logging.
     @Override
-    public void log(Level level, String line) {
-        start(() -> System.getLogger("io.balsa.client").log(level, line));
+    public void log(Level level, String line, @Nullable Throwable failure) {
+        log.execute(() -> System.getLogger("io.balsa.client").log(level, line, failure));
+    }
+
+    /// The pools are not shut down, because the failures of the last calls are yet to be delivered.
+    @Override
+    public void close() {
+        for (var timer : List.copyOf(control.getQueue())) {
+            if (control.remove(timer)) {
+                control.execute(timer);
+            }
+        }
+        for (var pool : List.of(control, workers, log)) {
+            pool.setKeepAliveTime(IDLE_MILLIS_WHEN_CLOSED, MILLISECONDS);
+        }
     }
 }

@@ -4,6 +4,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.grpc.Deadline;
 
+import org.jspecify.annotations.Nullable;
+
 import java.lang.System.Logger.Level;
 import java.util.random.RandomGenerator;
 
@@ -13,17 +15,32 @@ public interface ClientRuntime {
     /// Monotonic time in nanoseconds, from an arbitrary origin.
     long nanoTime();
 
-    /// Runs a task soon, on a thread that may block.
+    /// Runs a task on the control thread, on which the safety of locks depends. The task must not
+    /// block or run user code, so it must not complete a future that users can see either.
+    void control(Runnable task);
+
+    /// Like [#control], after a delay.
+    void controlAfter(long nanos, Runnable task);
+
+    /// Runs a task on a worker thread, without waiting for any other task. It may block.
     void start(Runnable task);
 
-    /// Runs a task after a delay, on a thread that may block.
+    /// Like [#start], after a delay.
     void startAfter(long nanos, Runnable task);
 
     /// The source of backoff jitter and of session and instance ids, which must not repeat.
     RandomGenerator random();
 
     /// Logs a line asynchronously.
-    void log(Level level, String line);
+    void log(Level level, String line, @Nullable Throwable failure);
+
+    /// Logs a line without a stack trace.
+    default void log(Level level, String line) {
+        log(level, line, null);
+    }
+
+    /// Called when the client is closed. Its threads may end, but later tasks must still run.
+    default void close() {}
 
     /// A gRPC deadline on this runtime's clock.
     default Deadline deadlineAfter(long nanos) {

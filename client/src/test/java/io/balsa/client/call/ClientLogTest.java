@@ -75,8 +75,18 @@ class ClientLogTest {
         }
 
         @Override
-        public void log(Level level, String line) {
+        public void log(Level level, String line, Throwable failure) {
             lines.add(level + " " + line);
+        }
+
+        @Override
+        public void control(Runnable task) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void controlAfter(long nanos, Runnable task) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

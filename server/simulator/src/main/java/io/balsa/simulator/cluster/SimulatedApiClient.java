@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class SimulatedApiClient implements ClientRuntime {
                     return process.nanoTime();
                 }
             };
+    private final List<Throwable> loggedFailures = new ArrayList<>();
     private long jumpedNanos;
 
     SimulatedApiClient(SimulatedCluster cluster, Host host, String name, int number) {
@@ -100,6 +102,16 @@ public final class SimulatedApiClient implements ClientRuntime {
     }
 
     @Override
+    public void control(Runnable task) {
+        start(task);
+    }
+
+    @Override
+    public void controlAfter(long nanos, Runnable task) {
+        startAfter(nanos, task);
+    }
+
+    @Override
     public void start(Runnable task) {
         process.schedule(task, 0);
     }
@@ -115,7 +127,16 @@ public final class SimulatedApiClient implements ClientRuntime {
     }
 
     @Override
-    public void log(Level level, String line) {}
+    public void log(Level level, String line, @Nullable Throwable failure) {
+        if (failure != null) {
+            loggedFailures.add(failure);
+        }
+    }
+
+    /// What its Java clients have caught and logged, such as the failures of listeners.
+    public List<Throwable> loggedFailures() {
+        return loggedFailures;
+    }
 
     /// Its clock jumps ahead, as when a virtual machine is moved. Timers do not notice it.
     public void jumpClock(long nanos) {
