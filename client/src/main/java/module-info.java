@@ -1,10 +1,10 @@
 /// The Java client. `io.balsa.client` is the package to start with.
 @SuppressWarnings("module") // The simulator and the embedded server are compiled later.
 module io.balsa.client {
-    requires transitive com.google.protobuf;
+    requires com.google.protobuf;
     requires transitive io.balsa.tls;
-    requires transitive io.balsa.wire;
-    requires transitive io.grpc;
+    requires io.balsa.wire;
+    requires io.grpc;
     requires static com.google
             .errorprone
             .annotations; // The compiler needs them to read gRPC's classes.

@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import io.balsa.wire.v1.MemberAddress;
-
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
@@ -14,8 +12,13 @@ public final class CallFailure extends RuntimeException {
 
     private final FailureReason reason;
     private final boolean mayHaveBeenApplied;
-    private final transient @Nullable MemberAddress leader;
+    private final transient @Nullable Leader leader;
     private final transient @Nullable Endpoint member;
+
+    /// The leader, as a member reports it.
+    ///
+    /// @param clientAddress such as `10.0.0.1:2379`; empty if that member does not know it
+    public record Leader(long id, String clientAddress) {}
 
     public CallFailure(FailureReason reason, String message, boolean mayHaveBeenApplied) {
         this(reason, message, mayHaveBeenApplied, null, null);
@@ -25,7 +28,7 @@ public final class CallFailure extends RuntimeException {
             FailureReason reason,
             String message,
             boolean mayHaveBeenApplied,
-            @Nullable MemberAddress leader,
+            @Nullable Leader leader,
             @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
@@ -89,7 +92,7 @@ public final class CallFailure extends RuntimeException {
     }
 
     /// The leader, if the contacted member knows it.
-    public Optional<MemberAddress> leader() {
+    public Optional<Leader> leader() {
         return Optional.ofNullable(leader);
     }
 }

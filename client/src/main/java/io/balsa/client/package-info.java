@@ -2,8 +2,7 @@
 ///
 /// Start with [BalsaClient]. [Keys] and [AsyncKeys] read and write, [Leases] and [AsyncLeases]
 /// manage leases, [io.balsa.client.recipes.Recipes] has locks and elections, and
-/// [io.balsa.client.admin.Admin] administers the cluster. Admin requests and responses are the
-/// `balsa.v1` messages in `balsa-wire`, which documents every field.
+/// [io.balsa.client.admin.Admin] administers the cluster.
 ///
 /// Every call has a timeout and ends with a response or a [CallFailure]. `RetryingCall` implements
 /// retries, and `Session` exactly-once writes.

@@ -4,17 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.balsa.client.admin.EntryId;
+import io.balsa.client.admin.Member;
+import io.balsa.client.admin.MemberAddress;
+import io.balsa.client.admin.MemberStatus;
+import io.balsa.client.admin.MemberStatus.Role;
+import io.balsa.client.admin.Membership;
+import io.balsa.client.admin.OtherMembers;
+import io.balsa.client.admin.Promotion;
 import io.balsa.server.Server;
-import io.balsa.wire.v1.AddLearnerRequest;
-import io.balsa.wire.v1.ChangeMembershipRequest;
-import io.balsa.wire.v1.EntryId;
-import io.balsa.wire.v1.Member;
-import io.balsa.wire.v1.MemberAddress;
-import io.balsa.wire.v1.MemberStatus;
-import io.balsa.wire.v1.Membership;
-import io.balsa.wire.v1.PromoteRequest;
-import io.balsa.wire.v1.RemoveRequest;
-import io.balsa.wire.v1.Role;
 
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -37,31 +35,23 @@ class AdminIT {
         var servers = cluster.threeUnbootstrapped();
         var first = LiveCluster.endpointOf(servers.getFirst());
         var admin = cluster.client(servers.reversed()).admin();
-        assertThat(admin.status(first).getRole()).isEqualTo(Role.ROLE_NOT_A_MEMBER);
+        assertThat(admin.status(first).role()).isEqualTo(Role.NOT_A_MEMBER);
 
         admin.init(first, List.of());
         for (var id : List.of(2L, 3L)) {
-            admin.addLearner(
-                    AddLearnerRequest.newBuilder()
-                            .setMember(address(servers, id))
-                            .setBlocking(true)
-                            .build());
+            admin.addLearner(address(servers, id), Promotion.MANUAL, LiveCluster.TIMEOUT);
         }
-        var promoted = admin.promote(PromoteRequest.newBuilder().addLearners(2).build());
+        var promoted = admin.promote(List.of(2L));
         assertThat(voters(promoted)).containsExactly(1L, 2L);
-        var three =
-                ChangeMembershipRequest.newBuilder()
-                        .addVoters(address(servers, 1))
-                        .addVoters(address(servers, 2))
-                        .addVoters(address(servers, 3))
-                        .build();
-        assertThat(voters(admin.changeMembership(three))).containsExactly(1L, 2L, 3L);
+        var three = List.of(address(servers, 1), address(servers, 2), address(servers, 3));
+        assertThat(voters(admin.changeMembership(three, OtherMembers.REMOVE)))
+                .containsExactly(1L, 2L, 3L);
         admin.transfer(2);
         assertThat(LiveCluster.leader(servers)).isSameAs(servers.get(1));
-        var removed = admin.remove(RemoveRequest.newBuilder().addMembers(3).build());
+        var removed = admin.remove(List.of(3L));
         assertThat(voters(removed)).containsExactly(1L, 2L);
-        assertThat(removed.getRetiredList()).containsExactly(3L);
-        assertThat(admin.snapshot(first).getIndex()).isPositive();
+        assertThat(removed.retired()).containsExactly(3L);
+        assertThat(admin.snapshot(first).index()).isPositive();
     }
 
     @Test
@@ -72,10 +62,10 @@ class AdminIT {
         order.addAll(LiveCluster.without(leader, servers));
         var admin = cluster.client(order).admin();
         var gone = leader.state().member().value();
-        admin.promote(PromoteRequest.newBuilder().addLearners(gone).build());
+        admin.promote(List.of(gone));
 
         leader.close();
-        var removed = admin.remove(RemoveRequest.newBuilder().addMembers(gone).build());
+        var removed = admin.remove(List.of(gone));
 
         assertThat(voters(removed)).hasSize(2).doesNotContain(gone);
     }
@@ -91,11 +81,9 @@ class AdminIT {
             var admin = cluster.client(options).admin();
             admin.status(Endpoint.parse(hanging.endpoint())); // It is connected.
 
-            var membership =
-                    admin.withTimeout(Duration.ofSeconds(6))
-                            .promote(PromoteRequest.newBuilder().addLearners(2).build());
+            var membership = admin.withTimeout(Duration.ofSeconds(6)).promote(List.of(2L));
 
-            assertThat(membership.getMembersList()).isEmpty();
+            assertThat(membership.members()).isEmpty();
             assertThat(hanging.promotions).hasValue(2);
         }
     }
@@ -104,17 +92,13 @@ class AdminIT {
     void changesOnlyTheMembershipThatIsExpected() throws Exception {
         var servers = cluster.three();
         var admin = cluster.client(servers).admin();
-        var request =
-                RemoveRequest.newBuilder()
-                        .addMembers(3)
-                        .setExpected(EntryId.newBuilder().setTerm(99).setIndex(99))
-                        .build();
+        var expecting = admin.withExpected(new EntryId(99, 99));
 
-        var failure = catchThrowableOfType(CallFailure.class, () -> admin.remove(request));
+        var failure = catchThrowableOfType(CallFailure.class, () -> expecting.remove(List.of(3L)));
 
         assertThat(failure.reason()).isEqualTo(FailureReason.CHANGE_REJECTED);
         assertThat(failure.mayHaveBeenApplied()).isFalse();
-        assertThat(failure.leader().orElseThrow().getId())
+        assertThat(failure.leader().orElseThrow().id())
                 .isEqualTo(LiveCluster.leader(servers).state().member().value());
     }
 
@@ -170,10 +154,10 @@ class AdminIT {
         var seen = new LinkedBlockingQueue<MemberStatus>();
         var watch =
                 cluster.keep(client.asyncAdmin().watch(LiveCluster.endpointOf(server), seen::add));
-        var before = next(seen).getLastEntry().getIndex();
+        var before = next(seen).lastEntry().index();
 
         client.keys().put("k", "v");
-        while (next(seen).getLastEntry().getIndex() <= before) {
+        while (next(seen).lastEntry().index() <= before) {
             // An earlier status; read the next one.
         }
         server.close();
@@ -205,16 +189,13 @@ class AdminIT {
 
     private static MemberAddress address(List<Server> servers, long id) {
         var server = servers.get((int) (id - 1));
-        return MemberAddress.newBuilder()
-                .setId(id)
-                .setPeerAddress(server.peerAddress().toString())
-                .build();
+        return MemberAddress.of(id, server.peerAddress().toString());
     }
 
     private static List<Long> voters(Membership membership) {
-        return membership.getMembersList().stream()
-                .filter(Member::getVoter)
-                .map(member -> member.getAddress().getId())
+        return membership.members().stream()
+                .filter(Member::isVoter)
+                .map(member -> member.id())
                 .toList();
     }
 }

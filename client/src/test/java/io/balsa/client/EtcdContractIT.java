@@ -11,8 +11,8 @@ import io.balsa.client.KvResponse.Put;
 import io.balsa.client.RangeQuery.Content;
 import io.balsa.client.RangeQuery.SortBy;
 import io.balsa.client.recipes.HeldLock;
+import io.balsa.client.users.Permission;
 import io.balsa.raft.testkit.network.FaultProxy;
-import io.balsa.wire.etcd.Permission;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -136,9 +136,9 @@ class EtcdContractIT {
         var status = maintenance.status(endpoint);
 
         assertThat(members).hasSize(1);
-        assertThat(members.get(0).getClientURLsList()).contains("http://" + endpoint);
-        assertThat(status.getLeader()).isEqualTo(members.get(0).getID());
-        assertThat(status.getVersion()).isNotEmpty();
+        assertThat(members.get(0).clientUrls()).contains("http://" + endpoint);
+        assertThat(status.leader()).isEqualTo(members.get(0).id());
+        assertThat(status.version()).isNotEmpty();
     }
 
     @ParameterizedTest
@@ -294,7 +294,8 @@ class EtcdContractIT {
         assertThat(users.list()).containsExactly("reader", "root");
         assertThat(users.roles()).containsExactly("read", "root");
         assertThat(users.rolesOf("reader")).containsExactly("read");
-        assertThat(users.permissionsOf("read")).hasSize(1);
+        assertThat(users.permissionsOf("read"))
+                .containsExactly(new Permission(Permission.Type.READ, KeyRange.startingWith("a")));
         users.enable();
 
         var endpoint = client.callContext().options().endpoints().get(0).toString();

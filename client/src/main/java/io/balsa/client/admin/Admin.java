@@ -3,16 +3,6 @@ package io.balsa.client.admin;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
 import io.balsa.client.call.BlockingCalls;
-import io.balsa.wire.v1.AddLearnerRequest;
-import io.balsa.wire.v1.ChangeMembershipRequest;
-import io.balsa.wire.v1.EntryId;
-import io.balsa.wire.v1.MemberAddress;
-import io.balsa.wire.v1.MemberStatus;
-import io.balsa.wire.v1.Membership;
-import io.balsa.wire.v1.MoveRequest;
-import io.balsa.wire.v1.PromoteRequest;
-import io.balsa.wire.v1.RemoveRequest;
-import io.balsa.wire.v1.TransferResponse;
 
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +12,7 @@ import java.util.List;
 public final class Admin {
     private final AsyncAdmin admin;
 
-    /// Internal. Use [io.balsa.client.BalsaClient#admin].
+    /// @hidden use [io.balsa.client.BalsaClient#admin]
     public Admin(AsyncAdmin admin) {
         this.admin = admin;
     }
@@ -30,6 +20,11 @@ public final class Admin {
     /// A copy with a different timeout per call.
     public Admin withTimeout(Duration timeout) {
         return new Admin(admin.withTimeout(timeout));
+    }
+
+    /// See [AsyncAdmin#withExpected].
+    public Admin withExpected(EntryId membership) {
+        return new Admin(admin.withExpected(membership));
     }
 
     /// See [AsyncAdmin#status].
@@ -42,38 +37,43 @@ public final class Admin {
         return BlockingCalls.change(admin.init(member, initialVoters));
     }
 
-    /// See [AsyncAdmin#addLearner].
-    public Membership addLearner(AddLearnerRequest request) {
-        return BlockingCalls.change(admin.addLearner(request));
+    /// See [AsyncAdmin#addLearner(MemberAddress, Promotion)].
+    public Membership addLearner(MemberAddress member, Promotion promotion) {
+        return BlockingCalls.change(admin.addLearner(member, promotion));
+    }
+
+    /// See [AsyncAdmin#addLearner(MemberAddress, Promotion, Duration)].
+    public Membership addLearner(MemberAddress member, Promotion promotion, Duration catchUp) {
+        return BlockingCalls.change(admin.addLearner(member, promotion, catchUp));
     }
 
     /// See [AsyncAdmin#promote].
-    public Membership promote(PromoteRequest request) {
-        return BlockingCalls.change(admin.promote(request));
+    public Membership promote(List<Long> learners) {
+        return BlockingCalls.change(admin.promote(learners));
     }
 
     /// See [AsyncAdmin#changeMembership].
-    public Membership changeMembership(ChangeMembershipRequest request) {
-        return BlockingCalls.change(admin.changeMembership(request));
+    public Membership changeMembership(List<MemberAddress> voters, OtherMembers others) {
+        return BlockingCalls.change(admin.changeMembership(voters, others));
     }
 
     /// See [AsyncAdmin#remove].
-    public Membership remove(RemoveRequest request) {
-        return BlockingCalls.change(admin.remove(request));
+    public Membership remove(List<Long> members) {
+        return BlockingCalls.change(admin.remove(members));
     }
 
     /// See [AsyncAdmin#move].
-    public Membership move(MoveRequest request) {
-        return BlockingCalls.change(admin.move(request));
+    public Membership move(List<MemberAddress> members) {
+        return BlockingCalls.change(admin.move(members));
     }
 
     /// See [AsyncAdmin#transfer()].
-    public TransferResponse transfer() {
+    public TransferResult transfer() {
         return BlockingCalls.change(admin.transfer());
     }
 
     /// See [AsyncAdmin#transfer(long)].
-    public TransferResponse transfer(long member) {
+    public TransferResult transfer(long member) {
         return BlockingCalls.change(admin.transfer(member));
     }
 

@@ -9,20 +9,14 @@ import io.balsa.client.call.CallRequest.Target;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.ChangeMembershipRequest;
-import io.balsa.wire.v1.EntryId;
 import io.balsa.wire.v1.InitRequest;
-import io.balsa.wire.v1.MemberAddress;
-import io.balsa.wire.v1.MemberStatus;
-import io.balsa.wire.v1.Membership;
 import io.balsa.wire.v1.MembershipResponse;
 import io.balsa.wire.v1.MoveRequest;
 import io.balsa.wire.v1.PromoteRequest;
 import io.balsa.wire.v1.RemoveRequest;
 import io.balsa.wire.v1.SnapshotRequest;
-import io.balsa.wire.v1.SnapshotResponse;
 import io.balsa.wire.v1.StatusRequest;
 import io.balsa.wire.v1.TransferRequest;
-import io.balsa.wire.v1.TransferResponse;
 import io.grpc.MethodDescriptor;
 
 import java.io.OutputStream;
@@ -30,39 +24,53 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Asynchronous cluster administration. Thread-safe. Calls about one member go to that member.
-/// Changes go to the leader, which the client discovers. The requests are those of `balsa.v1`,
-/// which documents each field. With `expected`, a change is applied only if the membership has not
-/// changed (compare-and-set).
+/// Changes go to the leader, which the client discovers.
 ///
 /// Requesting a state that already exists succeeds, so changes are idempotent, and the client
 /// retries one whose response was lost. It fails with [CallFailure#mayHaveBeenApplied] only if no
 /// member could tell whether the change was applied.
 public final class AsyncAdmin {
+    private static final EntryId ANY = new EntryId(0, 0);
+
     private final CallContext callContext;
     private final Duration time;
+    private final EntryId expected;
 
-    /// Internal. Use [io.balsa.client.BalsaClient#asyncAdmin].
+    /// @hidden use [io.balsa.client.BalsaClient#asyncAdmin]
     @SuppressWarnings("exports") // Only the client itself calls it.
     public AsyncAdmin(CallContext callContext, Duration time) {
+        this(callContext, time, ANY);
+    }
+
+    private AsyncAdmin(CallContext callContext, Duration time, EntryId expected) {
         this.callContext = callContext;
         this.time = time;
+        this.expected = expected;
     }
 
     /// A copy with a different timeout per call.
     public AsyncAdmin withTimeout(Duration timeout) {
-        return new AsyncAdmin(callContext, timeout);
+        return new AsyncAdmin(callContext, timeout, expected);
+    }
+
+    /// A copy whose changes are applied only if [Membership#entry] still has this value
+    /// (compare-and-set). Otherwise they fail with [io.balsa.client.FailureReason#CHANGE_REJECTED].
+    public AsyncAdmin withExpected(EntryId membership) {
+        return new AsyncAdmin(callContext, time, membership);
     }
 
     /// The status of a member and its cluster. Not retried: if the member is down, this fails
     /// immediately.
     public CompletableFuture<MemberStatus> status(Endpoint member) {
         return one(
-                AdminServiceGrpc.getStatusMethod(),
-                StatusRequest.getDefaultInstance(),
-                member,
-                RetryPolicy.NEVER);
+                        AdminServiceGrpc.getStatusMethod(),
+                        StatusRequest.getDefaultInstance(),
+                        member,
+                        RetryPolicy.NEVER)
+                .thenApply(AdminMessages::status);
     }
 
     /// Delivers the member's status to `listener`, now and after every change, until either side
@@ -77,59 +85,88 @@ public final class AsyncAdmin {
     public CompletableFuture<Membership> init(Endpoint member, List<MemberAddress> initialVoters) {
         return one(
                         AdminServiceGrpc.getInitMethod(),
-                        InitRequest.newBuilder().addAllMembers(initialVoters).build(),
+                        InitRequest.newBuilder()
+                                .addAllMembers(AdminMessages.toProto(initialVoters))
+                                .build(),
                         member,
                         RetryPolicy.IF_NOT_APPLIED)
-                .thenApply(MembershipResponse::getMembership);
+                .thenApply(response -> AdminMessages.membership(response.getMembership()));
     }
 
     /// Adds a learner: a member that receives the log and does not vote.
-    public CompletableFuture<Membership> addLearner(AddLearnerRequest request) {
-        return change(AdminServiceGrpc.getAddLearnerMethod(), request, request.getExpected());
+    public CompletableFuture<Membership> addLearner(MemberAddress member, Promotion promotion) {
+        return addLearner(member, promotion, Duration.ZERO);
+    }
+
+    /// Adds a learner, and waits until it has caught up.
+    ///
+    /// @param catchUp how long to wait, within the timeout of the call. The member remains a
+    ///   learner if it takes longer
+    public CompletableFuture<Membership> addLearner(
+            MemberAddress member, Promotion promotion, Duration catchUp) {
+        var request =
+                AddLearnerRequest.newBuilder()
+                        .setMember(AdminMessages.toProto(member))
+                        .setAutoPromote(promotion == Promotion.AUTOMATIC)
+                        .setBlocking(catchUp.toMillis() > 0)
+                        .setTimeoutMs(
+                                (int) Math.max(0, Math.min(catchUp.toMillis(), Integer.MAX_VALUE)));
+        return change(AdminServiceGrpc.getAddLearnerMethod(), request::setExpected, request::build);
     }
 
     /// Promotes learners to voters, each once it has caught up.
-    public CompletableFuture<Membership> promote(PromoteRequest request) {
-        return change(AdminServiceGrpc.getPromoteMethod(), request, request.getExpected());
+    public CompletableFuture<Membership> promote(List<Long> learners) {
+        var request = PromoteRequest.newBuilder().addAllLearners(learners);
+        return change(AdminServiceGrpc.getPromoteMethod(), request::setExpected, request::build);
     }
 
     /// Replaces all voters by these, in one change.
-    public CompletableFuture<Membership> changeMembership(ChangeMembershipRequest request) {
-        return change(AdminServiceGrpc.getChangeMembershipMethod(), request, request.getExpected());
+    public CompletableFuture<Membership> changeMembership(
+            List<MemberAddress> voters, OtherMembers others) {
+        var request =
+                ChangeMembershipRequest.newBuilder()
+                        .addAllVoters(AdminMessages.toProto(voters))
+                        .setRetain(others == OtherMembers.KEEP_AS_LEARNERS);
+        return change(
+                AdminServiceGrpc.getChangeMembershipMethod(), request::setExpected, request::build);
     }
 
     /// Removes voters or learners. Their ids are never reused.
-    public CompletableFuture<Membership> remove(RemoveRequest request) {
-        return change(AdminServiceGrpc.getRemoveMethod(), request, request.getExpected());
+    public CompletableFuture<Membership> remove(List<Long> members) {
+        var request = RemoveRequest.newBuilder().addAllMembers(members);
+        return change(AdminServiceGrpc.getRemoveMethod(), request::setExpected, request::build);
     }
 
     /// Updates the peer addresses of members. Restart them at the new addresses first.
-    public CompletableFuture<Membership> move(MoveRequest request) {
-        return change(AdminServiceGrpc.getMoveMethod(), request, request.getExpected());
+    public CompletableFuture<Membership> move(List<MemberAddress> members) {
+        var request = MoveRequest.newBuilder().addAllMembers(AdminMessages.toProto(members));
+        return change(AdminServiceGrpc.getMoveMethod(), request::setExpected, request::build);
     }
 
     /// Transfers leadership to the most up-to-date of the other voters. Not retried if it may have
     /// succeeded, because the new leader would transfer leadership again.
-    public CompletableFuture<TransferResponse> transfer() {
+    public CompletableFuture<TransferResult> transfer() {
         return transfer(TransferRequest.getDefaultInstance(), RetryPolicy.IF_NOT_APPLIED);
     }
 
     /// Transfers leadership to this voter.
-    public CompletableFuture<TransferResponse> transfer(long member) {
+    public CompletableFuture<TransferResult> transfer(long member) {
         return transfer(
                 TransferRequest.newBuilder().setTo(member).build(),
                 member == 0 ? RetryPolicy.IF_NOT_APPLIED : RetryPolicy.IDEMPOTENT);
     }
 
-    private CompletableFuture<TransferResponse> transfer(
+    private CompletableFuture<TransferResult> transfer(
             TransferRequest request, RetryPolicy retryPolicy) {
-        return callContext.call(
-                new CallRequest<>(
-                        AdminServiceGrpc.getTransferMethod(),
-                        request,
-                        new Target.Leader(),
-                        retryPolicy),
-                time);
+        return callContext
+                .call(
+                        new CallRequest<>(
+                                AdminServiceGrpc.getTransferMethod(),
+                                request,
+                                new Target.Leader(),
+                                retryPolicy),
+                        time)
+                .thenApply(AdminMessages::transfer);
     }
 
     /// Triggers a Raft snapshot on this member.
@@ -141,7 +178,7 @@ public final class AsyncAdmin {
                         SnapshotRequest.getDefaultInstance(),
                         member,
                         RetryPolicy.IDEMPOTENT)
-                .thenApply(SnapshotResponse::getSnapshot);
+                .thenApply(response -> AdminMessages.entry(response.getSnapshot()));
     }
 
     /// Streams a snapshot of this member's whole store to `to`. It can be restored as a new cluster
@@ -158,13 +195,17 @@ public final class AsyncAdmin {
 
     /// A retried compare-and-set would be rejected, as if the first attempt had failed.
     private <Q> CompletableFuture<Membership> change(
-            MethodDescriptor<Q, MembershipResponse> method, Q message, EntryId expected) {
-        var retryPolicy =
-                expected.equals(EntryId.getDefaultInstance())
-                        ? RetryPolicy.IDEMPOTENT
-                        : RetryPolicy.IF_NOT_APPLIED;
+            MethodDescriptor<Q, MembershipResponse> method,
+            Consumer<io.balsa.wire.v1.EntryId> setExpected,
+            Supplier<Q> build) {
+        var retryPolicy = RetryPolicy.IDEMPOTENT;
+        if (!expected.equals(ANY)) {
+            setExpected.accept(AdminMessages.toProto(expected));
+            retryPolicy = RetryPolicy.IF_NOT_APPLIED;
+        }
+        var message = build.get();
         return callContext
                 .call(new CallRequest<>(method, message, new Target.Leader(), retryPolicy), time)
-                .thenApply(MembershipResponse::getMembership);
+                .thenApply(response -> AdminMessages.membership(response.getMembership()));
     }
 }

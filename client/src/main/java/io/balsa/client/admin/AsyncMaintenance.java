@@ -7,11 +7,8 @@ import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
-import io.balsa.wire.etcd.Member;
 import io.balsa.wire.etcd.MemberListRequest;
-import io.balsa.wire.etcd.MemberListResponse;
 import io.balsa.wire.etcd.StatusRequest;
-import io.balsa.wire.etcd.StatusResponse;
 
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +20,7 @@ public final class AsyncMaintenance {
     private final CallContext callContext;
     private final Duration time;
 
-    /// Internal. Use [io.balsa.client.BalsaClient#asyncMaintenance].
+    /// @hidden use [io.balsa.client.BalsaClient#asyncMaintenance]
     @SuppressWarnings("exports") // Only the client itself calls it.
     public AsyncMaintenance(CallContext callContext, Duration time) {
         this.callContext = callContext;
@@ -37,24 +34,27 @@ public final class AsyncMaintenance {
 
     /// A member's version, store size and leader. Not retried: if the member is down, this fails
     /// immediately.
-    public CompletableFuture<StatusResponse> status(Endpoint member) {
-        return callContext.call(
-                new CallRequest<>(
-                        MaintenanceGrpc.getStatusMethod(),
-                        StatusRequest.getDefaultInstance(),
-                        new Target.One(member),
-                        RetryPolicy.NEVER),
-                time);
+    public CompletableFuture<EtcdStatus> status(Endpoint member) {
+        return callContext
+                .call(
+                        new CallRequest<>(
+                                MaintenanceGrpc.getStatusMethod(),
+                                StatusRequest.getDefaultInstance(),
+                                new Target.One(member),
+                                RetryPolicy.NEVER),
+                        time)
+                .thenApply(AdminMessages::etcdStatus);
     }
 
     /// All members of the cluster, with their addresses.
-    public CompletableFuture<List<Member>> members() {
+    public CompletableFuture<List<EtcdMember>> members() {
         var request = MemberListRequest.newBuilder().setLinearizable(true).build();
         return callContext
                 .call(
                         CallRequest.anyMember(
                                 ClusterGrpc.getMemberListMethod(), request, RetryPolicy.READ),
                         time)
-                .thenApply(MemberListResponse::getMembersList);
+                .thenApply(response ->
+                        response.getMembersList().stream().map(AdminMessages::etcdMember).toList());
     }
 }

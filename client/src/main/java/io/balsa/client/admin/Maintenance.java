@@ -3,8 +3,6 @@ package io.balsa.client.admin;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
 import io.balsa.client.call.BlockingCalls;
-import io.balsa.wire.etcd.Member;
-import io.balsa.wire.etcd.StatusResponse;
 
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +12,7 @@ import java.util.List;
 public final class Maintenance {
     private final AsyncMaintenance maintenance;
 
-    /// Internal. Use [io.balsa.client.BalsaClient#maintenance].
+    /// @hidden use [io.balsa.client.BalsaClient#maintenance]
     public Maintenance(AsyncMaintenance maintenance) {
         this.maintenance = maintenance;
     }
@@ -25,12 +23,12 @@ public final class Maintenance {
     }
 
     /// See [AsyncMaintenance#status].
-    public StatusResponse status(Endpoint member) {
+    public EtcdStatus status(Endpoint member) {
         return BlockingCalls.read(maintenance.status(member));
     }
 
     /// See [AsyncMaintenance#members].
-    public List<Member> members() {
+    public List<EtcdMember> members() {
         return BlockingCalls.read(maintenance.members());
     }
 }

@@ -6,7 +6,6 @@ import io.balsa.client.FailureReason;
 import io.balsa.client.call.Connections;
 import io.balsa.client.call.GrpcFailures;
 import io.balsa.wire.v1.AdminServiceGrpc;
-import io.balsa.wire.v1.MemberStatus;
 import io.balsa.wire.v1.WatchRequest;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -19,10 +18,10 @@ import java.util.function.Consumer;
 /// A watch on a member's status. A slow listener misses intermediate states, but never the latest
 /// one.
 public final class StatusWatch implements AutoCloseable {
-    private final ClientCall<WatchRequest, MemberStatus> call;
+    private final ClientCall<?, ?> call;
     private final CompletableFuture<Void> end;
 
-    private StatusWatch(ClientCall<WatchRequest, MemberStatus> call, CompletableFuture<Void> end) {
+    private StatusWatch(ClientCall<?, ?> call, CompletableFuture<Void> end) {
         this.call = call;
         this.end = end;
     }
@@ -53,10 +52,10 @@ public final class StatusWatch implements AutoCloseable {
 
     private record Listening(
             Endpoint member, Consumer<MemberStatus> listener, CompletableFuture<Void> end)
-            implements StreamObserver<MemberStatus> {
+            implements StreamObserver<io.balsa.wire.v1.MemberStatus> {
         @Override
-        public void onNext(MemberStatus status) {
-            listener.accept(status);
+        public void onNext(io.balsa.wire.v1.MemberStatus status) {
+            listener.accept(AdminMessages.status(status));
         }
 
         @Override

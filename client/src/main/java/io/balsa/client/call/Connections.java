@@ -10,7 +10,6 @@ import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.internal.ClientRuntime;
 import io.balsa.client.internal.InProcessTransport;
-import io.balsa.wire.v1.MemberAddress;
 import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
 import io.grpc.Deadline;
@@ -85,12 +84,12 @@ public final class Connections implements AutoCloseable {
 
     /// The client address of a member from a leader hint; null if it is unknown, or there are too
     /// many connections.
-    synchronized @Nullable Endpoint reachable(MemberAddress member) {
+    synchronized @Nullable Endpoint reachable(String clientAddress) {
         if (!canReachOthers()) {
             return null;
         }
         try {
-            var endpoint = Endpoint.parse(member.getClientAddress());
+            var endpoint = Endpoint.parse(clientAddress);
             var hasCapacity = open.containsKey(endpoint) || open.size() < MEMBERS_MAX;
             return hasCapacity ? endpoint : null;
         } catch (IllegalArgumentException ignored) {

@@ -85,7 +85,11 @@ public final class EndpointSelector {
         if (failed.equals(leader)) {
             leader = null;
         }
-        var named = failure.leader().map(connections::reachable).orElse(null);
+        var named =
+                failure.leader()
+                        .map(CallFailure.Leader::clientAddress)
+                        .map(connections::reachable)
+                        .orElse(null);
         if (named != null && !named.equals(failed)) {
             leader = named;
         }

@@ -59,7 +59,7 @@ public final class GrpcFailures {
                                 : reason(detail, status),
                         message,
                         changes && detail.getMayHaveHappened(),
-                        detail.hasLeader() ? detail.getLeader() : null,
+                        leader(detail),
                         thrown)
                 .at(endpoint);
     }
@@ -190,5 +190,12 @@ public final class GrpcFailures {
         return cause instanceof ConnectException
                 || cause instanceof UnknownHostException
                 || (cause != null && TlsFailures.isHandshakeFailure(cause));
+    }
+
+    private static CallFailure.@Nullable Leader leader(ErrorDetail detail) {
+        var leader = detail.getLeader();
+        return detail.hasLeader()
+                ? new CallFailure.Leader(leader.getId(), leader.getClientAddress())
+                : null;
     }
 }

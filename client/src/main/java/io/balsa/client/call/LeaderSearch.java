@@ -86,7 +86,7 @@ final class LeaderSearch {
             end("%s has no leader".formatted(endpoint));
             return;
         }
-        var elsewhere = connections.reachable(leader);
+        var elsewhere = connections.reachable(leader.getClientAddress());
         if (elsewhere != null && !endpoints.contains(elsewhere) && status.getTerm() > bestTerm) {
             best = elsewhere;
             bestTerm = status.getTerm();

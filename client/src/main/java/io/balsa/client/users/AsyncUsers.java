@@ -2,6 +2,7 @@ package io.balsa.client.users;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.KeyRange;
@@ -15,7 +16,6 @@ import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthRoleAddRequest;
 import io.balsa.wire.etcd.AuthRoleDeleteRequest;
 import io.balsa.wire.etcd.AuthRoleGetRequest;
-import io.balsa.wire.etcd.AuthRoleGetResponse;
 import io.balsa.wire.etcd.AuthRoleGrantPermissionRequest;
 import io.balsa.wire.etcd.AuthRoleListRequest;
 import io.balsa.wire.etcd.AuthRoleRevokePermissionRequest;
@@ -29,7 +29,6 @@ import io.balsa.wire.etcd.AuthUserGetResponse;
 import io.balsa.wire.etcd.AuthUserGrantRoleRequest;
 import io.balsa.wire.etcd.AuthUserListRequest;
 import io.balsa.wire.etcd.AuthUserRevokeRoleRequest;
-import io.balsa.wire.etcd.Permission;
 import io.balsa.wire.etcd.UserAddOptions;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.RotateTokenKeyRequest;
@@ -47,7 +46,7 @@ public final class AsyncUsers {
     private final CallContext callContext;
     private final Duration time;
 
-    /// Internal. Use [io.balsa.client.BalsaClient#asyncUsers].
+    /// @hidden use [io.balsa.client.BalsaClient#asyncUsers]
     @SuppressWarnings("exports") // Only the client itself calls it.
     public AsyncUsers(CallContext callContext, Duration time) {
         this.callContext = callContext;
@@ -173,15 +172,23 @@ public final class AsyncUsers {
         return read(
                         AuthGrpc.getRoleGetMethod(),
                         AuthRoleGetRequest.newBuilder().setRole(role).build())
-                .thenApply(AuthRoleGetResponse::getPermList)
-                .thenApply(List::copyOf);
+                .thenApply(response ->
+                        response.getPermList().stream().map(AsyncUsers::permission).toList());
+    }
+
+    private static Permission permission(io.balsa.wire.etcd.Permission wire) {
+        return new Permission(
+                Permission.Type.valueOf(wire.getPermType().name()),
+                new KeyRange(
+                        Bytes.copyOf(wire.getKey().asReadOnlyByteBuffer()),
+                        Bytes.copyOf(wire.getRangeEnd().asReadOnlyByteBuffer())));
     }
 
     /// Grants a permission to a role, replacing any for the same key range.
     public CompletableFuture<Void> grant(String role, Permission.Type access, KeyRange keys) {
         var permission =
-                Permission.newBuilder()
-                        .setPermType(access)
+                io.balsa.wire.etcd.Permission.newBuilder()
+                        .setPermType(io.balsa.wire.etcd.Permission.Type.valueOf(access.name()))
                         .setKey(ByteString.copyFrom(keys.first().buffer()))
                         .setRangeEnd(ByteString.copyFrom(keys.end().buffer()));
         return change(

@@ -4,7 +4,6 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.KeyRange;
 import io.balsa.client.call.BlockingCalls;
-import io.balsa.wire.etcd.Permission;
 
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.List;
 public final class Users {
     private final AsyncUsers users;
 
-    /// Internal. Use [io.balsa.client.BalsaClient#users].
+    /// @hidden use [io.balsa.client.BalsaClient#users]
     public Users(AsyncUsers users) {
         this.users = users;
     }

@@ -150,7 +150,7 @@ class EmbeddedMemberIT {
     }
 
     private static long leader(EmbeddedMember member) {
-        return member.client().admin().status(EmbeddedMember.SELF).getLeader().getId();
+        return member.client().admin().status(EmbeddedMember.SELF).leaderId();
     }
 
     @Test

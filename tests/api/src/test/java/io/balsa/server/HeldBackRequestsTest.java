@@ -64,6 +64,6 @@ class HeldBackRequestsTest {
         members.advance(Duration.ofSeconds(30));
 
         assertThat(registration.isRegistered()).isTrue();
-        assertThat(members.await(client.asyncKeys().get(late.getKey()))).isPresent();
+        assertThat(members.await(client.asyncKeys().get(late.getKey().toStringUtf8()))).isPresent();
     }
 }

@@ -6,7 +6,7 @@ import io.balsa.cli.terminal.Terminal;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 import io.balsa.client.users.AsyncUsers;
-import io.balsa.wire.etcd.Permission;
+import io.balsa.client.users.Permission;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -129,12 +129,8 @@ public final class RoleCommand {
     }
 
     private static String text(Permission permission) {
-        var access = permission.getPermType().name().toLowerCase(Locale.ROOT);
-        var keys =
-                new KeyRange(
-                        Bytes.copyOf(permission.getKey().toByteArray()),
-                        Bytes.copyOf(permission.getRangeEnd().toByteArray()));
-        return "%-9s %s".formatted(access, text(keys));
+        var access = permission.type().name().toLowerCase(Locale.ROOT);
+        return "%-9s %s".formatted(access, text(permission.keys()));
     }
 
     private static String text(KeyRange keys) {

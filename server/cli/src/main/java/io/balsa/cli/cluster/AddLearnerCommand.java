@@ -4,8 +4,8 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
-import io.balsa.wire.v1.AddLearnerRequest;
-import io.balsa.wire.v1.MemberAddress;
+import io.balsa.client.admin.MemberAddress;
+import io.balsa.client.admin.Promotion;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +31,7 @@ public final class AddLearnerCommand implements Callable<Integer> {
             paramLabel = "ID=HOST:PORT",
             converter = MemberAddressConverter.class,
             description = "The member's id and peer address.")
-    private MemberAddress member = MemberAddress.getDefaultInstance();
+    private MemberAddress member = MemberAddress.of(0);
 
     @Option(names = "--promote", description = "Promote it to voter as soon as it has caught up.")
     private boolean isPromoted;
@@ -53,14 +53,10 @@ public final class AddLearnerCommand implements Callable<Integer> {
     public Integer call() {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
-            var request =
-                    AddLearnerRequest.newBuilder()
-                            .setMember(member)
-                            .setAutoPromote(isPromoted)
-                            .build();
-            var membership = client.admin("adding", admin -> admin.addLearner(request));
+            var promotion = isPromoted ? Promotion.AUTOMATIC : Promotion.MANUAL;
+            var membership = client.admin("adding", admin -> admin.addLearner(member, promotion));
             if (!isNoWait) {
-                var catchUp = new LearnerCatchUpWait(client, member.getId(), isPromoted);
+                var catchUp = new LearnerCatchUpWait(client, member.id(), isPromoted);
                 membership = catchUp.await(catchUpTimeout);
             }
             command.getOut()

@@ -5,9 +5,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.client.Endpoint;
-import io.balsa.wire.v1.Member;
-import io.balsa.wire.v1.MemberStatus;
-import io.balsa.wire.v1.Role;
+import io.balsa.client.admin.Member;
+import io.balsa.client.admin.MemberStatus;
+import io.balsa.client.admin.MemberStatus.Role;
 
 import java.time.Duration;
 import java.util.List;
@@ -85,7 +85,7 @@ record ClusterStatus(List<Report> reports) {
             case Report.Known(var endpoint, var status) ->
                     status.hasLeader()
                             ? "%s reports member %d as the leader"
-                                    .formatted(endpoint, status.getLeader().getId())
+                                    .formatted(endpoint, status.leaderId())
                             : CommandLineClient.isNonMember(status)
                                     ? "%s does not belong to a cluster".formatted(endpoint)
                                     : "%s has no leader".formatted(endpoint);
@@ -102,19 +102,19 @@ record ClusterStatus(List<Report> reports) {
     /// The leader's status. If two members claim leadership, the higher term wins.
     Optional<MemberStatus> leader() {
         return statuses().stream()
-                .filter(status -> status.getRole() == Role.ROLE_LEADER)
-                .max(comparingLong(MemberStatus::getTerm));
+                .filter(status -> status.role() == Role.LEADER)
+                .max(comparingLong(MemberStatus::term));
     }
 
     /// The leader's view of a member; empty if it is not a member, or no leader responded.
     Optional<Member> member(long id) {
         return leader().flatMap(leader ->
-                leader.getMembership().getMembersList().stream()
-                        .filter(member -> member.getAddress().getId() == id)
+                leader.membership().members().stream()
+                        .filter(member -> member.id() == id)
                         .findFirst());
     }
 
     boolean isLeader(long id) {
-        return leader().filter(leader -> leader.getSelf().getId() == id).isPresent();
+        return leader().filter(leader -> leader.self().id() == id).isPresent();
     }
 }

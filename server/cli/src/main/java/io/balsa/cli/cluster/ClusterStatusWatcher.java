@@ -8,7 +8,7 @@ import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.client.Endpoint;
-import io.balsa.wire.v1.MemberStatus;
+import io.balsa.client.admin.MemberStatus;
 
 import java.io.PrintWriter;
 import java.time.LocalTime;
@@ -106,13 +106,13 @@ final class ClusterStatusWatcher {
     }
 
     private static boolean isOnlyProgress(MemberStatus before, MemberStatus after) {
-        return before.getTerm() == after.getTerm()
-                && before.getRole() == after.getRole()
-                && before.getLeader().getId() == after.getLeader().getId()
-                && MembershipFormatter.voters(before.getMembership())
-                        .equals(MembershipFormatter.voters(after.getMembership()))
-                && MembershipFormatter.learners(before.getMembership())
-                        .equals(MembershipFormatter.learners(after.getMembership()));
+        return before.term() == after.term()
+                && before.role() == after.role()
+                && before.leaderId() == after.leaderId()
+                && MembershipFormatter.voters(before.membership())
+                        .equals(MembershipFormatter.voters(after.membership()))
+                && MembershipFormatter.learners(before.membership())
+                        .equals(MembershipFormatter.learners(after.membership()));
     }
 
     private static boolean isSame(Report one, Report other) {
@@ -122,8 +122,8 @@ final class ClusterStatusWatcher {
             case Report.Known(_, var before) ->
                     other instanceof Report.Known(_, var after)
                             && isOnlyProgress(before, after)
-                            && before.getCommitIndex() == after.getCommitIndex()
-                            && before.getAppliedIndex() == after.getAppliedIndex();
+                            && before.commitIndex() == after.commitIndex()
+                            && before.appliedIndex() == after.appliedIndex();
         };
     }
 
@@ -141,14 +141,14 @@ final class ClusterStatusWatcher {
                                     + " applied %-8d voters %s%s%n",
                             time,
                             endpoint,
-                            status.getSelf().getId(),
-                            MembershipFormatter.role(status.getRole()),
-                            status.hasLeader() ? status.getLeader().getId() : "none",
-                            status.getTerm(),
-                            status.getCommitIndex(),
-                            status.getAppliedIndex(),
+                            status.self().id(),
+                            MembershipFormatter.role(status.role()),
+                            status.hasLeader() ? status.leaderId() : "none",
+                            status.term(),
+                            status.commitIndex(),
+                            status.appliedIndex(),
                             MembershipFormatter.list(
-                                    MembershipFormatter.voters(status.getMembership())),
+                                    MembershipFormatter.voters(status.membership())),
                             learners(status));
             case Report.Unreachable(var endpoint, var reason) ->
                     String.format(Locale.ROOT, "%s  %-21s  %s%n", time, endpoint, reason);
@@ -156,7 +156,7 @@ final class ClusterStatusWatcher {
     }
 
     private static String learners(MemberStatus status) {
-        var learners = MembershipFormatter.learners(status.getMembership());
+        var learners = MembershipFormatter.learners(status.membership());
         return learners.isEmpty() ? "" : "  learners " + MembershipFormatter.list(learners);
     }
 
@@ -165,17 +165,17 @@ final class ClusterStatusWatcher {
         json.put("unix_ms", System.currentTimeMillis());
         switch (report) {
             case Report.Known(_, var status) -> {
-                json.put("member", status.getSelf().getId())
-                        .put("role", MembershipFormatter.role(status.getRole()));
+                json.put("member", status.self().id())
+                        .put("role", MembershipFormatter.role(status.role()));
                 if (status.hasLeader()) {
-                    json.put("leader", status.getLeader().getId());
+                    json.put("leader", status.leaderId());
                 }
-                json.put("term", status.getTerm())
-                        .put("commit_index", status.getCommitIndex())
-                        .put("applied_index", status.getAppliedIndex());
-                MembershipFormatter.voters(status.getMembership())
+                json.put("term", status.term())
+                        .put("commit_index", status.commitIndex())
+                        .put("applied_index", status.appliedIndex());
+                MembershipFormatter.voters(status.membership())
                         .forEach(json.putArray("voters")::add);
-                MembershipFormatter.learners(status.getMembership())
+                MembershipFormatter.learners(status.membership())
                         .forEach(json.putArray("learners")::add);
             }
             case Report.Unreachable(_, var reason) -> json.put("unreachable", reason);

@@ -5,7 +5,7 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.wire.v1.MemberAddress;
+import io.balsa.client.admin.MemberAddress;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -6,9 +6,9 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.wire.v1.Follower;
-import io.balsa.wire.v1.Member;
-import io.balsa.wire.v1.Membership;
+import io.balsa.client.admin.Follower;
+import io.balsa.client.admin.Member;
+import io.balsa.client.admin.Membership;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -69,42 +69,47 @@ final class LearnerCatchUpWait {
         clusterStatus
                 .leader()
                 .ifPresent(leader -> {
-                    goal = goal == 0 ? leader.getLastEntry().getIndex() : goal;
+                    goal = goal == 0 ? leader.lastEntry().index() : goal;
                     clusterStatus
                             .member(id)
                             .ifPresent(member -> {
                                 onFollower(member);
                                 var hasAll =
                                         clusterStatus.isLeader(id)
-                                                || (hasContact(member.getFollower())
-                                                        && member.getFollower().getMatchedIndex()
-                                                                >= goal);
-                                if (hasAll && (member.getVoter() || !isToVote)) {
-                                    end.complete(leader.getMembership());
+                                                || (hasContact(member)
+                                                        && matchedIndex(member) >= goal);
+                                if (hasAll && (member.isVoter() || !isToVote)) {
+                                    end.complete(leader.membership());
                                 }
                             });
                 });
     }
 
     /// Whether the follower has responded to a message sent after the wait began.
-    private boolean hasContact(Follower follower) {
+    private boolean hasContact(Member member) {
         var waited = NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-        return follower.hasLastContactMsAgo() && follower.getLastContactMsAgo() < waited;
+        return member.follower()
+                .flatMap(Follower::lastContact)
+                .filter(ago -> ago.toMillis() < waited)
+                .isPresent();
+    }
+
+    private static long matchedIndex(Member member) {
+        return member.follower().map(Follower::matchedIndex).orElse(0L);
     }
 
     private void onFollower(Member member) {
-        var follower = member.getFollower();
-        var matched = follower.getMatchedIndex();
+        var matched = matchedIndex(member);
         var text =
-                follower.getPhase() == Follower.Phase.PHASE_SNAPSHOT
+                member.follower().map(Follower::phase).orElse(null) == Follower.Phase.SNAPSHOT
                         ? "member %d is receiving a snapshot".formatted(id)
                         : "member %d is catching up".formatted(id);
         step = ProgressBar.Step.of(text, matched, goal);
         lastStatus =
-                hasContact(follower)
+                hasContact(member)
                         ? "it has %d of %d entries".formatted(matched, goal)
                         : "it is not responding: is it running and listening on %s?"
-                                .formatted(member.getAddress().getPeerAddress());
+                                .formatted(member.address().peerAddress());
     }
 
     private CommandLineFailure timedOut(Duration catchUpTimeout) {

@@ -1,6 +1,6 @@
 package io.balsa.cli.cluster;
 
-import io.balsa.wire.v1.MemberAddress;
+import io.balsa.client.admin.MemberAddress;
 
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -12,10 +12,8 @@ final class MemberAddressConverter implements ITypeConverter<MemberAddress> {
         var equals = text.indexOf('=');
         try {
             if (equals > 0 && equals < text.length() - 1) {
-                return MemberAddress.newBuilder()
-                        .setId(Long.parseLong(text.substring(0, equals)))
-                        .setPeerAddress(text.substring(equals + 1))
-                        .build();
+                return MemberAddress.of(
+                        Long.parseLong(text.substring(0, equals)), text.substring(equals + 1));
             }
         } catch (NumberFormatException _) {
             // The next statement reports it.

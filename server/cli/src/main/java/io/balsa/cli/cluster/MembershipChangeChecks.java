@@ -5,7 +5,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ProgressBar;
-import io.balsa.wire.v1.Member;
+import io.balsa.client.admin.Follower;
+import io.balsa.client.admin.Member;
 
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,7 @@ final class MembershipChangeChecks {
                             ClusterStatus.of(client, TIMEOUT));
             var waited = Duration.ofNanos(System.nanoTime() - start);
             if (clusterStatus.statuses().stream()
-                    .anyMatch(status -> status.hasLeader() && status.getTerm() >= term)) {
+                    .anyMatch(status -> status.hasLeader() && status.term() >= term)) {
                 if (hasContactWithAll(clusterStatus) || waited.compareTo(TIMEOUT) > 0) {
                     return clusterStatus;
                 }
@@ -55,22 +56,22 @@ final class MembershipChangeChecks {
     private static boolean hasContactWithAll(ClusterStatus clusterStatus) {
         return members(clusterStatus).stream()
                 .allMatch(member ->
-                        clusterStatus.isLeader(member.getAddress().getId())
-                                || member.getFollower().hasLastContactMsAgo());
+                        clusterStatus.isLeader(member.id())
+                                || member.follower().flatMap(Follower::lastContact).isPresent());
     }
 
     /// The leader's view of the members; empty if it did not respond.
     private static List<Member> members(ClusterStatus clusterStatus) {
         return clusterStatus
                 .leader()
-                .map(leader -> leader.getMembership().getMembersList())
+                .map(leader -> leader.membership().members())
                 .orElse(List.of());
     }
 
     /// A learner that is down would delay its promotion, and later count as a voter.
     static void promotion(ClusterStatus clusterStatus, List<Long> learners) {
         for (var id : learners) {
-            var learner = clusterStatus.member(id).filter(member -> !member.getVoter());
+            var learner = clusterStatus.member(id).filter(member -> !member.isVoter());
             if (learner.filter(member -> !isUp(clusterStatus, member)).isPresent()) {
                 throw CommandLineFailure.failed(
                                 ("the leader has had no recent contact with member %d, so it"
@@ -85,8 +86,8 @@ final class MembershipChangeChecks {
     static void removal(ClusterStatus clusterStatus, List<Long> ids) {
         var left =
                 members(clusterStatus).stream()
-                        .filter(Member::getVoter)
-                        .filter(member -> !ids.contains(member.getAddress().getId()))
+                        .filter(Member::isVoter)
+                        .filter(member -> !ids.contains(member.id()))
                         .toList();
         var up = left.stream().filter(member -> isUp(clusterStatus, member)).count();
         if (!left.isEmpty() && up * 2 <= left.size()) {
@@ -100,7 +101,7 @@ final class MembershipChangeChecks {
 
     static void transfer(ClusterStatus clusterStatus, long id) {
         var target = clusterStatus.member(id);
-        if (target.filter(member -> !member.getVoter()).isPresent()) {
+        if (target.filter(member -> !member.isVoter()).isPresent()) {
             throw CommandLineFailure.failed(
                             "member %d is a learner, and only a voter can become leader."
                                     .formatted(id))
@@ -125,9 +126,10 @@ final class MembershipChangeChecks {
     }
 
     private static boolean isUp(ClusterStatus clusterStatus, Member member) {
-        var follower = member.getFollower();
-        return clusterStatus.isLeader(member.getAddress().getId())
-                || (follower.hasLastContactMsAgo()
-                        && follower.getLastContactMsAgo() < SILENCE_MILLIS_MAX);
+        return clusterStatus.isLeader(member.id())
+                || member.follower()
+                        .flatMap(Follower::lastContact)
+                        .filter(ago -> ago.toMillis() < SILENCE_MILLIS_MAX)
+                        .isPresent();
     }
 }

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.Table;
-import io.balsa.wire.v1.DiskState;
-import io.balsa.wire.v1.Follower;
-import io.balsa.wire.v1.Member;
-import io.balsa.wire.v1.Membership;
-import io.balsa.wire.v1.Role;
+import io.balsa.client.admin.Follower;
+import io.balsa.client.admin.Member;
+import io.balsa.client.admin.MemberStatus.DiskState;
+import io.balsa.client.admin.MemberStatus.Role;
+import io.balsa.client.admin.Membership;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -21,23 +21,23 @@ final class MembershipFormatter {
 
     static String role(Role role) {
         return switch (role) {
-            case ROLE_FOLLOWER -> "Follower";
-            case ROLE_PRE_CANDIDATE -> "PreCandidate";
-            case ROLE_CANDIDATE -> "Candidate";
-            case ROLE_LEADER -> "Leader";
-            case ROLE_LEARNER -> "Learner";
-            case ROLE_NOT_A_MEMBER -> "NotAMember";
-            case ROLE_REMOVED -> "Removed";
-            case ROLE_UNSPECIFIED, UNRECOGNIZED -> "Unknown";
+            case FOLLOWER -> "Follower";
+            case PRE_CANDIDATE -> "PreCandidate";
+            case CANDIDATE -> "Candidate";
+            case LEADER -> "Leader";
+            case LEARNER -> "Learner";
+            case NOT_A_MEMBER -> "NotAMember";
+            case REMOVED -> "Removed";
+            case UNKNOWN -> "Unknown";
         };
     }
 
     static String disk(DiskState disk) {
         return switch (disk) {
-            case DISK_STATE_WRITABLE -> "writable";
-            case DISK_STATE_FULL -> "full";
-            case DISK_STATE_STALLED -> "stalled";
-            case UNRECOGNIZED -> "unknown";
+            case WRITABLE -> "writable";
+            case FULL -> "full";
+            case STALLED -> "stalled";
+            case UNKNOWN -> "unknown";
         };
     }
 
@@ -55,83 +55,83 @@ final class MembershipFormatter {
     static String members(Membership membership, long leader) {
         var table =
                 new Table("member", "type", "address", "matched", "last contact", "state", "name");
-        for (var member : membership.getMembersList()) {
-            var id = member.getAddress().getId();
-            var name = member.getAddress().getName();
-            var seen = member.hasFollower();
+        for (var member : membership.members()) {
+            var id = member.id();
+            var name = member.address().name();
+            var follower = member.follower();
             table.row(
                     Long.toString(id),
                     type(member),
-                    member.getAddress().getPeerAddress(),
-                    seen ? Long.toString(member.getFollower().getMatchedIndex()) : "-",
-                    seen ? lastContact(member.getFollower()) : "-",
-                    seen ? phase(member.getFollower()) : id == leader ? "leader" : "-",
+                    member.address().peerAddress(),
+                    follower.map(seen -> Long.toString(seen.matchedIndex())).orElse("-"),
+                    follower.map(MembershipFormatter::lastContact).orElse("-"),
+                    follower.map(MembershipFormatter::phase).orElse(id == leader ? "leader" : "-"),
                     name.isEmpty() ? "-" : name);
         }
         return table.text();
     }
 
     private static String type(Member member) {
-        if (member.getVoter()) {
-            return member.getLearner() ? "voter, leaving" : "voter";
+        if (member.isVoter()) {
+            return member.isLearner() ? "voter, leaving" : "voter";
         }
-        return member.getPromotable() ? "learner, promotable" : "learner";
+        return member.isPromotable() ? "learner, promotable" : "learner";
     }
 
     private static String lastContact(Follower follower) {
-        if (!follower.hasLastContactMsAgo()) {
+        if (follower.lastContact().isEmpty()) {
             return "never";
         }
-        var millis = follower.getLastContactMsAgo();
+        var millis = follower.lastContact().get().toMillis();
         return millis < 10_000 ? millis + " ms ago" : millis / 1_000 + " s ago";
     }
 
     private static String phase(Follower follower) {
-        return switch (follower.getPhase()) {
-            case PHASE_PROBING -> "probing";
-            case PHASE_REPLICATING -> "replicating";
-            case PHASE_SNAPSHOT -> "receiving snapshot";
-            case PHASE_ISOLATED -> "isolated";
-            case PHASE_UNSPECIFIED, UNRECOGNIZED -> "-";
+        return switch (follower.phase()) {
+            case PROBING -> "probing";
+            case REPLICATING -> "replicating";
+            case SNAPSHOT -> "receiving snapshot";
+            case ISOLATED -> "isolated";
+            case UNKNOWN -> "-";
         };
     }
 
     static ObjectNode json(Membership membership) {
         var json = Json.object();
         json.putObject("entry")
-                .put("term", membership.getEntry().getTerm())
-                .put("index", membership.getEntry().getIndex());
-        json.put("joint", membership.getJoint()).put("committed", membership.getCommitted());
+                .put("term", membership.entry().term())
+                .put("index", membership.entry().index());
+        json.put("joint", membership.isJoint()).put("committed", membership.isCommitted());
         var members = json.putArray("members");
-        for (var member : membership.getMembersList()) {
+        for (var member : membership.members()) {
             var object =
                     members.addObject()
-                            .put("member", member.getAddress().getId())
-                            .put("name", member.getAddress().getName())
-                            .put("address", member.getAddress().getPeerAddress())
-                            .put("voter", member.getVoter())
-                            .put("learner", member.getLearner());
-            if (member.hasFollower()) {
-                var follower = member.getFollower();
-                object.put("matched_index", follower.getMatchedIndex());
+                            .put("member", member.id())
+                            .put("name", member.address().name())
+                            .put("address", member.address().peerAddress())
+                            .put("voter", member.isVoter())
+                            .put("learner", member.isLearner());
+            if (member.follower().isPresent()) {
+                var follower = member.follower().get();
+                object.put("matched_index", follower.matchedIndex());
                 object.put("state", phase(follower));
-                if (follower.hasLastContactMsAgo()) {
-                    object.put("last_contact_ms_ago", follower.getLastContactMsAgo());
+                if (follower.lastContact().isPresent()) {
+                    object.put("last_contact_ms_ago", follower.lastContact().get().toMillis());
                 }
             }
         }
         var retired = json.putArray("retired");
-        membership.getRetiredList().forEach(retired::add);
+        membership.retired().forEach(retired::add);
         return json;
     }
 
     static List<Long> voters(Membership membership) {
-        return ids(membership, Member::getVoter);
+        return ids(membership, Member::isVoter);
     }
 
     /// The members that receive the log and do not vote.
     static List<Long> learners(Membership membership) {
-        return ids(membership, member -> !member.getVoter());
+        return ids(membership, member -> !member.isVoter());
     }
 
     static String list(List<Long> ids) {
@@ -141,9 +141,6 @@ final class MembershipFormatter {
     }
 
     private static List<Long> ids(Membership membership, Predicate<Member> which) {
-        return membership.getMembersList().stream()
-                .filter(which)
-                .map(member -> member.getAddress().getId())
-                .toList();
+        return membership.members().stream().filter(which).map(member -> member.id()).toList();
     }
 }

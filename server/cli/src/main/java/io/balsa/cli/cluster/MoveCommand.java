@@ -4,8 +4,7 @@ import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
-import io.balsa.wire.v1.MemberAddress;
-import io.balsa.wire.v1.MoveRequest;
+import io.balsa.client.admin.MemberAddress;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,12 +51,11 @@ public final class MoveCommand implements Callable<Integer> {
     public Integer call() {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
-            var request = MoveRequest.newBuilder().addAllMembers(members).build();
-            var membership = client.admin("moving", admin -> admin.move(request));
+            var membership = client.admin("moving", admin -> admin.move(members));
             if (!isNoWait) {
                 for (var member : members) {
                     membership =
-                            new LearnerCatchUpWait(client, member.getId(), false)
+                            new LearnerCatchUpWait(client, member.id(), false)
                                     .await(catchUpTimeout);
                 }
             }

@@ -3,7 +3,6 @@ package io.balsa.cli.cluster;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
-import io.balsa.wire.v1.PromoteRequest;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,8 +29,7 @@ public final class PromoteCommand implements Callable<Integer> {
         try (var client = options.openClient(command.getErr())) {
             MembershipChangeChecks.promotion(
                     MembershipChangeChecks.poll(client, options.timeout()), learners);
-            var request = PromoteRequest.newBuilder().addAllLearners(learners).build();
-            var membership = client.admin("promoting", admin -> admin.promote(request));
+            var membership = client.admin("promoting", admin -> admin.promote(learners));
             command.getOut()
                     .print(
                             MembershipFormatter.membership(

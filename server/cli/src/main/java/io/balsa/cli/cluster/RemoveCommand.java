@@ -3,7 +3,6 @@ package io.balsa.cli.cluster;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
-import io.balsa.wire.v1.RemoveRequest;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,8 +42,7 @@ public final class RemoveCommand implements Callable<Integer> {
                 MembershipChangeChecks.removal(
                         MembershipChangeChecks.poll(client, options.timeout()), members);
             }
-            var request = RemoveRequest.newBuilder().addAllMembers(members).build();
-            var membership = client.admin("removing", admin -> admin.remove(request));
+            var membership = client.admin("removing", admin -> admin.remove(members));
             command.getOut()
                     .print(
                             MembershipFormatter.membership(

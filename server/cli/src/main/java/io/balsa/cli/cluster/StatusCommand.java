@@ -12,8 +12,8 @@ import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.Endpoint;
-import io.balsa.wire.v1.DiskState;
-import io.balsa.wire.v1.MemberStatus;
+import io.balsa.client.admin.MemberStatus;
+import io.balsa.client.admin.MemberStatus.DiskState;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,22 +81,22 @@ public final class StatusCommand implements Callable<Integer> {
     private static String[] row(Endpoint endpoint, MemberStatus status) {
         return new String[] {
             endpoint.toString(),
-            Long.toString(status.getSelf().getId()),
-            MembershipFormatter.role(status.getRole()),
-            status.hasLeader() ? Long.toString(status.getLeader().getId()) : "none",
-            Long.toString(status.getTerm()),
-            Long.toString(status.getCommitIndex()),
-            Long.toString(status.getAppliedIndex()),
-            Long.toString(status.getLastEntry().getIndex()),
+            Long.toString(status.self().id()),
+            MembershipFormatter.role(status.role()),
+            status.hasLeader() ? Long.toString(status.leaderId()) : "none",
+            Long.toString(status.term()),
+            Long.toString(status.commitIndex()),
+            Long.toString(status.appliedIndex()),
+            Long.toString(status.lastEntry().index()),
             ready(status)
         };
     }
 
     private static String ready(MemberStatus status) {
-        var ready = status.getReady() ? "yes" : "no";
-        return status.getDisk() == DiskState.DISK_STATE_WRITABLE
+        var ready = status.isReady() ? "yes" : "no";
+        return status.disk() == DiskState.WRITABLE
                 ? ready
-                : ready + ", disk " + MembershipFormatter.disk(status.getDisk());
+                : ready + ", disk " + MembershipFormatter.disk(status.disk());
     }
 
     private static String members(ClusterStatus clusterStatus) {
@@ -106,7 +106,7 @@ public final class StatusCommand implements Callable<Integer> {
                         "%nMembers as the leader sees them:%n%n%s"
                                 .formatted(
                                         MembershipFormatter.members(
-                                                leader.getMembership(), leader.getSelf().getId())))
+                                                leader.membership(), leader.self().id())))
                 .orElse("");
     }
 
@@ -116,20 +116,20 @@ public final class StatusCommand implements Callable<Integer> {
             var member = all.addObject().put("endpoint", report.endpoint().toString());
             switch (report) {
                 case Report.Known(_, var status) -> {
-                    member.put("member", status.getSelf().getId());
-                    member.put("name", status.getSelf().getName());
-                    member.put("role", MembershipFormatter.role(status.getRole()));
+                    member.put("member", status.self().id());
+                    member.put("name", status.self().name());
+                    member.put("role", MembershipFormatter.role(status.role()));
                     if (status.hasLeader()) {
-                        member.put("leader", status.getLeader().getId());
+                        member.put("leader", status.leaderId());
                     }
-                    member.put("term", status.getTerm())
-                            .put("commit_index", status.getCommitIndex())
-                            .put("applied_index", status.getAppliedIndex())
-                            .put("last_index", status.getLastEntry().getIndex())
-                            .put("ready", status.getReady())
-                            .put("disk", MembershipFormatter.disk(status.getDisk()))
-                            .put("version", status.getVersion());
-                    member.set("membership", MembershipFormatter.json(status.getMembership()));
+                    member.put("term", status.term())
+                            .put("commit_index", status.commitIndex())
+                            .put("applied_index", status.appliedIndex())
+                            .put("last_index", status.lastEntry().index())
+                            .put("ready", status.isReady())
+                            .put("disk", MembershipFormatter.disk(status.disk()))
+                            .put("version", status.version());
+                    member.set("membership", MembershipFormatter.json(status.membership()));
                 }
                 case Report.Unreachable(_, var reason) -> member.put("unreachable", reason);
             }

@@ -5,7 +5,7 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.Table;
-import io.balsa.wire.v1.MemberStatus;
+import io.balsa.client.admin.MemberStatus;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,12 +39,12 @@ public final class TransferCommand implements Callable<Integer> {
                             "transferring leadership",
                             admin -> to == 0 ? admin.transfer() : admin.transfer(to));
             var leader =
-                    transfer.hasLeader()
-                            ? transfer.getLeader().getId()
+                    transfer.leader().isPresent()
+                            ? transfer.leader().get().id()
                             : leader(
                                     MembershipChangeChecks.poll(
-                                            client, options.timeout(), transfer.getTerm()));
-            command.getOut().print(text(leader, transfer.getTerm()));
+                                            client, options.timeout(), transfer.term()));
+            command.getOut().print(text(leader, transfer.term()));
             command.getOut().flush();
             return ExitCode.OK;
         }
@@ -54,8 +54,8 @@ public final class TransferCommand implements Callable<Integer> {
     private static long leader(ClusterStatus clusterStatus) {
         return clusterStatus.statuses().stream()
                 .filter(MemberStatus::hasLeader)
-                .max(Comparator.comparingLong(MemberStatus::getTerm))
-                .map(status -> status.getLeader().getId())
+                .max(Comparator.comparingLong(MemberStatus::term))
+                .map(status -> status.leaderId())
                 .orElse(0L);
     }
 

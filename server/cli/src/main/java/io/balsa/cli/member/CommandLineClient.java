@@ -12,12 +12,12 @@ import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.WatchQuery;
 import io.balsa.client.admin.AsyncAdmin;
+import io.balsa.client.admin.MemberStatus;
+import io.balsa.client.admin.MemberStatus.Role;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.v1.AdminServiceGrpc;
-import io.balsa.wire.v1.MemberStatus;
-import io.balsa.wire.v1.Role;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.netty.NettyChannelBuilder;
 
@@ -202,7 +202,7 @@ public final class CommandLineClient implements AutoCloseable {
             if (known.isPresent() && known.get().hasLeader()) {
                 return explained;
             }
-            known.ifPresent(status -> leaderless.add("member " + status.getSelf().getId()));
+            known.ifPresent(status -> leaderless.add("member " + status.self().id()));
         }
         return leaderless.isEmpty()
                 ? explained
@@ -235,8 +235,7 @@ public final class CommandLineClient implements AutoCloseable {
     /// Whether a member neither belongs to a cluster nor is joining one.
     public static boolean isNonMember(MemberStatus status) {
         return !status.hasLeader()
-                && (status.getRole() == Role.ROLE_NOT_A_MEMBER
-                        || status.getRole() == Role.ROLE_REMOVED);
+                && (status.role() == Role.NOT_A_MEMBER || status.role() == Role.REMOVED);
     }
 
     /// Completes with the first member whose status matches.
@@ -255,7 +254,7 @@ public final class CommandLineClient implements AutoCloseable {
                                 }
                                 synchronized (silent) {
                                     if (thrown == null) {
-                                        unwanted.put(endpoint, status.getRole());
+                                        unwanted.put(endpoint, status.role());
                                     } else {
                                         silent.add(message(thrown));
                                     }

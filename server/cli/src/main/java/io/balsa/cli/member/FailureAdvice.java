@@ -5,7 +5,7 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.client.CallFailure;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
-import io.balsa.wire.v1.Role;
+import io.balsa.client.admin.MemberStatus.Role;
 
 import java.util.List;
 import java.util.Locale;
@@ -63,7 +63,7 @@ public final class FailureAdvice {
                         outside.entrySet().stream().map(FailureAdvice::outside), silent.stream());
         var hint =
                 outside.entrySet().stream()
-                        .filter(member -> member.getValue() == Role.ROLE_NOT_A_MEMBER)
+                        .filter(member -> member.getValue() == Role.NOT_A_MEMBER)
                         .findFirst()
                         .map(member -> bootstrapOrJoin(member.getKey()))
                         .orElse("Pass members of the cluster in --endpoints.");
@@ -85,7 +85,7 @@ public final class FailureAdvice {
     }
 
     private static String outside(Map.Entry<Endpoint, Role> member) {
-        return member.getValue() == Role.ROLE_REMOVED
+        return member.getValue() == Role.REMOVED
                 ? "%s was removed from its cluster".formatted(member.getKey())
                 : "%s does not belong to a cluster".formatted(member.getKey());
     }

@@ -5,15 +5,14 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.Admin;
+import io.balsa.client.admin.Member;
+import io.balsa.client.admin.MemberAddress;
+import io.balsa.client.admin.MemberStatus;
+import io.balsa.client.admin.MemberStatus.Role;
+import io.balsa.client.admin.Promotion;
 import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.MemberProcess;
 import io.balsa.scenarios.Polling;
-import io.balsa.wire.v1.AddLearnerRequest;
-import io.balsa.wire.v1.Member;
-import io.balsa.wire.v1.MemberAddress;
-import io.balsa.wire.v1.MemberStatus;
-import io.balsa.wire.v1.RemoveRequest;
-import io.balsa.wire.v1.Role;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -92,12 +91,10 @@ final class ChaosCluster {
     Optional<Integer> leader() {
         return slots.keySet().stream()
                 .filter(member ->
-                        status(member)
-                                .filter(status -> status.getRole() == Role.ROLE_LEADER)
-                                .isPresent())
+                        status(member).filter(status -> status.role() == Role.LEADER).isPresent())
                 .max(
                         Comparator.comparingLong(
-                                member -> status(member).map(MemberStatus::getTerm).orElse(0L)));
+                                member -> status(member).map(MemberStatus::term).orElse(0L)));
     }
 
     /// The status of a member, if it responds.
@@ -132,12 +129,12 @@ final class ChaosCluster {
 
     /// Whether any one voter can lose all its data without a loss of the majority.
     boolean canLoseADisk() {
-        var membership = leader().flatMap(this::status).map(MemberStatus::getMembership);
+        var membership = leader().flatMap(this::status).map(MemberStatus::membership);
         var voters =
                 membership
-                        .map(now -> now.getMembersList().stream().filter(Member::getVoter).count())
+                        .map(now -> now.members().stream().filter(Member::isVoter).count())
                         .orElse(0L);
-        var isStable = membership.map(now -> !now.getJoint()).orElse(false);
+        var isStable = membership.map(now -> !now.isJoint()).orElse(false);
         return isStable && voters > 2 && lost.isEmpty();
     }
 
@@ -167,17 +164,14 @@ final class ChaosCluster {
     void recover() throws Exception {
         for (var old : Map.copyOf(lost).entrySet()) {
             var slot = slot(old.getKey());
-            var request = RemoveRequest.newBuilder().addMembers(old.getValue()).build();
-            retry("member %d leaves".formatted(old.getValue()), () -> admin().remove(request));
+            var ids = List.of(old.getValue().longValue());
+            retry("member %d leaves".formatted(old.getValue()), () -> admin().remove(ids));
             lost.remove(old.getKey());
             slot.process().start();
-            var address =
-                    MemberAddress.newBuilder()
-                            .setId(slot.id())
-                            .setPeerAddress(slot.process().peerAddress());
-            var learner =
-                    AddLearnerRequest.newBuilder().setMember(address).setAutoPromote(true).build();
-            retry("member %d joins".formatted(slot.id()), () -> admin().addLearner(learner));
+            var learner = MemberAddress.of(slot.id(), slot.process().peerAddress());
+            retry(
+                    "member %d joins".formatted(slot.id()),
+                    () -> admin().addLearner(learner, Promotion.AUTOMATIC));
         }
         Polling.untilTrue("all members are ready", RECOVERY_TIMEOUT, this::isReady);
     }
@@ -201,7 +195,7 @@ final class ChaosCluster {
     private boolean isReady() {
         requireAllRunning();
         return slots.keySet().stream()
-                .allMatch(member -> status(member).map(MemberStatus::getReady).orElse(false));
+                .allMatch(member -> status(member).map(MemberStatus::isReady).orElse(false));
     }
 
     /// No member may exit, whatever the faults.

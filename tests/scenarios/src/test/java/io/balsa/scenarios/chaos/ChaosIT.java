@@ -10,10 +10,10 @@ import io.balsa.client.CallFailure;
 import io.balsa.client.Consistency;
 import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
+import io.balsa.client.admin.MemberStatus;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.scenarios.Cluster;
 import io.balsa.scenarios.Polling;
-import io.balsa.wire.v1.MemberStatus;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,10 +114,10 @@ class ChaosIT {
 
     private static List<Long> progress(MemberStatus status) {
         return List.of(
-                status.getTerm(),
-                status.getLeader().getId(),
-                status.getLastEntry().getIndex(),
-                status.getAppliedIndex());
+                status.term(),
+                status.leaderId(),
+                status.lastEntry().index(),
+                status.appliedIndex());
     }
 
     /// Checks that this member has every acknowledged write: reads each register once more as part

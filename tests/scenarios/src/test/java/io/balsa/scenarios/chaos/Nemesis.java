@@ -1,8 +1,8 @@
 package io.balsa.scenarios.chaos;
 
 import io.balsa.client.CallFailure;
-import io.balsa.wire.v1.ChangeMembershipRequest;
-import io.balsa.wire.v1.MemberAddress;
+import io.balsa.client.admin.MemberAddress;
+import io.balsa.client.admin.OtherMembers;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -175,11 +175,13 @@ final class Nemesis {
     }
 
     private void changeVoters(SortedSet<Integer> members) {
-        var request = ChangeMembershipRequest.newBuilder().setRetain(true);
-        for (var member : members) {
-            request.addVoters(MemberAddress.newBuilder().setId(cluster.slot(member).id()));
-        }
-        change("ChangeVoters", () -> cluster.admin().changeMembership(request.build()));
+        var voters =
+                members.stream()
+                        .map(member -> MemberAddress.of(cluster.slot(member).id()))
+                        .toList();
+        change(
+                "ChangeVoters",
+                () -> cluster.admin().changeMembership(voters, OtherMembers.KEEP_AS_LEARNERS));
     }
 
     /// Only if the others are a majority of the voters. Otherwise the cluster itself would be lost.

@@ -1,0 +1,86 @@
+package io.balsa.architecture;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.JavaType;
+import com.tngtech.archunit.core.domain.properties.HasModifiers;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// The client is a guest in other people's class paths. Its artifact relocates the libraries that
+/// it uses, so none of their types may be in the API of the client or of an integration.
+class ClientApiTest {
+    private static final Predicate<JavaClass> API =
+            resideInAnyPackage(
+                    "io.balsa.client",
+                    "io.balsa.client.admin",
+                    "io.balsa.client.recipes..",
+                    "io.balsa.client.users",
+                    "io.balsa.tls",
+                    "io.balsa.embedded",
+                    "io.balsa.junit",
+                    "io.balsa.micrometer",
+                    "io.balsa.shedlock",
+                    "io.balsa.spring",
+                    "io.balsa.springboot",
+                    "io.balsa.vertx");
+
+    private static final Predicate<JavaClass> RELOCATED =
+            resideInAnyPackage(
+                    "io.grpc..",
+                    "io.netty..",
+                    "com.google..",
+                    "org.bouncycastle..",
+                    "io.balsa.wire..");
+
+    @Test
+    void mentionsNoRelocatedType() {
+        var api = Classes.BALSA.stream().filter(API).filter(ClientApiTest::isVisible).toList();
+        var violations = new ArrayList<String>();
+        for (var type : api) {
+            var supertypes = new ArrayList<JavaType>(type.getInterfaces());
+            type.getSuperclass().ifPresent(supertypes::add);
+            if (supertypes.stream()
+                    .flatMap(each -> each.getAllInvolvedRawTypes().stream())
+                    .anyMatch(RELOCATED)) {
+                violations.add(type.getName());
+            }
+            type.getMembers().stream()
+                    .filter(member ->
+                            isPublicOrProtected(member)
+                                    && mentioned(member).stream().anyMatch(RELOCATED))
+                    .forEach(member -> violations.add(member.getFullName()));
+        }
+
+        assertThat(api).extracting(JavaClass::getSimpleName).contains("Keys", "BalsaCluster");
+        assertThat(violations).isEmpty();
+    }
+
+    private static List<JavaClass> mentioned(JavaMember member) {
+        var types = new ArrayList<>(member.getAllInvolvedRawTypes());
+        if (member instanceof JavaCodeUnit code) {
+            types.addAll(code.getExceptionTypes());
+        }
+        return types;
+    }
+
+    private static boolean isVisible(JavaClass type) {
+        return isPublicOrProtected(type)
+                && type.getEnclosingClass().map(ClientApiTest::isVisible).orElse(true);
+    }
+
+    private static boolean isPublicOrProtected(HasModifiers element) {
+        return element.getModifiers().contains(JavaModifier.PUBLIC)
+                || element.getModifiers().contains(JavaModifier.PROTECTED);
+    }
+}
