@@ -73,7 +73,7 @@ restore_three() {
     for other in 1 2 3; do
       [ "$other" = "$id" ] || peers+=${peers:+,}$other=$host:${peer_ports[$other]}
     done
-    "$balsa" snapshot restore "$work_dir/snapshot" --skip-revisions 0 --lease-grace 1h --data-dir "$work_dir/data-$id" --node-id "$id" \
+    "$balsa" snapshot restore "$work_dir/snapshot" --keep-revisions --lease-grace 1h --data-dir "$work_dir/data-$id" --node-id "$id" \
       --listen-addr "$host:${peer_ports[$id]}" --set cluster.name=new --set "cluster.peers=$peers" 9>&-
     "$balsa" serve --exit-on-stdin-eof --data-dir "$work_dir/data-$id" --node-id "$id" \
       --listen-addr "$host:${peer_ports[$id]}" --http-port "${client_ports[$id]}" --set cluster.name=new \

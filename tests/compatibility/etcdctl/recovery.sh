@@ -91,6 +91,7 @@ await 'a restart imports nothing' reads 3 later
 step 'Restore them again on the same paths'
 bump=()
 [[ $restorer != *etcdutl ]] || bump=(--bump-revision 1000 --mark-compacted)
+seen=$(revision 1)
 halt 1 2 3
 for id in 1 2 3; do
   restore "$id" ${bump[@]+"${bump[@]}"}
@@ -98,7 +99,7 @@ for id in 1 2 3; do
 done
 await 'they have the data of the snapshot' reads 1 saved
 if [ "${#bump[@]}" -gt 0 ]; then
-  await 'the revision is bumped' test "$(revision 1)" -gt 1000
+  await 'the revision has not gone back' test "$(revision 1)" -gt "$seen"
   if ctl 1 get key --rev 2; then fail 'the history is readable'; else ok 'the history is compacted'; fi
 fi
 

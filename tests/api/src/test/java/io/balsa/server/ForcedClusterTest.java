@@ -4,6 +4,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.log.LogWrite;
@@ -73,6 +74,25 @@ class ForcedClusterTest {
     }
 
     @Test
+    void revisionsThatOnlyTheLostMembersHadAreNotUsedAgain() throws IOException {
+        var old = members.three();
+        var leader = members.leader(old);
+        var last = members.followers(old).getFirst();
+        members.separate(last);
+        put(leader, "lost");
+        var seen = put(leader, "lost");
+        old.forEach(SimulatedServer::crash);
+
+        last.forceNewCluster();
+        last.start();
+
+        assertThat(put(last, "k")).isGreaterThan(seen);
+        var past = RangeRequest.newBuilder().setKey(copyFromUtf8("k")).setRevision(seen).build();
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(members.channel(last)).range(past))
+                .hasMessageContaining("compacted");
+    }
+
+    @Test
     void aMemberWithoutDataHasNothingToForce() throws IOException {
         try (var stores = members.add(VirtualMembers.settings(1, 3, Map.of())).openStores()) {
             assertThat(ForcedMembership.prepare(stores.log(), stores.snapshots())).isEmpty();
@@ -92,11 +112,12 @@ class ForcedClusterTest {
                 .withMessageContaining("discarded corrupt data");
     }
 
-    private void put(SimulatedServer member, String key) {
+    private long put(SimulatedServer member, String key) {
         members.awaitLeader(member);
-        var _ =
-                KVGrpc.newBlockingStub(members.channel(member))
-                        .put(PutRequest.newBuilder().setKey(copyFromUtf8(key)).build());
+        return KVGrpc.newBlockingStub(members.channel(member))
+                .put(PutRequest.newBuilder().setKey(copyFromUtf8(key)).build())
+                .getHeader()
+                .getRevision();
     }
 
     private long count(SimulatedServer member) {

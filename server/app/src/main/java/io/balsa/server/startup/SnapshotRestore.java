@@ -1,5 +1,7 @@
 package io.balsa.server.startup;
 
+import static io.balsa.kv.store.command.Command.BumpRevision.REVISION_MAX;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.auth.AuthState;
@@ -21,6 +23,9 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.membership.RevisionBump;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,14 +40,19 @@ import java.util.function.Consumer;
 ///
 /// Each initial member is restored from the same snapshot, with its own configuration. They then
 /// start with the same state, as if the first log entry had created it.
+///
+/// They are restored at different times, so their [RevisionBump]s differ, and Raft chooses one.
+/// Each log ends with its own bump in a term of its own, as if that member had led the term and
+/// crashed before it replicated the entry. The first real leader commits its bump before any write,
+/// and overwrites those of the others.
 public final class SnapshotRestore {
     private static final EntryId FIRST = new EntryId(1, 1);
 
-    /// Revision bumps stay well below the limit, so that backups of the new cluster can be
-    /// restored.
-    private static final long SKIPPED_TO_MAX = SnapshotFile.REVISION_MAX / 2;
+    /// The terms up to this one are those of the bumps. Elections begin after it.
+    private static final long BUMP_TERM_MAX = 1_000_000;
 
     private final StoreContent content;
+    private final @Nullable RevisionBump bump;
     private final Progress progress;
 
     /// Prepares to restore a snapshot that is already open, so [Options#checksum] has no effect.
@@ -51,19 +61,17 @@ public final class SnapshotRestore {
     public SnapshotRestore(StoreContent snapshot, Options options, Progress progress)
             throws StartException {
         check(options, snapshot.revision());
-        this.content =
-                new AdjustedContent(
-                        snapshot, options.skippedRevisions, options.leaseGrace.toMillis());
+        this.bump = options.bump;
+        this.content = new AdjustedContent(snapshot, bump == null, options.leaseGrace.toMillis());
         this.progress = progress;
     }
 
     /// How to restore a snapshot.
     ///
-    /// @param skippedRevisions 0 keeps revisions and history. Otherwise the revision is bumped by
-    ///   this amount and all earlier ones are compacted, so that clients that saw newer data than
-    ///   the snapshot notice the restore
+    /// @param bump where the revisions continue, without the history. Null keeps both, which is
+    ///   safe only if no client has seen a write that the snapshot lacks
     /// @param leaseGrace the minimum remaining TTL of restored leases
-    public record Options(long skippedRevisions, Duration leaseGrace, Checksum checksum) {}
+    public record Options(@Nullable RevisionBump bump, Duration leaseGrace, Checksum checksum) {}
 
     /// A member of the new cluster.
     ///
@@ -72,7 +80,7 @@ public final class SnapshotRestore {
 
     /// Creates the configured data directory atomically.
     ///
-    /// @return the revision at which the new cluster starts
+    /// @return the revision of the snapshot
     /// @throws StartException if the configuration or the directory is unsuitable; the message says
     ///   what to do
     /// @throws IOException if the snapshot cannot be read or the directory cannot be written
@@ -91,16 +99,18 @@ public final class SnapshotRestore {
                             config.node().id(),
                             ClusterId.initialMembers(config));
             restore.create(config.node().dataDirectory(), member, config);
-            return restore.content.revision();
+            return snapshot.revision();
         }
     }
 
     private static void check(Options options, long revision) throws StartException {
-        var skippedMax = Math.max(0, SKIPPED_TO_MAX - revision);
-        if (options.skippedRevisions < 0 || options.skippedRevisions > skippedMax) {
+        var bump = options.bump;
+        if (bump != null && (bump.revision() <= revision || bump.revision() > REVISION_MAX)) {
             throw new StartException(
-                    "the snapshot is at revision %d, so --skip-revisions must be between 0 and %d"
-                            .formatted(revision, skippedMax),
+                    ("cannot continue at revision %d, because the snapshot is at %d. Check this"
+                                    + " machine's clock, or set --start-revision above every"
+                                    + " revision that clients have seen, and at most to %d")
+                            .formatted(bump.revision(), revision, REVISION_MAX),
                     null);
         }
         if (options.leaseGrace.compareTo(Duration.ofSeconds(SnapshotFile.TTL_SECONDS_MAX)) > 0) {
@@ -133,7 +143,7 @@ public final class SnapshotRestore {
                     target,
                     member.cluster,
                     member.id,
-                    directory -> writeTo(directory, Membership.ofVoters(member.voters), config));
+                    directory -> writeTo(directory, member, config));
         } catch (DirectoryNotEmptyException occupied) {
             throw new StartException(
                     "%s is not empty: choose a new directory with node.data_dir".formatted(target),
@@ -143,54 +153,67 @@ public final class SnapshotRestore {
         }
     }
 
-    private void writeTo(DataDirectory directory, Membership membership, ServerConfig config)
+    private void writeTo(DataDirectory directory, InitialMember member, ServerConfig config)
             throws IOException {
         try (var log = SegmentedLog.open(directory.disk("log"), config.raft().segmentBytes());
                 var snapshots = DiskSnapshots.open(directory.disk("snapshots"));
                 var store =
                         new KvStore(
                                 directory.disk(StoreOpener.DIRECTORY), config.storage().store())) {
-            writeTo(log, snapshots, membership, store);
+            writeTo(log, snapshots, member, store);
         }
     }
 
     /// Writes a member's first snapshot, and a log that starts after it. Both must be empty. Not
     /// atomic: discard them if it fails.
     ///
-    /// @param membership the initial members of the new cluster
     /// @param store an empty store on the member's disk, which writes the revision files
-    public void writeTo(LogStore log, DiskSnapshots snapshots, Membership membership, KvStore store)
+    public void writeTo(LogStore log, DiskSnapshots snapshots, InitialMember member, KvStore store)
             throws IOException {
         store.restore(content);
+        var membership = Membership.ofVoters(member.voters);
         var metadata = new SnapshotMetadata(FIRST, new MembershipEntry(FIRST, membership));
         try (var view = store.view();
                 var draft = snapshots.begin(metadata)) {
             progress.report("saving the index of", 0);
             view.writeTo(draft.stream());
             draft.finish();
-            log.write(LogWrite.reset(new Ballot(FIRST.term(), null), FIRST));
+            log.write(firstWrite(member));
             progress.report("saving the index of", 1);
         }
     }
 
-    /// The content of a snapshot with extended leases. If revisions are skipped, it has only the
-    /// latest key-values, at the bumped revision.
+    /// The term also depends on the bump. Otherwise a member that is restored once more, into the
+    /// cluster that runs by then, would take its new entry for the committed one.
+    private LogWrite firstWrite(InitialMember member) {
+        if (bump == null) {
+            return LogWrite.reset(new Ballot(FIRST.term(), null), FIRST);
+        }
+        var members = member.voters.size();
+        var round = bump.revision() % ((BUMP_TERM_MAX - FIRST.term()) / members);
+        var term = FIRST.term() + 1 + round * members + member.voters.headMap(member.id).size();
+        var entry = bump.entry(new EntryId(term, FIRST.index() + 1));
+        return new LogWrite(new Ballot(BUMP_TERM_MAX, null), FIRST, FIRST.index(), List.of(entry));
+    }
+
+    /// The content of a snapshot with extended leases, and without a history that a bump would
+    /// discard anyway.
     private record AdjustedContent(
-            StoreContent content, long skippedRevisions, long leaseGraceMillis)
+            StoreContent content, boolean keepsHistory, long leaseGraceMillis)
             implements StoreContent {
         @Override
         public long revision() {
-            return content.revision() + skippedRevisions;
+            return content.revision();
         }
 
         @Override
         public long compactedRevision() {
-            return skippedRevisions == 0 ? content.compactedRevision() : revision();
+            return keepsHistory ? content.compactedRevision() : revision();
         }
 
         @Override
         public boolean isBumped() {
-            return skippedRevisions > 0 || content.isBumped();
+            return keepsHistory && content.isBumped();
         }
 
         @Override
@@ -216,12 +239,12 @@ public final class SnapshotRestore {
 
         @Override
         public void keyValuesAt(long revision, Consumer<KeyValue> consumer) throws IOException {
-            content.keyValuesAt(Math.min(revision, content.revision()), consumer);
+            content.keyValuesAt(revision, consumer);
         }
 
         @Override
         public void changes(Consumer<KeyValue> consumer) throws IOException {
-            if (skippedRevisions == 0) {
+            if (keepsHistory) {
                 content.changes(consumer);
             }
         }

@@ -22,7 +22,7 @@ import java.util.concurrent.Callable;
         name = "migrate",
         description = {
             "Replicates writes from a running etcd until its clients switch to Balsa.",
-            "Start from a snapshot of etcd (balsa snapshot restore --skip-revisions 0).",
+            "Start from a snapshot of etcd (balsa snapshot restore --keep-revisions).",
             "Then run this command, and run it again with --switch to cut over.",
             "Revision numbers are preserved, so nothing else may write to Balsa until then."
         })

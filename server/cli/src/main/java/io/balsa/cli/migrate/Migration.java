@@ -48,7 +48,7 @@ final class Migration {
                     "Balsa's data differs from etcd's at revision %d. Start from a snapshot of"
                                     .formatted(here)
                             + " etcd: `etcdctl snapshot save`, then `balsa snapshot restore"
-                            + " --skip-revisions 0` for each member");
+                            + " --keep-revisions` for each member");
         }
         report.accept(
                 "not copied: members and their settings, alarms, and changes to"

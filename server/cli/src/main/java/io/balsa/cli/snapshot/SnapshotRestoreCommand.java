@@ -8,6 +8,7 @@ import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.server.startup.StartException;
 
@@ -23,6 +24,7 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 
 /// `balsa snapshot restore`.
@@ -48,15 +50,21 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     @Mixin private ConfigOptions options = new ConfigOptions();
 
     @Option(
-            names = "--skip-revisions",
-            defaultValue = "1000000000",
+            names = "--keep-revisions",
+            description = {
+                "Keep the revisions and the history. Use it only if no writes followed the",
+                "snapshot, or before 'balsa migrate': otherwise fencing tokens go back."
+            })
+    private boolean keepsRevisions;
+
+    @Option(
+            names = "--start-revision",
             paramLabel = "N",
             description = {
-                "Advance the revision by N and drop the history (default: ${DEFAULT-VALUE}),",
-                "so that clients that saw writes after the snapshot detect the restore.",
-                "0 preserves revisions and history: use it only if no writes followed the snapshot."
+                "The revision at which the new cluster starts, without history. The default is",
+                "derived from the clock, so that it is above every revision that clients have seen."
             })
-    private long skippedRevisions;
+    private @Nullable Long startRevision;
 
     @Option(
             names = "--lease-grace",
@@ -73,8 +81,8 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (skippedRevisions < 0) {
-            throw CommandLineFailure.usage("--skip-revisions must not be negative");
+        if (keepsRevisions && startRevision != null) {
+            throw CommandLineFailure.usage("use either --keep-revisions or --start-revision");
         }
         var command = spec.commandLine();
         try {
@@ -85,8 +93,8 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
                             .during(progress::step, () -> restore(configuration, progress));
             var out = command.getOut();
             out.printf(
-                    "restored into %s, at revision %d%n",
-                    configuration.node().dataDirectory(), revision);
+                    "restored revision %d into %s%n",
+                    revision, configuration.node().dataDirectory());
             out.flush();
             return ExitCode.OK;
         } catch (ConfigException failure) {
@@ -96,11 +104,17 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         }
     }
 
-    /// The revision at which the new cluster begins.
+    private @Nullable RevisionBump bump() {
+        if (startRevision != null) {
+            return new RevisionBump(startRevision);
+        }
+        return keepsRevisions ? null : RevisionBump.at(Instant.now());
+    }
+
+    /// Returns the revision of the snapshot.
     private long restore(ServerConfig configuration, FileProgress progress) throws IOException {
         try {
-            var restoring =
-                    new SnapshotRestore.Options(skippedRevisions, leaseGrace, hashCheck.checksum());
+            var restoring = new SnapshotRestore.Options(bump(), leaseGrace, hashCheck.checksum());
             return SnapshotRestore.restore(file, configuration, restoring, progress);
         } catch (StartException failure) {
             throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);

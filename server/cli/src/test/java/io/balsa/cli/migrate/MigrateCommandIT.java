@@ -47,8 +47,7 @@ class MigrateCommandIT {
                                 "snapshot",
                                 "restore",
                                 file,
-                                "--skip-revisions",
-                                "0",
+                                "--keep-revisions",
                                 "--lease-grace",
                                 "1h"));
         settings.forEach((key, value) -> restore.addAll(List.of("--set", key + "=" + value)));

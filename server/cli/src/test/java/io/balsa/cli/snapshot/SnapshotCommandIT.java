@@ -12,6 +12,7 @@ import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -43,19 +45,19 @@ class SnapshotCommandIT {
         assertThat(run("snapshot", "status", file)).startsWith("revision 3, 1 keys, 0 leases, ");
         run("put", "a", "later", "-e", old);
 
+        var before = RevisionBump.at(Instant.now()).revision();
         var members = new ArrayList<Server>();
         for (var settings : three(FreePorts.choose(3))) {
             var command = new ArrayList<>(List.of("snapshot", "restore", file));
             settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
-            assertThat(run(command.toArray(String[]::new))).endsWith(", at revision 1000000003\n");
+            assertThat(run(command.toArray(String[]::new))).startsWith("restored revision 3 into ");
             members.add(cluster.keep(Server.start(ConfigReader.withoutFile(settings))));
         }
 
         var restored = TestCluster.endpoints(members);
         assertThat(run("get", "a", "-e", restored)).contains("2");
         run("put", "b", "3", "-e", restored);
-        assertThat(run("get", "b", "-o", "json", "-e", restored)).contains("1000000004");
-        assertThat(CliRunner.run("get", "a", "--revision", "3", "-e", restored).err())
+        assertThat(CliRunner.run("get", "a", "--revision", "" + before, "-e", restored).err())
                 .contains("compacted");
     }
 
@@ -107,7 +109,7 @@ class SnapshotCommandIT {
         assertThat(CliRunner.run("snapshot", "status", "" + cut).err()).contains("truncated");
         assertThat(restoreError(cut, "--skip-hash-check")).contains("truncated");
         assertThat(CliRunner.run("snapshot", "status", "" + raw).err()).contains("no checksum");
-        assertThat(restoreError(raw, "--skip-revisions=0")).contains("--skip-hash-check");
+        assertThat(restoreError(raw, "--keep-revisions")).contains("--skip-hash-check");
         run("snapshot", "status", "" + raw, "--skip-hash-check");
         var data = "--data-dir=" + directory.resolve("restored");
         run("snapshot", "restore", "" + raw, data, "--skip-hash-check");
@@ -129,11 +131,12 @@ class SnapshotCommandIT {
     }
 
     @Test
-    void rejectsOptionsThatWouldOverflow() throws Exception {
+    void rejectsOptionsThatAreOutOfRange() throws Exception {
         var file = saveEmptyStore();
 
-        assertThat(restoreError(file, "--skip-revisions=" + Long.MAX_VALUE))
-                .contains("--skip-revisions must be between 0 and");
+        assertThat(restoreError(file, "--start-revision=" + Long.MAX_VALUE))
+                .contains("and at most to");
+        assertThat(restoreError(file, "--start-revision=1")).contains("the snapshot is at 1");
         assertThat(restoreError(file, "--lease-grace=2600000h"))
                 .contains("--lease-grace must be at most");
     }

@@ -11,7 +11,6 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
-import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.Entry;
@@ -31,7 +30,7 @@ import java.util.function.Consumer;
 /// It applies the commands to a store of its own, and never forgets a revision.
 public final class Ledger {
     private final World world;
-    private final List<RevisionChanges> revisions = new ArrayList<>();
+    private final NavigableMap<Long, List<KeyChange>> revisions = new TreeMap<>();
     private final List<Consumer<Commit>> listeners = new ArrayList<>();
     private final List<ReplicaListener> replicaListeners = new ArrayList<>();
     private KvStore store =
@@ -106,9 +105,10 @@ public final class Ledger {
         var auth = store.auth();
         var result = store.apply(entry.id(), entry.payload()).result();
         var changes = new ArrayList<KeyChange>();
-        for (var revision = before + 1; revision <= store.revision(); revision++) {
-            revisions.add(store.changes().since(revision, 1).getFirst());
-            changes.addAll(revisions.getLast().list());
+        var first = Math.max(before, store.compactedRevision()) + 1; // A bump skips revisions.
+        for (var revision = first; revision <= store.revision(); revision++) {
+            revisions.put(revision, store.changes().since(revision, 1).getFirst().list());
+            changes.addAll(changesAt(revision));
         }
         var command = CommandReader.read(entry.payload());
         var commit =
@@ -143,15 +143,14 @@ public final class Ledger {
 
     /// The changes of a revision up to the latest, even if it was compacted.
     public List<KeyChange> changesAt(long revision) {
-        var index = revision - KvStore.FIRST_REVISION - 1;
-        return index < 0 ? List.of() : revisions.get((int) index).list();
+        return revisions.getOrDefault(revision, List.of());
     }
 
     /// All key-values at a revision up to the latest, even if it was compacted.
     public NavigableMap<Bytes, KeyValue> keyValuesAt(long revision) {
         var keyValues = new TreeMap<Bytes, KeyValue>();
-        for (var at = KvStore.FIRST_REVISION; at <= revision; at++) {
-            for (var change : changesAt(at)) {
+        for (var changes : revisions.headMap(revision, true).values()) {
+            for (var change : changes) {
                 if (change.isDelete()) {
                     keyValues.remove(change.key());
                 } else {

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RevisionFilesCheck;
+import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
@@ -26,6 +27,7 @@ import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.ShutdownSteps;
 import io.balsa.server.service.membership.ForcedMembership;
+import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.WriteTracer;
 import io.balsa.server.startup.ClientApis;
@@ -33,6 +35,7 @@ import io.balsa.server.startup.ClientUrls;
 import io.balsa.server.startup.ClusterId;
 import io.balsa.server.startup.CompositeObserver;
 import io.balsa.server.startup.MemberStarter;
+import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.balsa.simulator.world.Host;
@@ -46,6 +49,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -159,6 +163,19 @@ public final class SimulatedServer {
         return openStores(newStore());
     }
 
+    /// Fills its empty disk, as `balsa snapshot restore` does.
+    ///
+    /// @param voters the peer addresses of the new cluster's members
+    public void restore(SnapshotRestore backup, SortedMap<MemberId, String> voters)
+            throws IOException {
+        var member = new SnapshotRestore.InitialMember(ClusterId.of(config), id(), voters);
+        try (var stores = openStores()) {
+            var store = new KvStore(storeDisk(), StoreOptions.DEFAULT);
+            backup.writeTo(stores.log(), stores.snapshots(), member, store);
+        }
+        narrate("is restored from a backup");
+    }
+
     /// Makes it the only member, as `cluster.force_new` does. It must be down, and the others must
     /// stay down, because the simulated network has no cluster ids.
     public void forceNewCluster() throws IOException {
@@ -166,7 +183,10 @@ public final class SimulatedServer {
         try (var stores = openStores()) {
             ForcedMembership.prepare(stores.log(), stores.snapshots())
                     .orElseThrow()
-                    .write(id(), config.node().advertised().toString());
+                    .write(
+                            id(),
+                            config.node().advertised().toString(),
+                            RevisionBump.at(host.timeOfDay()));
         }
         narrate("is forced into a new cluster");
     }

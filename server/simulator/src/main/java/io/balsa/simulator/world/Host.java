@@ -63,7 +63,7 @@ public final class Host {
         wallClockOffsetNanos = nanos;
     }
 
-    Instant timeOfDay() {
+    public Instant timeOfDay() {
         return EPOCH.plusNanos(world.now() + wallClockOffsetNanos);
     }
 }

@@ -10,6 +10,7 @@ import io.balsa.kv.store.codec.CommandReader;
 import io.balsa.kv.store.codec.MalformedCommandException;
 import io.balsa.kv.store.command.Authorization;
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.command.Command.BumpRevision;
 import io.balsa.kv.store.command.Command.ChangeAuth;
 import io.balsa.kv.store.command.Command.ChangeMember;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
@@ -233,6 +234,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 switch (wanted) {
                     case Execute execute -> execute(sessionOwner(principal), execute);
                     case Compact(var revision) -> compact(revision);
+                    case BumpRevision(var revision) -> bump(revision);
                     case SetQuota(var member, var quota) -> setQuota(member, quota);
                     case ChangeMember change -> changeMember(change);
                     case RejectPuts(var isRejecting) -> rejectPuts(isRejecting);
@@ -268,6 +270,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
             case ChangeAuth(var change) -> new AuthEdit(auth).apply(change);
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
             case Compact _,
+                    BumpRevision _,
                     GrantLease _,
                     RevokeLease _,
                     RejectPuts _,
@@ -352,6 +355,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         var before = space.historyBytes();
         store.compact(revision);
         compactionListener.onCompacted(revision, before - space.historyBytes());
+        return new CompactResult(revision());
+    }
+
+    private KvResult bump(long revision) {
+        store.skipTo(Math.max(revision, revision() + 1));
         return new CompactResult(revision());
     }
 

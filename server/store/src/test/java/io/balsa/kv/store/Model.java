@@ -111,6 +111,10 @@ final class Model {
         return switch (command) {
             case Execute execute -> run(execute.operation());
             case Compact(var at) -> compact(at);
+            case Command.BumpRevision(var at) -> {
+                revision = Math.max(at, revision + 1);
+                yield compact(revision);
+            }
             case SetQuota _, Command.ChangeMember _, RejectPuts _, RaiseVersion _ ->
                     new SettingResult(revision);
             case GrantLease(var id, _) when leases.containsKey(id) ->

@@ -6,6 +6,7 @@ import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
+import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
@@ -50,12 +51,18 @@ final class Replica {
         while (log.size() < size) {
             var command =
                     random.nextInt(12) == 0
-                            ? new Command.Compact(model.revision() - random.nextInt(10))
+                            ? compaction(model.revision(), random)
                             : new Command.Execute(write(random), null, WorkLimits.NONE);
             log.add(command);
             var _ = model.apply(new EntryId(1, log.size()), CommandFormat.encode(command));
         }
         return log;
+    }
+
+    private static Command compaction(long revision, SplittableRandom random) {
+        return random.nextInt(6) == 0
+                ? new Command.BumpRevision(revision + (1L << random.nextInt(44)))
+                : new Command.Compact(revision - random.nextInt(10));
     }
 
     private static Operation write(SplittableRandom random) {
@@ -166,7 +173,8 @@ final class Replica {
                                 store.space().indexBytes()));
         for (var at = Math.max(2, store.compactedRevision()); at <= store.revision(); at++) {
             content.add(store.read(RangeQuery.of(KeyRange.ALL).at(at)));
-            for (var change : store.changes().since(at, 1).getFirst().list()) {
+            var next = store.changes().since(at, 1);
+            for (var change : next.isEmpty() ? List.<KeyChange>of() : next.getFirst().list()) {
                 content.add(change.keyValue().loaded());
                 content.add(change.previous() == null ? "new" : change.previous().loaded());
             }

@@ -7,6 +7,7 @@ import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.membership.ForcedMembership;
+import io.balsa.server.service.membership.RevisionBump;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.SecureRandom;
+import java.time.Instant;
 
 /// Applies `cluster.force_new`, once for each time that it is switched on.
 ///
@@ -67,7 +69,10 @@ public final class ForcedCluster {
         var old = DataDirectory.ownerOf(directory.path()).orElseThrow().cluster();
         var cluster = old ^ new SecureRandom().nextLong(1, 1L << Integer.SIZE);
         directory.moveToCluster(cluster);
-        forced.write(config.node().id(), config.node().advertised().toString());
+        forced.write(
+                config.node().id(),
+                config.node().advertised().toString(),
+                RevisionBump.at(Instant.now()));
         LOG.warn(
                 "forced a new cluster {} with only this member, and its log up to entry {}. Writes"
                         + " that only the others had ({}) are lost. They are now rejected: add"

@@ -8,6 +8,7 @@ import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.codec.Sha256;
+import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.server.startup.StartException;
 
@@ -20,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -139,8 +141,7 @@ public final class EtcdDataDirectory {
                 .formatted(root, wal, snap.resolve("db"));
     }
 
-    /// As in etcd, leases start again with their full TTL, and revisions are as the restore left
-    /// them.
+    /// As in etcd, leases start again with their full TTL.
     private void create(RestoredWal restore, ServerConfig config)
             throws StartException, IOException {
         log().info(
@@ -157,10 +158,21 @@ public final class EtcdDataDirectory {
                             clusterId(restore, snapshot),
                             restore.members().idOf(restore.name()),
                             voters);
-            var options = new SnapshotRestore.Options(0, Duration.ZERO, Checksum.OPTIONAL);
+            var options =
+                    new SnapshotRestore.Options(bump(snapshot), Duration.ZERO, Checksum.OPTIONAL);
             new SnapshotRestore(snapshot, options, Progress.IGNORED)
                     .create(importing, member, config);
         }
+    }
+
+    /// etcdutl bumps by a fixed amount or not at all, so two restores would use the same revisions.
+    /// Only a plain snapshot of etcd keeps its revisions and its history: that is a migration.
+    private static @Nullable RevisionBump bump(SnapshotFile snapshot) {
+        if (snapshot.cluster() == 0 && !snapshot.isBumped()) {
+            return null;
+        }
+        var byClock = RevisionBump.at(Instant.now()).revision();
+        return new RevisionBump(Math.max(byClock, snapshot.revision() + 1));
     }
 
     /// etcd's id depends only on the token and the members, which a runbook usually keeps. This one

@@ -8,6 +8,7 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.backup.snapshot.Progress;
@@ -16,6 +17,7 @@ import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -68,6 +70,18 @@ class EtcdDataDirectoryTest {
         restore(RESTORED, root.resolve("member/wal"), first);
 
         assertThat(DataDirectory.ownerOf(start(null)).orElseThrow().cluster()).isNotEqualTo(first);
+    }
+
+    /// A snapshot of etcd has no cluster id.
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true"})
+    void bumpsTheRevisionUnlessItIsAMigration(long sourceCluster, boolean isBumped)
+            throws Exception {
+        restore(RESTORED, root.resolve("member/wal"), sourceCluster);
+
+        try (var log = SegmentedLog.open(FileDisk.open(start(null).resolve("log")), 1 << 20)) {
+            assertThat(log.recovery().log().lastIndex()).isEqualTo(isBumped ? 2 : 1);
+        }
     }
 
     @Test

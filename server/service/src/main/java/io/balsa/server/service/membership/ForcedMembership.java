@@ -27,7 +27,8 @@ import java.util.TreeSet;
 /// It appends a membership that no quorum has agreed to, in a term of its own. That commits the
 /// whole log: a member cannot tell which of its last entries were committed, and keeping them loses
 /// no acknowledged write that it has. Raft cannot protect this history from the old members, so the
-/// caller must first give the member a cluster id that they reject.
+/// caller must first give the member a cluster id that they reject. Clients may have seen writes
+/// that this member lacks, so a [RevisionBump] follows.
 public final class ForcedMembership {
     private final LogStore log;
     private final Membership previous;
@@ -95,7 +96,7 @@ public final class ForcedMembership {
     /// Writes the new membership. The log must be opened again before the member starts.
     ///
     /// @param address the member's peer address, if the previous membership lacks it
-    public void write(MemberId self, String address) throws IOException {
+    public void write(MemberId self, String address, RevisionBump bump) throws IOException {
         var retired = previous.members();
         retired.addAll(previous.retired());
         retired.remove(self);
@@ -116,6 +117,6 @@ public final class ForcedMembership {
                         new Ballot(term, self),
                         isLogObsolete ? last : null,
                         last.index(),
-                        List.of(entry)));
+                        List.of(entry, bump.entry(new EntryId(term, last.index() + 2)))));
     }
 }

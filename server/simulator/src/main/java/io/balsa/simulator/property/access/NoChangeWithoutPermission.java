@@ -73,6 +73,7 @@ public final class NoChangeWithoutPermission implements Property {
                     Command.ExtendTokens _,
                     Command.SetQuota _,
                     Command.ChangeMember _,
+                    Command.BumpRevision _,
                     Command.RaiseVersion _ ->
                     true; // Only members propose these.
             case Command.OnBehalfOf _ -> false;

@@ -1,14 +1,13 @@
 package io.balsa.simulator.property.backup;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
-import io.balsa.kv.store.StoreOptions;
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Membership;
 import io.balsa.server.service.backup.snapshot.Progress;
-import io.balsa.server.service.backup.snapshot.SnapshotFile;
+import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.server.startup.StartException;
 import io.balsa.simulator.cluster.Hardware;
@@ -36,6 +35,8 @@ final class RestoredCluster implements AutoCloseable {
     private static final String ADMIN_TOKEN = "the-admin-token-of-the-restored-cluster";
     private static final long TIMEOUT_NANOS = SECONDS.toNanos(5);
 
+    private static final long PAUSE_NANOS_MAX = MILLISECONDS.toNanos(20);
+
     /// Long enough that no lease expires while the cluster is checked.
     private static final Duration LEASE_GRACE = Duration.ofMinutes(1);
 
@@ -46,13 +47,9 @@ final class RestoredCluster implements AutoCloseable {
     /// @param response null unless the status is OK
     record Result<A>(@Nullable A response, Status status) {}
 
-    /// Restores all members, starts them, and waits for a leader.
+    /// Restores the members one after the other, starts them, and waits for a leader.
     RestoredCluster(
-            World world,
-            SplittableRandom random,
-            StoreContent backup,
-            int size,
-            long skippedRevisions)
+            World world, SplittableRandom random, StoreContent backup, int size, boolean isBumped)
             throws IOException, StartException {
         this.random = random;
         this.cluster = new SimulatedCluster(world, random.split(), Hardware.IDEAL);
@@ -64,19 +61,11 @@ final class RestoredCluster implements AutoCloseable {
             settings.put("limits.store_bytes_max", Integer.toString(1 << 30));
             voters.put(cluster.add(settings).id(), SimulatedCluster.peerAddress(id));
         }
-        var options =
-                new SnapshotRestore.Options(
-                        skippedRevisions, LEASE_GRACE, SnapshotFile.Checksum.REQUIRED);
-        var restore = new SnapshotRestore(backup, options, Progress.IGNORED);
         for (var member : cluster.members()) {
-            try (var stores = member.openStores()) {
-                restore.writeTo(
-                        stores.log(),
-                        stores.snapshots(),
-                        Membership.ofVoters(voters),
-                        new KvStore(member.storeDisk(), StoreOptions.DEFAULT));
-            }
-            member.narrate("is restored from a backup");
+            world.runFor(random.nextLong(PAUSE_NANOS_MAX));
+            var bump = isBumped ? RevisionBump.at(member.host().timeOfDay()) : null;
+            var options = new SnapshotRestore.Options(bump, LEASE_GRACE, Checksum.REQUIRED);
+            member.restore(new SnapshotRestore(backup, options, Progress.IGNORED), voters);
             member.start();
         }
         new EveryoneIsServed(cluster).await(List::of);

@@ -23,6 +23,7 @@ import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseLeasesRequest;
 import io.balsa.wire.etcd.LeaseStatus;
 import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.PutResponse;
 import io.balsa.wire.etcd.RangeRequest;
 import io.grpc.Status;
 
@@ -34,7 +35,8 @@ import java.util.SplittableRandom;
 
 /// A cluster that was restored from a backup serves exactly its keys, history, leases and users,
 /// and accepts writes, also after it was forced down to one member. The backup does not determine
-/// the key that signs its tokens.
+/// the key that signs its tokens. Unless the operator keeps the revisions, none is used twice,
+/// however often the backup is restored.
 public final class RestoresServeTheBackup implements Property {
     private static final ByteString ALL_KEYS = ByteString.copyFrom(new byte[1]);
 
@@ -43,6 +45,9 @@ public final class RestoresServeTheBackup implements Property {
     private final SplittableRandom random;
     private final String rootPassword;
     private @Nullable BackupFile backup;
+
+    /// The highest revision that a client of any earlier cluster has seen.
+    private long highestRevision;
 
     /// @param rootPassword of the user `root`, if a backup has one
     public RestoresServeTheBackup(SimulatedCluster source, long seed, String rootPassword) {
@@ -63,56 +68,65 @@ public final class RestoresServeTheBackup implements Property {
             return;
         }
         var size = random.nextInt(5) == 0 ? 3 : 1;
-        var skipped = random.nextInt(4) == 0 ? 1_000 : 0;
-        try (var content = backup.open();
-                var restored = new RestoredCluster(world, random.split(), content, size, skipped)) {
-            checkLeasesAndUsers(restored, content);
-            if (content.leases().stream().anyMatch(Lease::isRevoked)) {
-                return; // The new leader deletes the remaining keys of that lease.
-            }
-            checkKeys(restored, content, skipped);
-            var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("restored")).build();
-            expect(
-                    "the revision of the first write",
-                    response(restored.call(KVGrpc.getPutMethod(), put)).getHeader().getRevision(),
-                    content.revision() + skipped + 1);
-            if (size > 1) {
-                checkForcedCluster(restored, put, content.revision() + skipped + 1);
-            }
-            if (!content.auth().users().isEmpty()) {
-                checkTokens(restored, content);
+        var isBumped = random.nextInt(3) == 0;
+        try (var content = backup.open()) {
+            highestRevision = isBumped ? ledger.revision() : content.revision();
+            checkRestore(content, size, isBumped);
+            if (isBumped && random.nextBoolean()) {
+                checkRestore(content, 1, true);
+                world.count("backups: restored twice");
             }
         } catch (IOException | StartException failure) {
             world.fail(getClass(), "the restore failed: " + failure);
         }
     }
 
-    private void checkForcedCluster(RestoredCluster restored, PutRequest put, long revision)
-            throws IOException {
-        restored.keepOnlyTheLeader();
-        var again =
-                response(
-                        restored.call(
-                                KVGrpc.getPutMethod(), put.toBuilder().setPrevKv(true).build()));
-        expect(
-                "the last write before a forced cluster",
-                again.getPrevKv().getModRevision(),
-                revision);
-        expect(
-                "the first write of a forced cluster",
-                again.getHeader().getRevision(),
-                revision + 1);
+    private void checkRestore(StoreContent content, int size, boolean isBumped)
+            throws IOException, StartException {
+        try (var restored = new RestoredCluster(world, random.split(), content, size, isBumped)) {
+            checkLeasesAndUsers(restored, content);
+            if (content.leases().stream().anyMatch(Lease::isRevoked)) {
+                return; // The new leader deletes the remaining keys of that lease.
+            }
+            checkKeys(restored, content, isBumped);
+            var written = write(restored).getHeader().getRevision();
+            if (!isBumped) {
+                expect("the revision of the first write", written, content.revision() + 1);
+            }
+            if (size > 1) {
+                restored.keepOnlyTheLeader();
+                var last = write(restored).getPrevKv().getModRevision();
+                expect("the last write before a forced cluster", last, written);
+            }
+            if (!content.auth().users().isEmpty()) {
+                checkTokens(restored, content);
+            }
+        }
     }
 
-    private void checkKeys(RestoredCluster restored, StoreContent content, long skipped) {
+    private PutResponse write(RestoredCluster restored) {
+        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("restored"));
+        var response = response(restored.call(KVGrpc.getPutMethod(), put.setPrevKv(true).build()));
+        var revision = response.getHeader().getRevision();
+        if (revision <= highestRevision) {
+            world.fail(
+                    getClass(),
+                    "after a restore, a write has revision %d, but clients have seen %d"
+                            .formatted(revision, highestRevision));
+        }
+        highestRevision = revision;
+        return response;
+    }
+
+    private void checkKeys(RestoredCluster restored, StoreContent content, boolean isBumped) {
         var all = RangeRequest.newBuilder().setKey(ALL_KEYS).setRangeEnd(ALL_KEYS);
         var latest = response(restored.call(KVGrpc.getRangeMethod(), all.build()));
-        expect("the revision", latest.getHeader().getRevision(), content.revision() + skipped);
         expect("the keys", latest.getKvsList(), keyValuesAt(content.revision()));
         var first = Math.max(KvStore.FIRST_REVISION, content.compactedRevision());
         var revision = random.nextLong(first, content.revision() + 1);
         var past = restored.call(KVGrpc.getRangeMethod(), all.setRevision(revision).build());
-        if (skipped == 0) {
+        if (!isBumped) {
+            expect("the revision", latest.getHeader().getRevision(), content.revision());
             expect(
                     "the keys at revision " + revision,
                     response(past).getKvsList(),
@@ -164,7 +178,7 @@ public final class RestoresServeTheBackup implements Property {
     /// If the backup determined the key, another cluster from it would accept the same tokens.
     private void checkTokens(RestoredCluster restored, StoreContent content)
             throws IOException, StartException {
-        try (var twin = new RestoredCluster(world, random.split(), content, 1, 0)) {
+        try (var twin = new RestoredCluster(world, random.split(), content, 1, false)) {
             var token = logIn(restored);
             var _ = logIn(twin);
             var read = RangeRequest.newBuilder().setKey(ALL_KEYS).build();

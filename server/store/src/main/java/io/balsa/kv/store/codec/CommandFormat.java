@@ -2,6 +2,7 @@ package io.balsa.kv.store.codec;
 
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.command.Command.BumpRevision;
 import io.balsa.kv.store.command.Command.ChangeAuth;
 import io.balsa.kv.store.command.Command.ChangeMember;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
@@ -61,6 +62,7 @@ import java.util.List;
 /// Bodies without `session` and `limits`:
 ///
 ///     compact    = revision:number
+///     bump       = revision:number                              from 1 to 2^61
 ///     grant      = id:number ttlMillis:number
 ///     revoke     = id:number
 ///     renew      = count:number id:number…
@@ -111,6 +113,7 @@ public final class CommandFormat {
     static final int SET_PEER_URLS = 17;
     static final int FORGET_MEMBER = 18;
     static final int EXTEND_TOKENS = 19;
+    static final int BUMP_REVISION = 20;
     static final int WITH_SESSION = 0x80;
     static final int WITH_TRACE = 0x40;
     static final int WITH_LIMITS = 0x20;
@@ -191,6 +194,7 @@ public final class CommandFormat {
     private static void writeBody(CommandWriter writer, Command command) {
         switch (command) {
             case Compact(var revision) -> writeNumber(writer, COMPACT, revision);
+            case BumpRevision(var revision) -> writeNumber(writer, BUMP_REVISION, revision);
             case SetQuota(var member, var quota) -> writeQuota(writer, member, quota);
             case ChangeMember change -> writeMember(writer, change);
             case RejectPuts(var isRejecting) ->

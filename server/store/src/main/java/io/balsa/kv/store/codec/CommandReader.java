@@ -3,6 +3,7 @@ package io.balsa.kv.store.codec;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.auth.TokenExpiry;
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.command.Command.BumpRevision;
 import io.balsa.kv.store.command.Command.ChangeAuth;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
 import io.balsa.kv.store.command.Command.Compact;
@@ -83,7 +84,7 @@ public final class CommandReader {
     }
 
     private Command command(int kind) throws MalformedCommandException {
-        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.EXTEND_TOKENS) {
+        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.BUMP_REVISION) {
             return withoutSession(kind);
         }
         var sessionSerial = (kind & CommandFormat.WITH_SESSION) == 0 ? null : sessionSerial();
@@ -98,6 +99,7 @@ public final class CommandReader {
     private Command withoutSession(int kind) throws MalformedCommandException {
         return switch (kind) {
             case CommandFormat.COMPACT -> new Compact(number());
+            case CommandFormat.BUMP_REVISION -> bumpRevision();
             case CommandFormat.GRANT_LEASE -> new GrantLease(lease(), positive());
             case CommandFormat.REVOKE_LEASE -> new RevokeLease(lease());
             case CommandFormat.RENEW_LEASES -> renewLeases();
@@ -131,6 +133,12 @@ public final class CommandReader {
         var number = number();
         require(number == 0 || number == 1);
         return number == 1;
+    }
+
+    private BumpRevision bumpRevision() throws MalformedCommandException {
+        var revision = positive();
+        require(revision <= BumpRevision.REVISION_MAX);
+        return new BumpRevision(revision);
     }
 
     private RaiseVersion raiseVersion() throws MalformedCommandException {

@@ -2,6 +2,7 @@ package io.balsa.kv.store.command;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
+import io.balsa.kv.store.command.Command.BumpRevision;
 import io.balsa.kv.store.command.Command.ChangeAuth;
 import io.balsa.kv.store.command.Command.ChangeMember;
 import io.balsa.kv.store.command.Command.CheckpointLeases;
@@ -62,6 +63,7 @@ public record Authorization(AuthState state, LeaseKeys leases) {
                     ExtendTokens _,
                     SetQuota _,
                     ChangeMember _,
+                    BumpRevision _,
                     RaiseVersion _ ->
                     null;
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;

@@ -25,6 +25,13 @@ public sealed interface Command {
     /// Discards the history before `revision`, which becomes the oldest readable revision.
     record Compact(long revision) implements Command {}
 
+    /// Skips to `revision`, or to the next one if that is later, and discards all history. Only a
+    /// restore or a forced cluster puts it into the log.
+    record BumpRevision(long revision) implements Command {
+        /// Leaves so much headroom that a store never overflows, and its backups can be restored.
+        public static final long REVISION_MAX = 1L << 61;
+    }
+
     /// Sets a member's quota, or removes it with [Quota#NONE]; see `StoreSpace.isFull`.
     record SetQuota(MemberId member, Quota quota) implements Command {}
 

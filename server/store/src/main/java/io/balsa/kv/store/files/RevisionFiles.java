@@ -232,8 +232,9 @@ public final class RevisionFiles implements ValueSource, Closeable {
         }
     }
 
-    /// Ends an import, whose revisions may have gaps: the files now cover all up to `revision`.
-    public void endImport(long revision) throws IOException {
+    /// Makes the files cover all revisions up to this one, although the last have no changes. It
+    /// ends the tail, because only the name of a finished file can say so.
+    public void skipTo(long revision) throws IOException {
         if (!isRecovered) {
             restore(Checkpoint.NONE);
         }
@@ -244,7 +245,6 @@ public final class RevisionFiles implements ValueSource, Closeable {
             lastRevision = revision;
             endTail();
         }
-        sync();
     }
 
     /// Makes every revision so far durable, and finishes the files that are full.

@@ -170,7 +170,7 @@ public final class KeyChangeLog {
         }
     }
 
-    /// Continues after a restore, whose changes are all in the files.
+    /// Continues after a restore or a skip. Earlier changes are read from the files.
     void reset(Revisions restored) {
         revisions = restored;
         while (firstRecent <= lastRevision) {

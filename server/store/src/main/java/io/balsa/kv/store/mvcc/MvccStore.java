@@ -216,6 +216,22 @@ public final class MvccStore implements LeaseCommands.Keys {
                         this.revision, revision, Math.max(revision, log.compactedRevision())));
     }
 
+    /// Continues at a later revision, which has no changes and is the oldest readable one.
+    ///
+    /// @throws UncheckedIOException if the disk fails
+    public void skipTo(long later) {
+        try {
+            files.skipTo(later);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        revision = later;
+        compactedRevision = later;
+        history.compact(later);
+        historySize.compact(later);
+        log.reset(new Revisions(later, later, later));
+    }
+
     /// The revisions of a store.
     ///
     /// @param last the latest revision
@@ -311,7 +327,8 @@ public final class MvccStore implements LeaseCommands.Keys {
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
         }
-        files.endImport(revisions.last());
+        files.skipTo(revisions.last());
+        files.sync();
         finish(revisions, stored);
     }
 

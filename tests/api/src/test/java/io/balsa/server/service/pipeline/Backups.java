@@ -1,8 +1,5 @@
 package io.balsa.server.service.pipeline;
 
-import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.StoreOptions;
-import io.balsa.raft.core.Membership;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
@@ -36,20 +33,12 @@ final class Backups {
     /// Starts a cluster of one member from a backup.
     static SimulatedServer restore(VirtualMembers members, byte[] backup) throws Exception {
         var member = members.add(VirtualMembers.settings(1, 1, Map.of("cluster.name", "restored")));
-        var voters =
-                Membership.ofVoters(
-                        new TreeMap<>(Map.of(member.id(), SimulatedCluster.peerAddress(1))));
-        var options = new SnapshotRestore.Options(0, Duration.ZERO, Checksum.REQUIRED);
+        var voters = new TreeMap<>(Map.of(member.id(), SimulatedCluster.peerAddress(1)));
+        var options = new SnapshotRestore.Options(null, Duration.ZERO, Checksum.REQUIRED);
         var file = new SimulatedDisk(new SplittableRandom(0)).create("backup", backup.length);
         file.write(0, ByteBuffer.wrap(backup));
-        try (var snapshot = SnapshotFile.open(file, (_, _) -> {}, options.checksum());
-                var stores = member.openStores()) {
-            new SnapshotRestore(snapshot, options, (_, _) -> {})
-                    .writeTo(
-                            stores.log(),
-                            stores.snapshots(),
-                            voters,
-                            new KvStore(member.storeDisk(), StoreOptions.DEFAULT));
+        try (var snapshot = SnapshotFile.open(file, (_, _) -> {}, options.checksum())) {
+            member.restore(new SnapshotRestore(snapshot, options, (_, _) -> {}), voters);
         }
         member.start();
         return member;

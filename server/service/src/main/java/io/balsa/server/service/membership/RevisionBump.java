@@ -1,0 +1,31 @@
+package io.balsa.server.service.membership;
+
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command.BumpRevision;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.Entry;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/// Where a cluster continues after it has lost writes: above every revision that clients have seen,
+/// so that fencing tokens keep growing and watches notice the loss.
+///
+/// The surviving data cannot tell how far the lost cluster got, or how often it has been restored.
+/// Only the time is known to have grown. So the revision is read from a clock that ticks faster
+/// than a cluster writes on average, and slowly enough for clients that keep revisions in doubles:
+/// it stays within the 14 digits that Lua prints until 2056, and below 2^53 for millennia.
+public record RevisionBump(long revision) {
+    private static final Instant EPOCH = Instant.parse("2025-01-01T00:00:00Z");
+    private static final Duration TICK = Duration.ofNanos(10_000);
+
+    /// The bump for a cluster that starts at this time.
+    public static RevisionBump at(Instant now) {
+        return new RevisionBump(Math.max(1, Duration.between(EPOCH, now).dividedBy(TICK)));
+    }
+
+    /// The log entry that must precede the cluster's first write.
+    public Entry entry(EntryId id) {
+        return new Entry(id, Entry.Kind.COMMAND, CommandFormat.encode(new BumpRevision(revision)));
+    }
+}
