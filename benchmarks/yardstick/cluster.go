@@ -17,8 +17,8 @@ import (
 type cluster struct {
 	command, dir string
 	port         int
-	members      [3]*exec.Cmd
-	clients      [3]*clientv3.Client
+	members      []*exec.Cmd
+	clients      []*clientv3.Client
 	started      time.Duration
 }
 
@@ -27,10 +27,13 @@ func (c *cluster) url(i, offset int) string {
 }
 
 func (c *cluster) launch(i int) {
-	all := fmt.Sprintf("m0=%s,m1=%s,m2=%s", c.url(0, 1), c.url(1, 1), c.url(2, 1))
+	var all []string
+	for k := range c.members {
+		all = append(all, fmt.Sprint("m", k, "=", c.url(k, 1)))
+	}
 	words := append(strings.Fields(c.command), "--name", fmt.Sprint("m", i), "--data-dir", fmt.Sprint(c.dir, "/", i),
 		"--listen-client-urls", c.url(i, 0), "--advertise-client-urls", c.url(i, 0), "--listen-peer-urls", c.url(i, 1),
-		"--initial-advertise-peer-urls", c.url(i, 1), "--initial-cluster", all)
+		"--initial-advertise-peer-urls", c.url(i, 1), "--initial-cluster", strings.Join(all, ","))
 	log, err := os.OpenFile(fmt.Sprint(c.dir, "/", i, ".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	must(err)
 	m := exec.Command(words[0], words[1:]...)
@@ -56,14 +59,15 @@ func (c *cluster) connect(i int) {
 	panic("no response from " + c.url(i, 0))
 }
 
-func start(command string, port int) *cluster {
+func start(command string, port, size int) *cluster {
 	dir, err := os.MkdirTemp("", "yardstick")
 	must(err)
 	c, begin := &cluster{command: command, dir: dir, port: port}, time.Now()
-	for i := range 3 {
+	c.members, c.clients = make([]*exec.Cmd, size), make([]*clientv3.Client, size)
+	for i := range size {
 		c.launch(i)
 	}
-	for i := range 3 {
+	for i := range size {
 		c.connect(i)
 	}
 	c.started = time.Since(begin)
@@ -73,7 +77,7 @@ func start(command string, port int) *cluster {
 func (c *cluster) kill(i int) { c.members[i].Process.Kill(); c.members[i].Wait(); c.clients[i].Close() }
 
 func (c *cluster) stop() {
-	for i := range 3 {
+	for i := range c.members {
 		c.kill(i)
 	}
 	os.RemoveAll(c.dir)
@@ -97,7 +101,7 @@ func (c *cluster) memory(line string) (mean float64) {
 		text, _ := os.ReadFile(fmt.Sprint("/proc/", m.Process.Pid, "/status"))
 		_, rest, _ := strings.Cut(string(text), line+":")
 		kib, _ := strconv.ParseFloat(strings.Fields(rest + " 0")[0], 64)
-		mean += kib / 1024 / 3
+		mean += kib / 1024 / float64(len(c.members))
 	}
 	return mean
 }

@@ -24,7 +24,7 @@ func (c *cluster) run(workers int, d time.Duration, op operation) result {
 			var own []float64
 			for n := w; time.Since(begin) < d; n++ {
 				t := time.Now()
-				if err := op(c.clients[n%3], w, workers); err != nil {
+				if err := op(c.clients[n%len(c.clients)], w, workers); err != nil {
 					if errors.Add(1) == 1 {
 						fmt.Println("  error:", c.command, err)
 					}
