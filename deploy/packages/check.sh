@@ -115,6 +115,7 @@ try_installed() {
     || fail 'the service is not enabled'
   [ "$(chroot "$root" stat -c '%U %a' /var/lib/balsa)" = 'balsa 700' ] \
     || fail 'others can read the data'
+  [ -s "$root/opt/balsa/lib/serve.aot" ] || fail 'the installation built no AOT cache'
   try_member "$root" balsa:balsa /usr/bin/balsa --config /etc/balsa/config.toml \
     --data-dir /var/lib/balsa
   chroot "$root" dpkg --remove balsa

@@ -95,6 +95,15 @@ record ForegroundMember(
         var _ = server.removed().thenRunAsync(shutDown, Thread.ofPlatform()::start);
     }
 
+    /// The launcher sets the property in an installation that has no AOT cache.
+    private static void suggestTraining() {
+        var command = System.getProperty("balsa.train");
+        if (command != null) {
+            LoggerFactory.getLogger(Server.class)
+                    .info("to start faster next time, run {} once", command);
+        }
+    }
+
     /// Prints a progress message if start-up takes more than a second.
     private void explain(Path directory, AtomicBoolean isUp) {
         if (Terminal.isErrorInteractive()) {
@@ -116,6 +125,7 @@ record ForegroundMember(
             Logging.applyToServer(logging.level().name(), logging.format().name());
             Logging.redirect(logging.outputs(), logging.rotation());
             LibraryLogging.install();
+            suggestTraining();
             preparation.run(configuration);
             var isUp = new AtomicBoolean();
             explain(configuration.node().dataDirectory(), isUp);
