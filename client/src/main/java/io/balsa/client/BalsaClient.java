@@ -26,7 +26,12 @@ public final class BalsaClient implements AutoCloseable {
         this.callContext = callContext;
         this.writer = new ExactlyOnceWriter(callContext);
         this.renewals = new LeaseRenewals(callContext);
-        this.recipes = new Recipes(asyncKeys(), asyncLeases(), callContext.runtime());
+        this.recipes =
+                new Recipes(
+                        asyncKeys(),
+                        asyncLeases(),
+                        callContext.runtime(),
+                        callContext.connections()::isClosed);
     }
 
     /// Creates a client with default options.

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Checks the bytecode for calls that the client must not make. Running it would reveal neither
-/// kind: Java 25 does not pin threads on monitors, and a test cannot set the wall clock.
+/// Checks the bytecode for calls that the client must not make. Running it would hardly reveal
+/// them: Java 25 does not pin threads on monitors, and a test cannot set the wall clock.
 class ThreadsAndClocksTest {
     /// Blocking calls, and calls into user code, which may block: listeners and future callbacks.
     private static final Pattern MAY_BLOCK =
@@ -25,10 +25,18 @@ class ThreadsAndClocksTest {
                             "^java/util/function/(Consumer|Function|BooleanSupplier)\\.",
                             "\\$(Subscriber|Listener|CallObserver)\\.on"));
 
-    /// These start a call. If it fails immediately, they complete a future that has no callbacks
+    /// It starts a call. If that fails immediately, it completes a future that has no callbacks
     /// yet.
-    private static final Pattern BEGINS_A_CALL =
-            Pattern.compile("CallContext\\.call\\(|Election\\.campaignAsync\\(");
+    private static final Pattern BEGINS_A_CALL = Pattern.compile("CallContext\\.call\\(");
+
+    /// Virtual threads and the common pool, which also runs the timeouts of futures.
+    private static final Pattern SHARED_THREADS =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            "^java/.*(Virtual|ForkJoin|\\.parallel)",
+                            "CompletableFuture\\.(delayedExecutor|orTimeout|completeOnTimeout)",
+                            "CompletableFuture\\.\\w+Async\\((?!.*Executor;\\))"));
 
     private static final Pattern WALL_CLOCK =
             Pattern.compile("currentTimeMillis|^java/time/(Clock|\\w+\\.now)|^java/util/Date");
@@ -62,6 +70,13 @@ class ThreadsAndClocksTest {
             }
         }
         return reached;
+    }
+
+    /// The application can keep them busy for longer than a lease lasts.
+    @Test
+    void nothingRunsOnThreadsThatTheApplicationShares() throws Exception {
+        assertThat(Bytecode.moduleOf(BalsaClient.class).stream().flatMap(Bytecode::uses))
+                .noneMatch(SHARED_THREADS.asPredicate());
     }
 
     /// So locks are unaffected when the wall clock jumps in either direction.

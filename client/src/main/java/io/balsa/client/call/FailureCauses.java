@@ -16,6 +16,11 @@ public final class FailureCauses {
                 : thrown;
     }
 
+    /// Whether this is a [CallFailure] after which a retry may succeed.
+    public static boolean isTransient(Throwable thrown) {
+        return of(thrown) instanceof CallFailure failure && failure.reason().isTransient();
+    }
+
     /// Whether this is a [CallFailure] with this reason.
     public static boolean isCall(Throwable thrown, FailureReason reason) {
         return of(thrown) instanceof CallFailure failure && failure.reason() == reason;

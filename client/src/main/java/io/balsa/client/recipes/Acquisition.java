@@ -1,9 +1,7 @@
 package io.balsa.client.recipes;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.client.AsyncKeys;
-import io.balsa.client.AsyncLeases;
 import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
 import io.balsa.client.FailureReason;
@@ -11,14 +9,14 @@ import io.balsa.client.KeptLease;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
-import io.balsa.client.KeyWatch;
 import io.balsa.client.KvResponse.Committed;
 import io.balsa.client.LeaseState;
 import io.balsa.client.Operation;
 import io.balsa.client.RangeQuery;
+import io.balsa.client.RangeQuery.Content;
+import io.balsa.client.RangeQuery.SortBy;
 import io.balsa.client.Transaction;
 import io.balsa.client.WatchQuery;
-import io.balsa.client.call.BlockingCalls;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Results;
 
@@ -29,7 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /// An attempt to acquire a lock: it waits in one or more queues until it is at the head of all of
 /// them.
@@ -38,84 +37,87 @@ import java.util.concurrent.CompletionException;
 /// loss can leave behind a key that blocks others: a write with a revoked or expired lease is
 /// rejected, however long it was delayed. In several queues, its keys share one create revision. So
 /// acquisitions are ordered the same way in every queue, and cannot deadlock.
+///
+/// A waiter watches only its immediate predecessor, so a release wakes one waiter. With several
+/// permits, the first waiter watches all holders instead, and rewrites its key when it acquires,
+/// which tells its successor that it is the first waiter now.
 final class Acquisition {
-    private final AsyncKeys keys;
-    private final AsyncLeases leases;
+    private static final long RETRY_NANOS = MILLISECONDS.toNanos(100);
+
+    private final Recipes recipes;
     private final Request request;
-    private final StateListeners listeners = new StateListeners();
-    private final CompletableFuture<Void> isBehind = new CompletableFuture<>();
     private final CompletableFuture<HeldLock> result = new CompletableFuture<>();
+
+    /// Whether it gives up if the lock is contended.
+    private final boolean isSingleAttempt;
 
     /// What to acquire.
     ///
+    /// @param queues one queue, or several with one permit each
     /// @param value the value of its keys, visible to other clients
-    record Request(List<Queue> queues, String value, Duration ttl) {}
-
-    private Acquisition(AsyncKeys keys, AsyncLeases leases, Request request) {
-        this.keys = keys;
-        this.leases = leases;
-        this.request = request;
+    record Request(List<Queue> queues, String value) {
+        int permits() {
+            return queues.get(0).permits();
+        }
     }
 
-    static Acquisition begin(AsyncKeys keys, AsyncLeases leases, Request request) {
-        var acquisition = new Acquisition(keys, leases, request);
-        var lease = leases.keepAlive(request.ttl, acquisition.listeners);
-        Results.ignore(lease.thenAccept(acquisition::enter).exceptionally(acquisition::fail));
-        Results.ignore(
-                acquisition.result.whenComplete((held, failure) -> {
-                    if (failure != null) {
-                        Results.ignore(lease.thenAccept(acquisition::giveUp));
-                    }
-                }));
-        return acquisition;
+    private Acquisition(Recipes recipes, Request request, boolean isSingleAttempt) {
+        this.recipes = recipes;
+        this.request = request;
+        this.isSingleAttempt = isSingleAttempt;
+    }
+
+    /// Completes when all locks are held. Cancelling it abandons the acquisition.
+    static CompletableFuture<HeldLock> begin(Recipes recipes, Request request) {
+        return new Acquisition(recipes, request, false).begin();
+    }
+
+    /// Completes with an empty result on timeout. With a timeout of zero, it waits for the
+    /// cluster's response, but not for other holders.
+    static CompletableFuture<Optional<HeldLock>> begin(
+            Recipes recipes, Request request, Duration timeout) {
+        var isSingleAttempt = timeout.compareTo(Duration.ZERO) <= 0;
+        var result = new Acquisition(recipes, request, isSingleAttempt).begin();
+        if (!isSingleAttempt) {
+            Waits.cancelAfter(recipes.runtime(), result, timeout);
+        }
+        var orEmpty =
+                result.thenApply(Optional::of)
+                        .exceptionallyCompose(thrown ->
+                                result.isCancelled()
+                                        ? CompletableFuture.completedFuture(Optional.empty())
+                                        : CompletableFuture.failedFuture(thrown));
+        var offered = Waits.offer(orEmpty, Acquisition::discard);
+        Results.ignore(offered.whenComplete((held, thrown) -> result.cancel(false)));
+        return offered;
     }
 
     /// Waits until all locks are held.
     ///
     /// @throws CallFailure if that fails, or the thread is interrupted; the acquisition is then
     ///   abandoned
-    HeldLock await() {
-        try {
-            return BlockingCalls.change(result);
-        } finally {
-            result.cancel(false);
-        }
+    static HeldLock await(Recipes recipes, Request request) {
+        return Waits.take(begin(recipes, request), held -> Results.ignore(held.release()));
     }
 
-    /// Waits until all locks are held. The timeout starts once the lock turns out to be contended.
-    Optional<HeldLock> await(Duration timeout) {
-        try {
-            Results.ignore(BlockingCalls.change(CompletableFuture.anyOf(result, isBehind)));
-            var timed = result.copy().completeOnTimeout(null, timeout.toNanos(), NANOSECONDS);
-            var held = Optional.ofNullable(BlockingCalls.change(timed));
-            return held.isEmpty() && !result.cancel(false) ? Optional.of(result.join()) : held;
-        } finally {
-            result.cancel(false);
-        }
+    /// Like [#await(Recipes, Request)], but empty on timeout.
+    static Optional<HeldLock> await(Recipes recipes, Request request, Duration timeout) {
+        return Waits.take(begin(recipes, request, timeout), Acquisition::discard);
     }
 
-    /// The non-blocking form of [#await(Duration)].
-    CompletableFuture<Optional<HeldLock>> awaitAsync(Duration timeout) {
-        var later = CompletableFuture.delayedExecutor(timeout.toNanos(), NANOSECONDS);
-        Results.ignore(isBehind.thenRunAsync(() -> result.cancel(false), later));
-        return result.handle((held, failure) -> {
-            if (failure == null) {
-                return Optional.of(held);
-            } else if (result.isCancelled()) {
-                return Optional.empty();
-            }
-            throw new CompletionException(FailureCauses.of(failure));
-        });
+    private static void discard(Optional<HeldLock> held) {
+        held.ifPresent(lock -> Results.ignore(lock.release()));
     }
 
-    /// Completes when all locks are held. Cancelling it abandons the acquisition.
-    CompletableFuture<HeldLock> result() {
+    private CompletableFuture<HeldLock> begin() {
+        var lease = recipes.leases().keepAlive(recipes.ttl(), state -> {});
+        Results.ignore(lease.thenAccept(this::enter).exceptionally(this::fail));
+        Results.ignore(
+                result.exceptionally(failure -> {
+                    Results.ignore(lease.thenCompose(recipes::revoke));
+                    return null;
+                }));
         return result;
-    }
-
-    private void giveUp(KeptLease lease) {
-        lease.stop();
-        Results.ignore(leases.revoke(lease.id()));
     }
 
     private @Nullable Void fail(Throwable thrown) {
@@ -123,112 +125,171 @@ final class Acquisition {
         return null;
     }
 
-    /// Reads the predecessors and enqueues, in one transaction.
+    /// Enqueues, and only counts the keys ahead: sorting them would keep every member busy.
     private void enter(KeptLease lease) {
         if (result.isDone()) {
             return;
         }
-        Results.ignore(lease.end().whenComplete((nothing, thrown) -> fail(ended(lease, thrown))));
+        Results.ignore(lease.end().exceptionally(this::fail));
         var steps = new ArrayList<Operation>();
-        request.queues.forEach(queue -> steps.add(Operation.range(queue.predecessors())));
-        var value = Bytes.of(request.value);
         for (var queue : request.queues) {
-            steps.add(Operation.put(queue.key(lease.id()), value, lease.id()));
+            steps.add(Operation.range(RangeQuery.of(queue.rivals()).with(Content.COUNT)));
+        }
+        for (var queue : request.queues) {
+            steps.add(Operation.put(queue.key(lease.id()), Bytes.of(request.value), lease.id()));
         }
         Results.ignore(
-                keys.commit(Transaction.of(steps.toArray(Operation[]::new)))
-                        .thenAccept(entered -> {
-                            var position = new Position(lease, entered.origin().revision());
-                            proceed(position, entered, 0);
-                        })
+                commit(steps)
+                        .thenAccept(entered ->
+                                new Waiter(lease, entered.origin().revision()).onEntered(entered))
                         .exceptionally(this::fail));
     }
 
-    private static Throwable ended(KeptLease lease, @Nullable Throwable thrown) {
-        return thrown == null
-                ? new CallFailure(
-                        FailureReason.NOT_FOUND,
-                        "lease %016x has expired or was revoked".formatted(lease.id()),
-                        false)
-                : thrown;
+    private CompletableFuture<Committed> commit(List<Operation> steps) {
+        return recipes.keys().commit(Transaction.of(steps.toArray(Operation[]::new)));
     }
 
-    /// @param revision the create revision of its keys
-    private record Position(KeptLease lease, long revision) {}
+    /// An acquisition whose keys are in the queues. It takes one step at a time.
+    private final class Waiter {
+        private final KeptLease lease;
+        private final List<Bytes> keys;
+        private final long createRevision;
 
-    /// @param first the index of the operation that read the predecessors in the first queue
-    private void proceed(Position position, Committed seen, int first) {
-        for (var i = 0; i < request.queues.size(); i++) {
-            var ahead = seen.page(first + i).keyValues();
-            if (ahead.size() >= request.queues.get(i).permits()) {
-                await(position, range(request.queues.get(i), ahead), seen.origin().revision());
-                return;
+        /// The number of predecessors that decide what to do. With several permits, one more tells
+        /// whether this is the first waiter.
+        private final long needed = request.permits() == 1 ? 1 : request.permits() + 1L;
+
+        private volatile long limit = needed;
+
+        Waiter(KeptLease lease, long createRevision) {
+            this.lease = lease;
+            this.keys = request.queues.stream().map(queue -> queue.key(lease.id())).toList();
+            this.createRevision = createRevision;
+        }
+
+        void onEntered(Committed entered) {
+            if (IntStream.range(0, keys.size())
+                    .allMatch(queue -> entered.page(queue).count() < request.permits())) {
+                grant(createRevision);
+            } else {
+                check();
             }
         }
-        if (position.lease.state() == LeaseState.LOST) {
-            fail(ended(position.lease, null));
-            return;
+
+        /// Reads its own key and its nearest predecessors in each queue.
+        private void check() {
+            if (result.isDone()) {
+                Results.ignore(recipes.revoke(lease));
+                return;
+            }
+            var steps = new ArrayList<Operation>();
+            for (var queue : request.queues) {
+                steps.add(Operation.range(newestFirst(KeyRange.of(queue.key(lease.id())))));
+                steps.add(
+                        Operation.range(
+                                newestFirst(queue.rivals()).createdBetween(0, createRevision - 1)));
+            }
+            then(commit(steps), this::proceed);
         }
-        var key = request.queues.get(0).key(position.lease.id());
-        result.complete(new HeldLock(key, position.revision, position.lease, leases, listeners));
-    }
 
-    /// The keys to watch: the immediate predecessor, or all of them if there are several permits.
-    private static KeyRange range(Queue queue, List<KeyValue> ahead) {
-        return queue.permits() == 1
-                ? KeyRange.of(ahead.get(0).key())
-                : KeyRange.startingWith(queue.ahead());
-    }
-
-    /// Checks again when a predecessor's key is deleted.
-    private void await(Position position, KeyRange ahead, long revision) {
-        isBehind.complete(null);
-        var gone = new CompletableFuture<Void>();
-        var watch =
-                keys.watch(
-                        WatchQuery.of(ahead).from(revision + 1),
-                        changes -> {
-                            if (changes.changes().stream()
-                                    .anyMatch(KeyChanges.Change::isDeletion)) {
-                                gone.complete(null);
-                            }
-                        });
-        Results.ignore(
-                CompletableFuture.anyOf(gone, compacted(watch), result)
-                        .whenComplete((nothing, thrown) -> watch.close())
-                        .thenRun(() -> recheck(position))
-                        .exceptionally(this::fail));
-    }
-
-    /// The deletion may have been compacted, so a compaction also triggers a new check.
-    private static CompletableFuture<Void> compacted(KeyWatch watch) {
-        return watch.end()
-                .exceptionallyCompose(thrown ->
-                        FailureCauses.isCall(thrown, FailureReason.COMPACTED)
-                                ? CompletableFuture.completedFuture(null)
-                                : CompletableFuture.failedFuture(thrown));
-    }
-
-    private void recheck(Position position) {
-        if (result.isDone()) {
-            return;
+        private RangeQuery newestFirst(KeyRange range) {
+            return RangeQuery.of(range)
+                    .with(Content.KEYS)
+                    .descending(SortBy.CREATE_REVISION)
+                    .limit((int) Math.min(limit, Integer.MAX_VALUE));
         }
-        var steps = new ArrayList<Operation>();
-        var own = request.queues.get(0).key(position.lease.id());
-        steps.add(Operation.range(RangeQuery.of(KeyRange.of(own))));
-        for (var queue : request.queues) {
-            steps.add(
-                    Operation.range(queue.predecessors().createdBetween(0, position.revision - 1)));
+
+        /// A waiter keeps its place through an outage, for as long as its lease lasts.
+        private <T> void then(CompletableFuture<T> step, Consumer<T> next) {
+            Results.ignore(
+                    step.thenAccept(next)
+                            .exceptionally(thrown -> {
+                                if (isSingleAttempt || !FailureCauses.isTransient(thrown)) {
+                                    return fail(thrown);
+                                }
+                                recipes.runtime().startAfter(RETRY_NANOS, this::check);
+                                return null;
+                            }));
         }
-        Results.ignore(
-                keys.commit(Transaction.of(steps.toArray(Operation[]::new)))
-                        .thenAccept(seen -> {
-                            if (seen.page(0).first().isEmpty()) {
-                                fail(ended(position.lease, null));
-                            } else {
-                                proceed(position, seen, 1);
-                            }
-                        })
-                        .exceptionally(this::fail));
+
+        private void proceed(Committed seen) {
+            var revision = seen.origin().revision();
+            for (var i = 0; i < keys.size(); i++) {
+                var own = seen.page(2 * i).first();
+                if (!KeyGuard.isAttached(own, lease)) {
+                    throw KeyGuard.gone(keys.get(i));
+                }
+                var page = seen.page(2 * i + 1);
+                var ahead = request.queues.get(i).entries(page);
+                if (ahead.size() < needed && page.more()) {
+                    limit *= Queue.LIMIT_GROWTH;
+                    check();
+                    return;
+                }
+                if (ahead.size() >= request.permits()) {
+                    waitFor(request.queues.get(i), ahead, revision);
+                    return;
+                }
+            }
+            if (request.permits() == 1) {
+                grant(revision);
+            } else {
+                wakeSuccessor(revision);
+            }
+        }
+
+        private void wakeSuccessor(long revision) {
+            var rewrite = Operation.putKeepingLease(keys.get(0), Bytes.of(request.value));
+            var ifOwn = Transaction.when(KeyGuard.attachment(keys.get(0), lease)).then(rewrite);
+            then(
+                    recipes.keys().commit(ifOwn),
+                    rewritten -> {
+                        if (!rewritten.succeeded()) {
+                            throw KeyGuard.gone(keys.get(0));
+                        }
+                        grant(revision);
+                    });
+        }
+
+        /// Checks again when a predecessor's key changes, or the watch may have missed that.
+        private void waitFor(Queue queue, List<KeyValue> ahead, long revision) {
+            if (isSingleAttempt) {
+                result.cancel(false);
+                return;
+            }
+            var isFirst = queue.permits() > 1 && ahead.size() == queue.permits();
+            var range = isFirst ? queue.rivals() : KeyRange.of(ahead.get(0).key());
+            var awaited = ahead.stream().limit(queue.permits()).map(KeyValue::key).toList();
+            var changed = new CompletableFuture<Void>();
+            Consumer<KeyChanges> listener =
+                    changes -> {
+                        if (changes.changes().stream()
+                                .anyMatch(change -> awaited.contains(change.current().key()))) {
+                            changed.complete(null);
+                        }
+                    };
+            var watch = recipes.keys().watch(WatchQuery.of(range).from(revision + 1), listener);
+            then(
+                    CompletableFuture.anyOf(changed, watch.end(), result)
+                            .whenComplete((any, thrown) -> watch.close())
+                            .exceptionallyCompose(Acquisition::unlessHistoryIsLost),
+                    any -> check());
+        }
+
+        private void grant(long revision) {
+            if (lease.state() == LeaseState.LOST) {
+                return; // The end of the lease fails the result, with the reason.
+            }
+            var held = HeldLock.watching(recipes, keys, createRevision, lease, revision);
+            if (!result.complete(held)) {
+                Results.ignore(held.release());
+            }
+        }
+    }
+
+    private static CompletableFuture<Object> unlessHistoryIsLost(Throwable thrown) {
+        return FailureCauses.isCall(thrown, FailureReason.COMPACTED)
+                ? CompletableFuture.completedFuture(thrown)
+                : CompletableFuture.failedFuture(thrown);
     }
 }

@@ -1,6 +1,6 @@
 package io.balsa.client.recipes;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.Objects.requireNonNull;
 
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.Bytes;
@@ -10,13 +10,18 @@ import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyFollower;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
+import io.balsa.client.Listenable;
 import io.balsa.client.RangeQuery;
+import io.balsa.client.Subscription;
 import io.balsa.client.call.BlockingCalls;
+import io.balsa.client.call.FailureCauses;
+import io.balsa.client.call.Listeners;
 import io.balsa.client.call.Results;
 import io.balsa.client.internal.ClientRuntime;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,34 +30,32 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// A local cache of all keys with a prefix, kept current by a watch. Thread-safe.
 ///
 /// It always reflects exactly one revision. It may lag behind the cluster: [#refresh] waits until
 /// it contains all earlier writes. While no member is reachable, it keeps its last state.
-public final class CachedPrefix implements AutoCloseable {
+public final class CachedPrefix implements LiveView<CachedPrefix.State> {
     /// The retry interval for progress requests, which are lost if the member fails.
     private static final long PROGRESS_RETRY_NANOS = Duration.ofMillis(500).toNanos();
 
     private final AsyncKeys keys;
     private final ClientRuntime runtime;
     private final KeyRange range;
-    private final List<Consumer<State>> listeners = new CopyOnWriteArrayList<>();
+    private final Predicate<KeyValue> filter;
+    private final Listeners<State> listeners;
+    private final Freshness freshness;
+    private volatile @Nullable KeyFollower follower;
     private volatile boolean hasEnded;
-
-    /// Held while notifying listeners, so that none sees an older state after a newer one.
-    private final Lock notifyLock = new ReentrantLock();
 
     // The fields below are guarded by this.
     private final List<Waiter> waiters = new ArrayList<>();
-    private SortedMap<Bytes, KeyValue> keyValues = newMap();
+    private SortedMap<Bytes, KeyValue> keyValues = new TreeMap<>();
     private long revision;
     private @Nullable State state;
-    private @Nullable KeyFollower follower;
 
     /// An immutable snapshot of the keys at a revision.
     ///
@@ -61,30 +64,55 @@ public final class CachedPrefix implements AutoCloseable {
 
     private record Waiter(long revision, CompletableFuture<Void> reached) {}
 
-    private CachedPrefix(AsyncKeys keys, ClientRuntime runtime, KeyRange range) {
-        this.keys = keys;
-        this.runtime = runtime;
-        this.range = range;
+    /// @param filter the keys to cache
+    CachedPrefix(Recipes recipes, Bytes prefix, Predicate<KeyValue> filter) {
+        this.keys = recipes.keys();
+        this.runtime = recipes.runtime();
+        this.range = KeyRange.startingWith(prefix);
+        this.filter = filter;
+        this.listeners = new Listeners<>(runtime, this::state);
+        this.freshness = new Freshness(runtime, this::isCurrent, this::hasEnded);
     }
 
-    /// Completes when the initial snapshot is loaded.
-    static CompletableFuture<CachedPrefix> open(
-            AsyncKeys keys, ClientRuntime runtime, KeyRange range) {
-        var cache = new CachedPrefix(keys, runtime, range);
-        return keys.follow(range, cache.new Changes())
-                .thenApply(follower -> {
-                    synchronized (cache) {
-                        cache.follower = follower;
-                    }
-                    Results.ignore(
-                            follower.end()
-                                    .whenComplete((nothing, thrown) -> cache.hasEnded = true));
-                    return cache;
-                });
+    /// Completes with the view when the initial snapshot is loaded.
+    ///
+    /// @param view this cache, or what is built on it
+    /// @param afterChange runs after the snapshot and after each change, and delays the next one
+    <V extends LiveView<?>> CompletableFuture<V> open(V view, Runnable afterChange) {
+        var opened =
+                keys.follow(range, new Changes(afterChange))
+                        .thenApply(started -> {
+                            follower = started;
+                            Results.ignore(
+                                    started.end().whenComplete((nothing, thrown) -> onEnd(thrown)));
+                            return view;
+                        });
+        return Waits.offer(opened, LiveView::close);
     }
 
-    private static SortedMap<Bytes, KeyValue> newMap() {
-        return new TreeMap<>();
+    private void onEnd(@Nullable Throwable thrown) {
+        hasEnded = true;
+        if (thrown != null && !FailureCauses.isCall(thrown, FailureReason.CLOSED)) {
+            var why = FailureCauses.of(thrown).getMessage();
+            runtime.log(
+                    Level.WARNING,
+                    "the cache of %s is no longer updated: %s".formatted(range.first(), why));
+        }
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        var open = follower;
+        return open != null && !hasEnded;
+    }
+
+    @Override
+    public Listenable<Boolean> freshness() {
+        return freshness;
     }
 
     /// Reads a key from the cache.
@@ -100,9 +128,9 @@ public final class CachedPrefix implements AutoCloseable {
     /// A snapshot of all cached keys.
     public synchronized State state() {
         if (state == null) {
-            var copy = newMap();
-            copy.putAll(keyValues);
-            state = new State(revision, Collections.unmodifiableSortedMap(copy));
+            state =
+                    new State(
+                            revision, Collections.unmodifiableSortedMap(new TreeMap<>(keyValues)));
         }
         return state;
     }
@@ -112,16 +140,10 @@ public final class CachedPrefix implements AutoCloseable {
         return revision;
     }
 
-    /// Calls a listener with the state, now and after every change. Changes may be coalesced. It
-    /// may block, which delays later changes.
-    public void onChange(Consumer<State> listener) {
-        notifyLock.lock();
-        try {
-            listeners.add(listener);
-            listener.accept(state());
-        } finally {
-            notifyLock.unlock();
-        }
+    /// Reports the [#state] whenever keys change.
+    @Override
+    public Subscription onChange(Consumer<? super State> listener, Executor executor) {
+        return listeners.onChange(listener, executor);
     }
 
     /// Waits until the cache contains every change up to a revision, such as that of the caller's
@@ -129,15 +151,10 @@ public final class CachedPrefix implements AutoCloseable {
     ///
     /// @return false on timeout
     public boolean await(long revision, Duration timeout) {
-        var reached = awaitAsync(revision);
         try {
-            return BlockingCalls.read(
-                    reached.thenApply(nothing -> true)
-                            .completeOnTimeout(false, timeout.toNanos(), NANOSECONDS));
+            return Waits.await(runtime, awaitAsync(revision), timeout);
         } catch (CallFailure endedOrInterrupted) {
             return false;
-        } finally {
-            reached.cancel(false);
         }
     }
 
@@ -154,14 +171,15 @@ public final class CachedPrefix implements AutoCloseable {
     }
 
     private synchronized void requestProgress(Waiter waiter) {
+        var open = follower;
         if (waiter.reached.isDone() || revision >= waiter.revision) {
             waiters.remove(waiter);
-        } else if (follower == null || hasEnded) {
+        } else if (open == null || hasEnded) {
             waiters.remove(waiter);
             var ended = new CallFailure(FailureReason.CLOSED, "the cache is closed", false);
             runtime.start(() -> waiter.reached.completeExceptionally(ended));
         } else {
-            follower.requestProgress();
+            open.requestProgress();
             runtime.startAfter(PROGRESS_RETRY_NANOS, () -> requestProgress(waiter));
         }
     }
@@ -178,40 +196,36 @@ public final class CachedPrefix implements AutoCloseable {
 
     /// Completes when the cache is no longer updated: normally if it was closed, otherwise with the
     /// failure.
-    public synchronized CompletableFuture<Void> end() {
-        return follower == null ? new CompletableFuture<>() : follower.end();
+    public CompletableFuture<Void> end() {
+        return requireNonNull(follower).end();
     }
 
     @Override
     public void close() {
-        KeyFollower open;
-        synchronized (this) {
-            open = follower;
-        }
-        if (open != null) {
-            open.close();
-        }
+        hasEnded = true;
+        requireNonNull(follower).close();
     }
 
+    /// The revision goes back if the cluster was restored from a backup.
     private synchronized void replace(List<KeyValue> copied, long copiedRevision) {
-        keyValues = newMap();
-        copied.forEach(keyValue -> keyValues.put(keyValue.key(), keyValue));
+        keyValues = new TreeMap<>();
+        copied.stream().filter(filter).forEach(keyValue -> keyValues.put(keyValue.key(), keyValue));
         move(copiedRevision);
     }
 
     private synchronized void apply(KeyChanges changes) {
         for (var change : changes.changes()) {
-            if (change.isDeletion()) {
+            if (change.isDeletion() || !filter.test(change.current())) {
                 keyValues.remove(change.current().key());
             } else {
                 keyValues.put(change.current().key(), change.current());
             }
         }
-        move(changes.revision());
+        move(Math.max(revision, changes.revision()));
     }
 
     private void move(long reached) {
-        revision = Math.max(revision, reached);
+        revision = reached;
         state = null;
         for (var each = waiters.iterator(); each.hasNext(); ) {
             var waiter = each.next();
@@ -223,6 +237,12 @@ public final class CachedPrefix implements AutoCloseable {
     }
 
     private final class Changes implements KeyFollower.Listener {
+        private final Runnable afterChange;
+
+        Changes(Runnable afterChange) {
+            this.afterChange = afterChange;
+        }
+
         @Override
         public void onSnapshot(List<KeyValue> copied, long copiedRevision) {
             replace(copied, copiedRevision);
@@ -238,15 +258,8 @@ public final class CachedPrefix implements AutoCloseable {
         }
 
         private void notifyListeners() {
-            if (!listeners.isEmpty()) {
-                notifyLock.lock();
-                try {
-                    var now = state();
-                    listeners.forEach(listener -> listener.accept(now));
-                } finally {
-                    notifyLock.unlock();
-                }
-            }
+            listeners.signal();
+            afterChange.run();
         }
     }
 }

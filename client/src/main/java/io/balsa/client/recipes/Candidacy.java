@@ -3,18 +3,24 @@ package io.balsa.client.recipes;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.client.CallFailure;
+import io.balsa.client.FailureReason;
 import io.balsa.client.LeaseState;
-import io.balsa.client.call.BlockingCalls;
+import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Results;
+import io.balsa.client.internal.ClientRuntime;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
-/// Campaigns continuously, and runs a task whenever this process is the leader. Thread-safe.
+/// Campaigns continuously, and runs a task whenever this process is the leader, until it or the
+/// client is closed. Thread-safe.
 ///
 /// The task never runs twice concurrently: after losing leadership, it campaigns again only once
 /// the task has returned.
@@ -22,6 +28,7 @@ public final class Candidacy implements AutoCloseable {
     /// The delay before the next campaign after a failed call or a failed task.
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    private final ClientRuntime runtime;
     private final Election election;
     private final String value;
     private final Consumer<HeldLock> task;
@@ -29,12 +36,16 @@ public final class Candidacy implements AutoCloseable {
 
     private final CountDownLatch end = new CountDownLatch(1);
 
-    // The fields below are guarded by this.
-    private boolean isAtWork;
-    private @Nullable CompletableFuture<HeldLock> wait;
+    /// Not this object's monitor, which the task could hold when it has to be interrupted.
+    private final Object lock = new Object();
+
+    // The fields below are guarded by the lock.
+    private @Nullable CompletableFuture<HeldLock> campaign;
     private @Nullable HeldLock leadership;
 
-    private Candidacy(Election election, String value, Consumer<HeldLock> task) {
+    private Candidacy(
+            ClientRuntime runtime, Election election, String value, Consumer<HeldLock> task) {
+        this.runtime = runtime;
         this.election = election;
         this.value = value;
         this.task = task;
@@ -42,28 +53,38 @@ public final class Candidacy implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    static Candidacy begin(Election election, String value, Consumer<HeldLock> task) {
-        var candidacy = new Candidacy(election, value, task);
+    static Candidacy begin(
+            ClientRuntime runtime, Election election, String value, Consumer<HeldLock> task) {
+        var candidacy = new Candidacy(runtime, election, value, task);
         candidacy.thread.start();
         return candidacy;
     }
 
     /// Whether this process is the leader. False as soon as that is in doubt.
-    public synchronized boolean isLeading() {
-        return leadership != null && leadership.state() == LeaseState.HELD;
+    public boolean isLeading() {
+        synchronized (lock) {
+            return leadership != null && leadership.state() == LeaseState.HELD;
+        }
     }
 
     private void run() {
         while (!isClosed()) {
-            try (var won = await()) {
-                lead(won);
-            } catch (CallFailure failure) {
-                pause();
-            } catch (RuntimeException | Error failure) { // Thrown by the task.
-                thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+            var hasFailed = false;
+            try (var won = campaign().join()) {
+                hasFailed = !lead(won);
+            } catch (CancellationException closed) {
+                return;
+            } catch (CompletionException failure) {
+                if (FailureCauses.isCall(failure, FailureReason.CLOSED)) {
+                    return;
+                }
+                var level = FailureCauses.isTransient(failure) ? Level.DEBUG : Level.WARNING;
+                runtime.log(level, "campaign failed: " + FailureCauses.of(failure).getMessage());
+                hasFailed = true;
+            }
+            if (hasFailed) {
                 pause();
             }
-            Thread.interrupted(); // Clears the interrupt for the leadership that just ended.
         }
     }
 
@@ -71,41 +92,52 @@ public final class Candidacy implements AutoCloseable {
         return end.getCount() == 0;
     }
 
-    private HeldLock await() {
-        CompletableFuture<HeldLock> won;
-        synchronized (this) {
-            won = election.campaignAsync(value);
-            wait = won;
-            if (isClosed()) {
-                won.cancel(false);
-            }
+    private CompletableFuture<HeldLock> campaign() {
+        var won = election.campaignAsync(value);
+        synchronized (lock) {
+            campaign = won;
         }
-        return BlockingCalls.change(won);
+        if (isClosed()) {
+            won.cancel(false);
+        }
+        return won;
     }
 
-    private void lead(HeldLock won) {
-        synchronized (this) {
-            if (isClosed()) {
-                return;
+    /// Returns false if the task has failed.
+    private boolean lead(HeldLock won) {
+        synchronized (lock) {
+            if (isClosed() || won.state() == LeaseState.LOST) {
+                return true;
             }
             leadership = won;
-            isAtWork = true;
         }
-        Results.ignore(won.end().whenComplete((nothing, loss) -> interrupt()));
+        Results.ignore(won.onChange(state -> interruptIfOver()));
         try {
             task.accept(won);
-        } finally {
-            synchronized (this) {
-                leadership = null;
-                isAtWork = false;
+            return true;
+        } catch (Throwable failure) {
+            if (!isOver(won) || !(failure instanceof CallFailure)) {
+                runtime.log(Level.WARNING, "the leader's task failed: " + failure, failure);
             }
+            return false;
+        } finally {
+            synchronized (lock) {
+                leadership = null;
+            }
+            Thread.interrupted(); // The interrupt was for the task.
         }
     }
 
-    /// Interrupts only while the task runs, so that campaigning is not disturbed.
-    private synchronized void interrupt() {
-        if (isAtWork) {
-            thread.interrupt();
+    private boolean isOver(HeldLock won) {
+        return isClosed() || won.state() == LeaseState.LOST;
+    }
+
+    /// Interrupts only while the task runs, and never because of an earlier leadership.
+    private void interruptIfOver() {
+        synchronized (lock) {
+            if (leadership != null && isOver(leadership)) {
+                thread.interrupt();
+            }
         }
     }
 
@@ -117,16 +149,18 @@ public final class Candidacy implements AutoCloseable {
         }
     }
 
-    /// Resigns, and interrupts the task. Returns when the task has ended.
+    /// Interrupts the task, and resigns when it has ended. Returns after that.
     @Override
     public void close() {
-        synchronized (this) {
-            end.countDown();
-            if (wait != null) {
-                wait.cancel(false);
-            }
-            interrupt();
+        end.countDown();
+        CompletableFuture<HeldLock> pending;
+        synchronized (lock) {
+            pending = campaign;
         }
+        if (pending != null) {
+            pending.cancel(false);
+        }
+        interruptIfOver();
         try {
             if (!thread.equals(Thread.currentThread())) {
                 thread.join();

@@ -1,71 +1,93 @@
 package io.balsa.client.recipes;
 
-import io.balsa.client.KeyValue;
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.client.Bytes;
+import io.balsa.client.Listenable;
+import io.balsa.client.Subscription;
+import io.balsa.client.call.Listeners;
+import io.balsa.client.internal.ClientRuntime;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.System.Logger.Level;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Dynamic configuration: settings that are reloaded whenever their keys change. Thread-safe.
 ///
-/// Changes from one transaction arrive together. Invalid settings are not applied: [#error] reports
-/// what is wrong with them.
+/// Changes from one transaction arrive together. Invalid settings are not applied: they are logged,
+/// and [#error] reports what is wrong with them.
 ///
 /// @param <T> the application's own type for its settings
-public final class Configuration<T> implements AutoCloseable {
+public final class Configuration<T> implements LiveView<T> {
+    private final ClientRuntime runtime;
     private final CachedPrefix cache;
     private final int prefixLength;
     private final Function<Settings, T> reader;
-    private final List<Consumer<T>> listeners = new CopyOnWriteArrayList<>();
-    private volatile T current;
+    private final Listeners<T> listeners;
+    private final Freshness freshness;
+    private volatile @Nullable T current;
     private volatile @Nullable RuntimeException error;
 
-    /// @throws RuntimeException thrown by the reader if the initial settings are invalid
-    Configuration(CachedPrefix cache, String prefix, Function<Settings, T> reader) {
-        this.cache = cache;
+    private Configuration(Recipes recipes, String prefix, Function<Settings, T> reader) {
+        this.runtime = recipes.runtime();
+        this.cache = new CachedPrefix(recipes, Bytes.of(prefix), key -> !Queue.isEntry(key));
         this.prefixLength = prefix.length();
         this.reader = reader;
-        try {
-            this.current = reader.apply(settings(cache.state()));
-        } catch (RuntimeException wrong) {
-            cache.close();
-            throw wrong;
+        this.listeners = new Listeners<>(runtime, this::current);
+        this.freshness = new Freshness(runtime, this::isCurrent, cache::hasEnded);
+    }
+
+    /// Completes after the first attempt to read the settings: see [#checked].
+    static <T> CompletableFuture<Configuration<T>> open(
+            Recipes recipes, String prefix, Function<Settings, T> reader) {
+        var configuration = new Configuration<>(recipes, prefix, reader);
+        return configuration.cache.open(configuration, configuration::load);
+    }
+
+    /// @throws RuntimeException thrown by the reader if there were no valid settings yet
+    Configuration<T> checked() {
+        var wrong = error;
+        if (current == null) {
+            close();
+            throw requireNonNull(wrong);
         }
-        cache.onChange(this::load);
+        return this;
     }
 
     private Settings settings(CachedPrefix.State state) {
         var values = new HashMap<String, String>();
-        for (KeyValue keyValue : state.keyValues().values()) {
+        for (var keyValue : state.keyValues().values()) {
             values.put(keyValue.name().substring(prefixLength), keyValue.text());
         }
         return new Settings(values, state.revision());
     }
 
-    /// The cache calls it from one thread at a time.
-    private void load(CachedPrefix.State state) {
-        T loaded;
+    /// Runs in the cache's watch, so a reader that blocks makes the cache say that it is stale.
+    private void load() {
         try {
-            loaded = reader.apply(settings(state));
-        } catch (RuntimeException wrong) {
-            error = wrong;
-            return;
-        }
-        error = null;
-        if (!loaded.equals(current)) {
-            current = loaded;
-            listeners.forEach(listener -> listener.accept(loaded));
+            var loaded = reader.apply(settings(cache.state()));
+            if (!requireNonNull(loaded, "the reader returned null").equals(current)) {
+                current = loaded;
+                listeners.signal();
+            }
+            error = null;
+        } catch (Throwable wrong) {
+            error = wrong instanceof RuntimeException own ? own : new IllegalStateException(wrong);
+            if (current != null) {
+                runtime.log(Level.WARNING, "invalid settings were not applied: " + wrong);
+            }
         }
     }
 
     /// The latest valid settings.
     public T current() {
-        return current;
+        return requireNonNull(current);
     }
 
     /// Why the settings stored in the cluster are invalid; empty if they are the [#current] ones.
@@ -73,9 +95,21 @@ public final class Configuration<T> implements AutoCloseable {
         return Optional.ofNullable(error);
     }
 
-    /// Calls a listener whenever the settings change.
-    public void onChange(Consumer<T> listener) {
-        listeners.add(listener);
+    /// Reports the [#current] settings.
+    @Override
+    public Subscription onChange(Consumer<? super T> listener, Executor executor) {
+        return listeners.onChange(listener, executor);
+    }
+
+    /// Also false while there is an [#error].
+    @Override
+    public boolean isCurrent() {
+        return cache.isCurrent() && error == null;
+    }
+
+    @Override
+    public Listenable<Boolean> freshness() {
+        return freshness;
     }
 
     @Override

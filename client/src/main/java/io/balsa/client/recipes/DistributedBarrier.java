@@ -1,7 +1,5 @@
 package io.balsa.client.recipes;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
@@ -11,6 +9,7 @@ import io.balsa.client.WatchQuery;
 import io.balsa.client.call.BlockingCalls;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Results;
+import io.balsa.client.internal.ClientRuntime;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -18,9 +17,11 @@ import java.util.concurrent.CompletableFuture;
 /// A barrier that blocks processes until it is released. Thread-safe.
 public final class DistributedBarrier {
     private final AsyncKeys keys;
+    private final ClientRuntime runtime;
     private final String name;
 
-    DistributedBarrier(AsyncKeys keys, String name) {
+    DistributedBarrier(AsyncKeys keys, ClientRuntime runtime, String name) {
+        this.runtime = runtime;
         this.keys = keys;
         this.name = name;
     }
@@ -49,14 +50,7 @@ public final class DistributedBarrier {
     ///
     /// @return false on timeout
     public boolean await(Duration timeout) {
-        var released = awaitAsync();
-        try {
-            return BlockingCalls.read(
-                    released.thenApply(nothing -> true)
-                            .completeOnTimeout(false, timeout.toNanos(), NANOSECONDS));
-        } finally {
-            released.cancel(false);
-        }
+        return Waits.await(runtime, awaitAsync(), timeout);
     }
 
     /// The non-blocking form of [#await], without a timeout. Cancel the future to stop waiting.

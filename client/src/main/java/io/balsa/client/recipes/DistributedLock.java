@@ -6,62 +6,55 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 
-/// A fair (FIFO), reentrant lock for the threads of all processes. Thread-safe.
+/// A fair (FIFO) lock for all processes. Thread-safe.
 ///
 ///     try (var held = client.recipes().lock("backup").acquire()) {
 ///         backUp(held.fencingToken());
 ///     }
+///
+/// It is not reentrant: each acquisition waits for all earlier ones, including those of the same
+/// thread, which may belong to another task. Pass the [HeldLock] on, or use [#asJavaLock].
 public final class DistributedLock {
     private final Recipes recipes;
-    private final ThreadLocks.Name name;
-    private final List<Queue> queues;
+    private final Acquisition.Request request;
 
-    DistributedLock(Recipes recipes, ThreadLocks.Name name, List<Queue> queues) {
+    DistributedLock(Recipes recipes, List<Queue> queues) {
         this.recipes = recipes;
-        this.name = name;
-        this.queues = queues;
+        this.request = new Acquisition.Request(queues, "");
     }
 
-    /// Acquires the lock, waiting indefinitely. A thread that holds it acquires it again
-    /// immediately, and must close it as many times.
+    /// Acquires the lock, waiting indefinitely.
     ///
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable, or the thread is
     ///   interrupted
     public HeldLock acquire() {
-        var reentered = recipes.threadLocks().again(name);
-        return reentered == null
-                ? recipes.threadLocks().add(name, recipes.acquire(queues, "").await())
-                : reentered;
+        return Acquisition.await(recipes, request);
     }
 
-    /// Like [#acquire], but waits at most `timeout` for other holders; not at all if it is zero.
+    /// Like [#acquire], but returns within `timeout`, even if no member responds.
     ///
+    /// @param timeout zero for one attempt, which waits for the cluster but not for other holders
     /// @return empty on timeout
     public Optional<HeldLock> tryAcquire(Duration timeout) {
-        var reentered = recipes.threadLocks().again(name);
-        return reentered == null
-                ? recipes.acquire(queues, "")
-                        .await(timeout)
-                        .map(held -> recipes.threadLocks().add(name, held))
-                : Optional.of(reentered);
+        return Acquisition.await(recipes, request, timeout);
     }
 
-    /// This lock as a [Lock]. Unlocking throws an [IllegalStateException] if the lock was lost,
+    /// The non-blocking form of [#acquire]. Cancel the future to stop waiting.
+    public CompletableFuture<HeldLock> acquireAsync() {
+        return Acquisition.begin(recipes, request);
+    }
+
+    /// The non-blocking form of [#tryAcquire]. Cancel the future to stop waiting.
+    public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(Duration timeout) {
+        return Acquisition.begin(recipes, request, timeout);
+    }
+
+    /// This lock as a [Lock], which belongs to a thread and is reentrant. The holder of a write
+    /// lock can also take the read lock of that name, but a reader cannot upgrade.
+    ///
+    /// Once the lock is lost, locking it again and unlocking it throw an [IllegalStateException],
     /// because others may have held it meanwhile.
     public Lock asJavaLock() {
-        return new JavaLock(this);
-    }
-
-    /// The non-blocking form of [#acquire]. Not reentrant: a second call waits for the first
-    /// holder. Cancel the future to stop waiting.
-    public CompletableFuture<HeldLock> acquireAsync() {
-        return recipes.acquire(queues, "").result();
-    }
-
-    /// Like [#acquireAsync], but waits at most `timeout` for other holders.
-    ///
-    /// @return completes with an empty result on timeout
-    public CompletableFuture<Optional<HeldLock>> tryAcquireAsync(Duration timeout) {
-        return recipes.acquire(queues, "").awaitAsync(timeout);
+        return new JavaLock(this, request.queues(), recipes.threadHolds());
     }
 }

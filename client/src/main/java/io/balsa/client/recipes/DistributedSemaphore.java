@@ -9,15 +9,12 @@ import java.util.concurrent.CompletableFuture;
 /// to a service. Thread-safe.
 public final class DistributedSemaphore {
     private final Recipes recipes;
-    private final List<Queue> queues;
+    private final Acquisition.Request request;
 
     /// Publishes the number of permits, so that the web console can show which clients hold one.
-    private final String value;
-
     DistributedSemaphore(Recipes recipes, Queue queue) {
         this.recipes = recipes;
-        this.queues = List.of(queue);
-        this.value = "permits=" + queue.permits();
+        this.request = new Acquisition.Request(List.of(queue), "permits=" + queue.permits());
     }
 
     /// Acquires a permit, waiting indefinitely.
@@ -25,16 +22,16 @@ public final class DistributedSemaphore {
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable, or the thread is
     ///   interrupted
     public HeldLock acquire() {
-        return recipes.acquire(queues, value).await();
+        return Acquisition.await(recipes, request);
     }
 
-    /// Like [#acquire], but waits at most `timeout` for a free permit; not at all if it is zero.
+    /// Like [#acquire], but with a timeout: see [DistributedLock#tryAcquire].
     public Optional<HeldLock> tryAcquire(Duration timeout) {
-        return recipes.acquire(queues, value).await(timeout);
+        return Acquisition.await(recipes, request, timeout);
     }
 
     /// The non-blocking form of [#acquire]. Cancel the future to stop waiting.
     public CompletableFuture<HeldLock> acquireAsync() {
-        return recipes.acquire(queues, value).result();
+        return Acquisition.begin(recipes, request);
     }
 }

@@ -1,9 +1,6 @@
 package io.balsa.client.recipes;
 
-import static java.util.Comparator.comparingLong;
-
 import io.balsa.client.Bytes;
-import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
 import io.balsa.client.Operation;
 import io.balsa.client.RangeQuery;
@@ -20,12 +17,10 @@ import java.util.function.Consumer;
 /// lease expires. Thread-safe.
 public final class Election {
     private final Recipes recipes;
-    private final String name;
     private final Queue queue;
 
     Election(Recipes recipes, String name) {
         this.recipes = recipes;
-        this.name = name;
         this.queue = Queue.exclusive(name);
     }
 
@@ -35,7 +30,7 @@ public final class Election {
     ///
     /// @param value published while this process is the leader, such as its address
     public Candidacy run(String value, Consumer<HeldLock> task) {
-        return Candidacy.begin(this, value, task);
+        return Candidacy.begin(recipes.runtime(), this, value, task);
     }
 
     /// Waits indefinitely until this process is the leader. Close the result to resign.
@@ -44,12 +39,12 @@ public final class Election {
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable, or the thread is
     ///   interrupted
     public HeldLock campaign(String value) {
-        return recipes.acquire(List.of(queue), value).await();
+        return Acquisition.await(recipes, new Acquisition.Request(List.of(queue), value));
     }
 
     /// The non-blocking form of [#campaign]. Cancel the future to withdraw.
     public CompletableFuture<HeldLock> campaignAsync(String value) {
-        return recipes.acquire(List.of(queue), value).result();
+        return Acquisition.begin(recipes, new Acquisition.Request(List.of(queue), value));
     }
 
     /// Updates the leader's published value.
@@ -66,21 +61,25 @@ public final class Election {
     /// The leader's key; empty if there is no leader. Its value is the published value, and its
     /// create revision is the fencing token.
     public Optional<KeyValue> leader() {
-        var first =
-                RangeQuery.of(KeyRange.startingWith(queue.ahead()))
-                        .ascending(SortBy.CREATE_REVISION)
-                        .limit(1);
-        return BlockingCalls.read(recipes.keys().range(first)).first();
+        var oldestFirst = RangeQuery.of(queue.rivals()).ascending(SortBy.CREATE_REVISION);
+        for (var limit = 1; ; limit *= Queue.LIMIT_GROWTH) {
+            var page = BlockingCalls.read(recipes.keys().range(oldestFirst.limit(limit)));
+            var leader = queue.entries(page).stream().findFirst();
+            if (leader.isPresent() || !page.more()) {
+                return leader;
+            }
+        }
     }
 
-    /// Calls a listener with the leader, now and after every change, until the result is closed.
-    /// The result caches the keys of all candidates.
-    public CachedPrefix observe(Consumer<Optional<KeyValue>> listener) {
-        var candidates = recipes.cache(name + "/");
-        candidates.onChange(now ->
-                listener.accept(
-                        now.keyValues().values().stream()
-                                .min(comparingLong(KeyValue::createRevision))));
-        return candidates;
+    /// The leader, kept up to date until the result is closed.
+    ///
+    /// @throws io.balsa.client.CallFailure if the cluster is unavailable
+    public ObservedLeader observe() {
+        return Waits.take(observeAsync(), ObservedLeader::close);
+    }
+
+    /// The non-blocking form of [#observe].
+    public CompletableFuture<ObservedLeader> observeAsync() {
+        return ObservedLeader.open(recipes, queue);
     }
 }

@@ -1,42 +1,62 @@
 package io.balsa.client.recipes;
 
-import io.balsa.client.AsyncLeases;
 import io.balsa.client.Bytes;
+import io.balsa.client.CallFailure;
 import io.balsa.client.Condition;
 import io.balsa.client.KeptLease;
-import io.balsa.client.KeyRange;
 import io.balsa.client.LeaseState;
+import io.balsa.client.Listenable;
+import io.balsa.client.Subscription;
+import io.balsa.client.call.BlockingCalls;
+import io.balsa.client.call.Results;
 
+import org.jspecify.annotations.Nullable;
+
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/// A lock, semaphore permit or leadership that this process holds. Thread-safe.
+/// One hold of a lock, a semaphore permit or leadership. Thread-safe: it belongs to no thread.
 ///
-/// Its [#state] is computed locally: by this process's own clock, it is lost before others can
-/// acquire it. But a paused process may resume in the middle of an operation, and complete it
-/// before checking the state. So the protected resource must check the [#fencingToken] itself.
-public final class HeldLock implements AutoCloseable {
+/// Its [#state] is computed locally. By this process's own clock, it is lost before its lease can
+/// expire. It is also lost as soon as the client sees that its key was deleted. But a paused
+/// process may resume in the middle of an operation, and complete it before checking the state. So
+/// the protected resource must check the [#fencingToken] itself.
+public final class HeldLock implements Listenable<LeaseState>, AutoCloseable {
+    private final Recipes recipes;
     private final Bytes key;
     private final long fencingToken;
     private final KeptLease lease;
-    private final AsyncLeases leases;
-    private final StateListeners listeners;
 
-    /// The reentrant hold count: see [DistributedLock#acquire].
-    private int count = 1;
+    /// Set if the lock was lost while its lease was alive.
+    private final AtomicReference<@Nullable Throwable> loss = new AtomicReference<>();
 
-    HeldLock(
-            Bytes key,
-            long fencingToken,
-            KeptLease lease,
-            AsyncLeases leases,
-            StateListeners listeners) {
+    private HeldLock(Recipes recipes, Bytes key, long fencingToken, KeptLease lease) {
+        this.recipes = recipes;
         this.key = key;
         this.fencingToken = fencingToken;
         this.lease = lease;
-        this.leases = leases;
-        this.listeners = listeners;
+    }
+
+    /// @param revision one at which all keys were attached to the lease
+    static HeldLock watching(
+            Recipes recipes, List<Bytes> keys, long fencingToken, KeptLease lease, long revision) {
+        var held = new HeldLock(recipes, keys.get(0), fencingToken, lease);
+        keys.forEach(key -> new KeyGuard(recipes, lease, key, held::lose).watchAfter(revision));
+        return held;
+    }
+
+    /// Does not revoke the lease: the keys of other locks stay until the holder has stopped.
+    private void lose(Throwable why) {
+        if (state() != LeaseState.LOST && loss.compareAndSet(null, why)) {
+            lease.stop();
+            recipes.runtime().log(Level.WARNING, "lock lost: " + why.getMessage());
+        }
     }
 
     /// A token higher than that of every previous holder. Send it with every request to the
@@ -48,13 +68,9 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /// A condition that holds as long as this process holds the lock. Guard a
-    /// [io.balsa.client.Transaction] with it, and the cluster itself checks the fencing token.
+    /// [io.balsa.client.Transaction] with it, and the cluster itself rejects a former holder.
     public Condition stillHeld() {
-        return Condition.compare(
-                KeyRange.of(key),
-                Condition.Attribute.CREATE_REVISION,
-                Condition.Relation.EQUAL,
-                fencingToken);
+        return KeyGuard.attachment(key, lease);
     }
 
     /// The key that exists for as long as this process holds the lock.
@@ -62,7 +78,7 @@ public final class HeldLock implements AutoCloseable {
         return key;
     }
 
-    /// Whether the lock is still held, by the local clock.
+    /// Whether the lock is still held. It is [LeaseState#LOST] after a release too.
     public LeaseState state() {
         return lease.state();
     }
@@ -72,49 +88,43 @@ public final class HeldLock implements AutoCloseable {
         return lease.ttl();
     }
 
-    /// Calls a listener on every later state change. It may block: it then misses intermediate
-    /// states, but never the latest.
-    public void onChange(Consumer<LeaseState> listener) {
-        listeners.add(listener);
+    /// Reports the [#state].
+    @Override
+    public Subscription onChange(Consumer<? super LeaseState> listener, Executor executor) {
+        return lease.onChange(listener, executor);
     }
 
-    /// Completes when the lock is released, and fails with a [io.balsa.client.CallFailure] when it
-    /// is lost.
+    /// Completes when the lock is released, and fails with a [CallFailure] when it is lost.
     public CompletableFuture<Void> end() {
-        return lease.end();
+        return lease.end()
+                .thenRun(() -> {
+                    var why = loss.get();
+                    if (why != null) {
+                        throw new CompletionException(why);
+                    }
+                });
     }
 
-    /// Increments the hold count.
-    ///
-    /// @return false if the lock is no longer held
-    synchronized boolean enterAgain() {
-        if (count == 0 || state() == LeaseState.LOST) {
-            return false;
-        }
-        count++;
-        return true;
-    }
-
-    /// Releases the lock. If no member is reachable, it is released when its lease expires.
+    /// Releases the lock. If no member is reachable, it is released when its lease expires. Closing
+    /// it again has no effect.
     @Override
     public void close() {
-        synchronized (this) {
-            if (count == 0 || --count > 0) {
-                return;
+        var wasHeld = state() != LeaseState.LOST;
+        var released = release();
+        if (wasHeld) {
+            try {
+                Results.ignore(BlockingCalls.change(released));
+            } catch (CallFailure ignored) {
+                // It is no longer renewed, so it will expire.
             }
         }
-        lease.close();
     }
 
-    /// Releases the lock without blocking, regardless of the hold count.
+    /// Releases the lock without blocking.
     ///
     /// @return completes when others can acquire it; fails if they must wait for the lease to
     ///   expire
     public CompletableFuture<Void> release() {
-        synchronized (this) {
-            count = 0;
-        }
-        lease.stop();
-        return leases.revoke(lease.id());
+        return recipes.revoke(lease);
     }
 }

@@ -1,91 +1,146 @@
 package io.balsa.client.recipes;
 
+import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
-import io.balsa.client.FailureReason;
 import io.balsa.client.LeaseState;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Supplier;
 
-/// Adapts a [DistributedLock] to [Lock].
+/// Adapts a [DistributedLock] to [Lock], which adds ownership by a thread, and reentrancy.
 final class JavaLock implements Lock {
     private final DistributedLock lock;
+    private final List<Bytes> names;
+    private final boolean isReader;
 
-    /// The current thread's holds, innermost first.
-    private final ThreadLocal<Deque<HeldLock>> held = ThreadLocal.withInitial(ArrayDeque::new);
+    /// Shared by all locks of a client, because several objects can stand for one lock.
+    private final Map<Owner, Hold> holds;
 
-    JavaLock(DistributedLock lock) {
+    record Owner(Thread thread, List<Bytes> names) {}
+
+    /// What a thread holds of one lock. Only that thread touches it.
+    static final class Hold {
+        private final HeldLock held;
+        private final boolean isShared;
+        private int reads;
+        private int writes;
+
+        private Hold(HeldLock held, boolean isShared) {
+            this.held = held;
+            this.isShared = isShared;
+        }
+    }
+
+    JavaLock(DistributedLock lock, List<Queue> queues, Map<Owner, Hold> holds) {
         this.lock = lock;
+        this.names = queues.stream().map(Queue::prefix).toList();
+        this.isReader = queues.get(0).isReader();
+        this.holds = holds;
     }
 
     /// Uninterruptible, as [Lock#lock] specifies.
     @Override
     public void lock() {
-        var isInterrupted = false;
-        while (true) {
-            try {
-                lockInterruptibly();
-                break;
-            } catch (InterruptedException later) {
-                isInterrupted = true;
-            }
-        }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
+        uninterruptibly(() -> Optional.of(lock.acquire()));
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        try {
-            held.get().push(lock.acquire());
-        } catch (CallFailure failure) {
-            throw interruption(failure);
-        }
+        enter(() -> Optional.of(lock.acquire()));
     }
 
     @Override
     public boolean tryLock() {
-        var got = lock.tryAcquire(Duration.ZERO);
-        got.ifPresent(held.get()::push);
-        return got.isPresent();
+        return uninterruptibly(() -> lock.tryAcquire(Duration.ZERO));
     }
 
     @Override
     public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
+        return enter(() -> lock.tryAcquire(Duration.ofNanos(unit.toNanos(time))));
+    }
+
+    private boolean uninterruptibly(Supplier<Optional<HeldLock>> acquisition) {
+        var isInterrupted = false;
         try {
-            var got = lock.tryAcquire(Duration.ofNanos(unit.toNanos(time)));
-            got.ifPresent(held.get()::push);
-            return got.isPresent();
-        } catch (CallFailure failure) {
-            throw interruption(failure);
+            while (true) {
+                try {
+                    return enter(acquisition);
+                } catch (InterruptedException later) {
+                    isInterrupted = true;
+                }
+            }
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
-    private static CallFailure interruption(CallFailure failure) throws InterruptedException {
-        if (failure.reason() == FailureReason.CLOSED && Thread.interrupted()) {
+    private boolean enter(Supplier<Optional<HeldLock>> acquisition) throws InterruptedException {
+        if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        return failure;
+        var hold = holds.get(owner());
+        if (hold == null) {
+            var held = acquire(acquisition);
+            if (held.isEmpty()) {
+                return false;
+            }
+            hold = new Hold(held.get(), isReader);
+            holds.put(owner(), hold);
+        } else if (hold.held.state() == LeaseState.LOST) {
+            throw new IllegalStateException("this thread has lost the lock: unlock it first");
+        } else if (hold.isShared && !isReader) {
+            throw new IllegalStateException("this thread holds the read lock: unlock it first");
+        }
+        count(hold, 1);
+        return true;
+    }
+
+    private static Optional<HeldLock> acquire(Supplier<Optional<HeldLock>> acquisition)
+            throws InterruptedException {
+        try {
+            return acquisition.get();
+        } catch (CallFailure failure) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw failure;
+        }
+    }
+
+    private Owner owner() {
+        return new Owner(Thread.currentThread(), names);
+    }
+
+    private void count(Hold hold, int difference) {
+        if (isReader) {
+            hold.reads += difference;
+        } else {
+            hold.writes += difference;
+        }
     }
 
     /// @throws IllegalMonitorStateException if this thread does not hold the lock
     /// @throws IllegalStateException if the lock was lost, so that others may have held it
     @Override
     public void unlock() {
-        var ownLock = held.get().poll();
-        if (ownLock == null) {
+        var hold = holds.get(owner());
+        if (hold == null || (isReader ? hold.reads : hold.writes) == 0) {
             throw new IllegalMonitorStateException("this thread does not hold the lock");
         }
-        if (held.get().isEmpty()) {
-            held.remove();
+        var state = hold.held.state();
+        count(hold, -1);
+        if (hold.reads + hold.writes == 0) {
+            holds.remove(owner());
+            hold.held.close();
         }
-        var state = ownLock.state();
-        ownLock.close();
         if (state == LeaseState.LOST) {
             throw new IllegalStateException("the lock was lost before it was released");
         }

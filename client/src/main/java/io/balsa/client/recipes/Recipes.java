@@ -2,22 +2,26 @@ package io.balsa.client.recipes;
 
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.AsyncLeases;
-import io.balsa.client.KeyRange;
-import io.balsa.client.call.BlockingCalls;
+import io.balsa.client.Bytes;
+import io.balsa.client.FailureReason;
+import io.balsa.client.KeptLease;
+import io.balsa.client.call.FailureCauses;
 import io.balsa.client.internal.ClientRuntime;
-import io.balsa.client.recipes.ThreadLocks.Access;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// Locks, elections, service discovery and dynamic configuration: see
 /// [io.balsa.client.BalsaClient#recipes]. Thread-safe.
 ///
 /// All use ordinary keys under the name that you choose, laid out as in etcd's own client: a lock
-/// named `backup` is the same lock for a Go application. A name must not start with another name
-/// and a slash: a waiter for the lock `a` also waits for the holder of `a/b`.
+/// named `backup` is the same lock for a Go application. Names may be paths: the locks `a` and
+/// `a/b` and the key `a/c` do not affect each other.
 public final class Recipes {
     /// Longer than a leader election.
     private static final Duration TTL = Duration.ofSeconds(15);
@@ -25,61 +29,61 @@ public final class Recipes {
     private final AsyncKeys keys;
     private final AsyncLeases leases;
     private final ClientRuntime runtime;
+    private final BooleanSupplier isClosed;
     private final Duration ttl;
-    private final ThreadLocks threadLocks;
+    private final Map<JavaLock.Owner, JavaLock.Hold> threadHolds;
 
     /// Internal. Use [io.balsa.client.BalsaClient#recipes].
     @SuppressWarnings("exports") // Only the client calls it.
-    public Recipes(AsyncKeys keys, AsyncLeases leases, ClientRuntime runtime) {
-        this(keys, leases, runtime, TTL, new ThreadLocks());
-    }
-
-    private Recipes(
-            AsyncKeys keys,
-            AsyncLeases leases,
-            ClientRuntime runtime,
-            Duration ttl,
-            ThreadLocks threadLocks) {
+    public Recipes(
+            AsyncKeys keys, AsyncLeases leases, ClientRuntime runtime, BooleanSupplier isClosed) {
         this.keys = keys;
         this.leases = leases;
         this.runtime = runtime;
+        this.isClosed = isClosed;
+        this.ttl = TTL;
+        this.threadHolds = new ConcurrentHashMap<>();
+    }
+
+    private Recipes(Recipes other, Duration ttl) {
+        this.keys = other.keys;
+        this.leases = other.leases;
+        this.runtime = other.runtime;
+        this.isClosed = other.isClosed;
         this.ttl = ttl;
-        this.threadLocks = threadLocks;
+        this.threadHolds = other.threadHolds;
     }
 
     /// A copy with a different lease TTL: the time until others may take over from a process that
     /// has died or is disconnected; 15 s by default. Leases cannot be renewed during a leader
     /// election, so choose at least several seconds.
     public Recipes withTtl(Duration ttl) {
-        return new Recipes(keys, leases, runtime, ttl, threadLocks);
+        return new Recipes(this, ttl);
     }
 
     /// An exclusive lock across all threads and processes.
     public DistributedLock lock(String name) {
-        return lock(Access.EXCLUSIVE, name, List.of(Queue.exclusive(name)));
+        return new DistributedLock(this, List.of(Queue.exclusive(name)));
     }
 
     /// Several locks that are acquired atomically. No thread waits for one of them while holding
     /// another, so callers of this method cannot deadlock each other.
     public DistributedLock locks(String... names) {
-        var sorted = List.of(names).stream().distinct().sorted().toList();
-        var queues = sorted.stream().map(Queue::exclusive).toList();
-        return lock(Access.EXCLUSIVE, String.join("\n", sorted), queues);
+        if (names.length == 0) {
+            throw new IllegalArgumentException("no names: at least one lock is required");
+        }
+        var queues = List.of(names).stream().distinct().sorted().map(Queue::exclusive).toList();
+        return new DistributedLock(this, queues);
     }
 
     /// The shared side of a read-write lock: it excludes only the [#writeLock] of that name.
     public DistributedLock readLock(String name) {
-        return lock(Access.READ, name, List.of(Queue.reader(name)));
+        return new DistributedLock(this, List.of(Queue.reader(name)));
     }
 
-    /// The exclusive side of a read-write lock. Its holder can also acquire the [#readLock] of that
-    /// name, but a reader cannot upgrade.
+    /// The exclusive side of a read-write lock, which is the [#lock] of that name.
     public DistributedLock writeLock(String name) {
-        return lock(Access.WRITE, name, List.of(Queue.writer(name)));
-    }
-
-    private DistributedLock lock(Access access, String name, List<Queue> queues) {
-        return new DistributedLock(this, new ThreadLocks.Name(access, name), queues);
+        return lock(name);
     }
 
     /// A counting semaphore.
@@ -96,7 +100,7 @@ public final class Recipes {
 
     /// A barrier that blocks processes until it is released.
     public DistributedBarrier barrier(String name) {
-        return new DistributedBarrier(keys, name);
+        return new DistributedBarrier(keys, runtime, name);
     }
 
     /// An atomic counter.
@@ -115,29 +119,43 @@ public final class Recipes {
     ///   stays in effect
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     public <T> Configuration<T> configuration(String prefix, Function<Settings, T> reader) {
-        return new Configuration<>(cache(prefix), prefix, reader);
+        return Waits.take(Configuration.open(this, prefix, reader), Configuration::close).checked();
     }
 
     /// The non-blocking form of [#configuration].
     public <T> CompletableFuture<Configuration<T>> configurationAsync(
             String prefix, Function<Settings, T> reader) {
-        return cacheAsync(prefix).thenApply(cache -> new Configuration<>(cache, prefix, reader));
+        return Waits.offer(
+                Configuration.open(this, prefix, reader).thenApply(Configuration::checked),
+                Configuration::close);
     }
 
     /// A local cache of all keys that start with `prefix`.
     ///
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     public CachedPrefix cache(String prefix) {
-        return BlockingCalls.read(cacheAsync(prefix));
+        return Waits.take(cacheAsync(prefix), CachedPrefix::close);
     }
 
     /// The non-blocking form of [#cache].
     public CompletableFuture<CachedPrefix> cacheAsync(String prefix) {
-        return CachedPrefix.open(keys, runtime, KeyRange.startingWith(prefix));
+        var cache = new CachedPrefix(this, Bytes.of(prefix), keyValue -> true);
+        return cache.open(cache, () -> {});
     }
 
-    Acquisition acquire(List<Queue> queues, String value) {
-        return Acquisition.begin(keys, leases, new Acquisition.Request(queues, value, ttl));
+    /// Stops renewing a lease and revokes it. Succeeds if the lease no longer exists.
+    CompletableFuture<Void> revoke(KeptLease lease) {
+        lease.stop();
+        return leases.revoke(lease.id())
+                .exceptionallyCompose(thrown ->
+                        FailureCauses.isCall(thrown, FailureReason.NOT_FOUND)
+                                ? CompletableFuture.completedFuture(null)
+                                : CompletableFuture.failedFuture(thrown));
+    }
+
+    /// Whether the client is closed.
+    boolean isClosed() {
+        return isClosed.getAsBoolean();
     }
 
     AsyncKeys keys() {
@@ -156,7 +174,7 @@ public final class Recipes {
         return ttl;
     }
 
-    ThreadLocks threadLocks() {
-        return threadLocks;
+    Map<JavaLock.Owner, JavaLock.Hold> threadHolds() {
+        return threadHolds;
     }
 }

@@ -1,22 +1,27 @@
 package io.balsa.client.recipes;
 
 import io.balsa.client.Bytes;
-import io.balsa.client.FailureReason;
 import io.balsa.client.KeptLease;
 import io.balsa.client.LeaseState;
+import io.balsa.client.Listenable;
+import io.balsa.client.Subscription;
 import io.balsa.client.call.FailureCauses;
+import io.balsa.client.call.Listeners;
 import io.balsa.client.call.Results;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// Keeps a service instance registered while it is healthy. Thread-safe.
 ///
-/// If its lease is lost, for example after a long process pause or a cluster outage, it registers
-/// again.
-public final class Registration implements AutoCloseable {
+/// If its key is deleted or its lease is lost, for example after a long process pause or a cluster
+/// outage, it registers again at the next health check.
+public final class Registration implements Listenable<Boolean>, AutoCloseable {
     /// The number of health checks per TTL.
     private static final int CHECKS_PER_TTL = 3;
 
@@ -24,10 +29,11 @@ public final class Registration implements AutoCloseable {
     private final Bytes key;
     private final ServiceInstance instance;
     private final BooleanSupplier isHealthy;
+    private final Listeners<Boolean> listeners;
 
-    /// The lease of the last put that failed; 0 if there is none, or once it is known to have
+    /// The lease of the last put that failed; null if there is none, or once it is known to have
     /// ended.
-    private volatile long abandonedLease;
+    private volatile @Nullable KeptLease abandonedLease;
 
     // The fields below are guarded by this.
     private @Nullable KeptLease lease;
@@ -39,27 +45,15 @@ public final class Registration implements AutoCloseable {
         this.key = Bytes.of(key);
         this.instance = instance;
         this.isHealthy = isHealthy;
+        this.listeners = new Listeners<>(recipes.runtime(), this::isRegistered);
     }
 
     /// Completes after the first health check. Cancelling it abandons the registration.
     static CompletableFuture<Registration> begin(
             Recipes recipes, String key, ServiceInstance instance, BooleanSupplier isHealthy) {
         var registration = new Registration(recipes, key, instance, isHealthy);
-        var result = new CompletableFuture<Registration>();
-        Results.ignore(
-                registration
-                        .check()
-                        .whenComplete((nothing, thrown) -> {
-                            if (thrown != null) {
-                                result.completeExceptionally(FailureCauses.of(thrown));
-                            } else {
-                                registration.scheduleCheck();
-                                if (!result.complete(registration)) {
-                                    registration.revoke(registration.end());
-                                }
-                            }
-                        }));
-        return result;
+        var begun = registration.check().thenRun(registration::scheduleCheck);
+        return Waits.offer(begun.thenApply(nothing -> registration), Registration::abandon);
     }
 
     public ServiceInstance instance() {
@@ -71,23 +65,36 @@ public final class Registration implements AutoCloseable {
         return lease != null && lease.state() != LeaseState.LOST;
     }
 
+    /// Reports [#isRegistered].
+    @Override
+    public Subscription onChange(Consumer<? super Boolean> listener, Executor executor) {
+        return listeners.onChange(listener, executor);
+    }
+
     private void scheduleCheck() {
         recipes.runtime().startAfter(recipes.ttl().toNanos() / CHECKS_PER_TTL, this::checkAgain);
     }
 
     /// Continues after a failure, because the next check may reach a member.
     private void checkAgain() {
-        synchronized (this) {
-            if (isClosed) {
-                return;
-            }
+        if (!isClosed() && !recipes.isClosed()) {
+            Results.ignore(check().whenComplete((nothing, thrown) -> onChecked(thrown)));
         }
-        Results.ignore(
-                check().whenComplete((nothing, thrown) -> {
-                    if (thrown == null || !FailureCauses.isCall(thrown, FailureReason.CLOSED)) {
-                        scheduleCheck();
-                    }
-                }));
+    }
+
+    private void onChecked(@Nullable Throwable thrown) {
+        if (recipes.isClosed()) {
+            return;
+        }
+        if (thrown != null && !FailureCauses.isTransient(thrown)) {
+            var why = FailureCauses.of(thrown).getMessage();
+            recipes.runtime().log(Level.WARNING, "cannot register %s: %s".formatted(key, why));
+        }
+        scheduleCheck();
+    }
+
+    private synchronized boolean isClosed() {
+        return isClosed;
     }
 
     /// Registers or deregisters the instance according to its health.
@@ -96,7 +103,8 @@ public final class Registration implements AutoCloseable {
             revoke(takeLease());
         } else if (!isRegistered()) {
             return endAbandonedLease()
-                    .thenCompose(ended -> recipes.leases().keepAlive(recipes.ttl(), state -> {}))
+                    .thenCompose(ended ->
+                            recipes.leases().keepAlive(recipes.ttl(), state -> listeners.signal()))
                     .thenCompose(this::register);
         }
         return CompletableFuture.completedFuture(null);
@@ -105,38 +113,48 @@ public final class Registration implements AutoCloseable {
     /// A put that failed may still arrive. If its lease were alive, it would take the key from the
     /// next lease, and the instance would vanish when its own expires.
     private CompletableFuture<Void> endAbandonedLease() {
-        if (abandonedLease == 0) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return recipes.leases()
-                .revoke(abandonedLease)
-                .exceptionallyCompose(thrown ->
-                        FailureCauses.isCall(thrown, FailureReason.NOT_FOUND)
-                                ? CompletableFuture.completedFuture(null)
-                                : CompletableFuture.failedFuture(thrown))
-                .thenRun(() -> abandonedLease = 0);
+        var abandoned = abandonedLease;
+        return abandoned == null
+                ? CompletableFuture.completedFuture(null)
+                : recipes.revoke(abandoned).thenRun(() -> abandonedLease = null);
     }
 
     private CompletableFuture<Void> register(KeptLease fresh) {
         var value = Bytes.of(InstanceFormat.write(instance));
         return recipes.keys()
                 .put(key, value, fresh.id())
-                .thenAccept(Results::ignore)
-                .whenComplete((nothing, thrown) -> {
+                .whenComplete((put, thrown) -> {
                     if (thrown != null) {
-                        abandonedLease = fresh.id();
+                        abandonedLease = fresh;
                     }
                     if (thrown != null || !adopt(fresh)) {
                         revoke(fresh);
+                    } else {
+                        new KeyGuard(recipes, fresh, key, why -> revoke(fresh))
+                                .watchAfter(put.origin().revision());
+                        listeners.signal();
                     }
-                });
+                })
+                .thenAccept(Results::ignore);
     }
 
+    /// A health check that hangs must not keep the instance registered.
     private boolean isHealthy() {
+        var returned = new CompletableFuture<Void>();
+        Results.ignore(
+                returned.exceptionally(timedOut -> {
+                    recipes.runtime().log(Level.WARNING, "the health check hangs: " + key);
+                    revoke(takeLease());
+                    return null;
+                }));
+        Waits.cancelAfter(recipes.runtime(), returned, recipes.ttl());
         try {
             return isHealthy.getAsBoolean();
-        } catch (RuntimeException failure) {
+        } catch (Throwable failure) {
+            recipes.runtime().log(Level.WARNING, "the health check failed: " + key, failure);
             return false;
+        } finally {
+            returned.complete(null);
         }
     }
 
@@ -161,9 +179,14 @@ public final class Registration implements AutoCloseable {
     /// If the revocation fails, the lease is left to expire.
     private void revoke(@Nullable KeptLease ended) {
         if (ended != null) {
-            ended.stop();
-            Results.ignore(recipes.leases().revoke(ended.id()));
+            Results.ignore(recipes.revoke(ended));
+            listeners.signal();
         }
+    }
+
+    /// The non-blocking form of [#close].
+    void abandon() {
+        revoke(end());
     }
 
     /// Deregisters the instance.
@@ -171,6 +194,7 @@ public final class Registration implements AutoCloseable {
     public void close() {
         var last = end();
         if (last != null) {
+            listeners.signal();
             last.close();
         }
     }

@@ -1,31 +1,58 @@
 package io.balsa.client.recipes;
 
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyValue;
+import io.balsa.client.Listenable;
+import io.balsa.client.Subscription;
+import io.balsa.client.call.Listeners;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
-/// The locally cached instances of a service. Thread-safe. While no member is reachable, the last
-/// known instances are kept.
-public final class ServiceInstances implements AutoCloseable {
+/// The locally cached instances of a service. Thread-safe.
+public final class ServiceInstances implements LiveView<List<ServiceInstance>> {
+    private final String service;
+    private final Bytes prefix;
     private final CachedPrefix cache;
-    private final Function<KeyValue, ServiceInstance> reader;
+    private final Listeners<List<ServiceInstance>> listeners;
     private final AtomicInteger turn = new AtomicInteger();
 
-    ServiceInstances(CachedPrefix cache, Function<KeyValue, ServiceInstance> reader) {
-        this.cache = cache;
-        this.reader = reader;
+    private ServiceInstances(Recipes recipes, String service, Bytes prefix) {
+        this.service = service;
+        this.prefix = prefix;
+        this.cache = new CachedPrefix(recipes, prefix, this::isInstance);
+        this.listeners = new Listeners<>(recipes.runtime(), this::all);
+    }
+
+    static CompletableFuture<ServiceInstances> open(Recipes recipes, String service, Bytes prefix) {
+        var instances = new ServiceInstances(recipes, service, prefix);
+        return instances.cache.open(instances, instances.listeners::signal);
+    }
+
+    /// Plain keys, locks and other registries may have the same prefix. An instance without a lease
+    /// is recognized by its JSON object, whose address differs from the whole value.
+    private boolean isInstance(KeyValue keyValue) {
+        return keyValue.key().isText()
+                && keyValue.value().isText()
+                && !id(keyValue).contains("/")
+                && !Queue.isEntry(keyValue)
+                && (keyValue.lease() != 0 || !instance(keyValue).address().equals(keyValue.text()));
+    }
+
+    private String id(KeyValue keyValue) {
+        return keyValue.key().slice(prefix.size()).text();
+    }
+
+    private ServiceInstance instance(KeyValue keyValue) {
+        return InstanceFormat.read(service, id(keyValue), keyValue.text());
     }
 
     public List<ServiceInstance> all() {
-        return all(cache.state());
-    }
-
-    private List<ServiceInstance> all(CachedPrefix.State state) {
-        return state.keyValues().values().stream().map(reader).toList();
+        return cache.state().keyValues().values().stream().map(this::instance).toList();
     }
 
     /// The next instance, round-robin; empty if there is none.
@@ -36,9 +63,21 @@ public final class ServiceInstances implements AutoCloseable {
                 : Optional.of(all.get(Math.floorMod(turn.getAndIncrement(), all.size())));
     }
 
-    /// Calls a listener with all instances, now and after every change.
-    public void onChange(Consumer<List<ServiceInstance>> listener) {
-        cache.onChange(state -> listener.accept(all(state)));
+    /// Reports [#all] instances.
+    @Override
+    public Subscription onChange(
+            Consumer<? super List<ServiceInstance>> listener, Executor executor) {
+        return listeners.onChange(listener, executor);
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return cache.isCurrent();
+    }
+
+    @Override
+    public Listenable<Boolean> freshness() {
+        return cache.freshness();
     }
 
     @Override

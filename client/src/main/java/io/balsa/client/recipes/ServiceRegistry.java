@@ -1,7 +1,6 @@
 package io.balsa.client.recipes;
 
-import io.balsa.client.KeyValue;
-import io.balsa.client.call.BlockingCalls;
+import io.balsa.client.Bytes;
 
 import java.util.Map;
 import java.util.UUID;
@@ -34,7 +33,8 @@ public final class ServiceRegistry {
 
     /// Registers a service instance while it is healthy.
     ///
-    /// @param isHealthy called three times per TTL. If it throws, the instance is unhealthy
+    /// @param isHealthy called three times per TTL. If it throws, or does not return within the
+    ///   TTL, the instance is unhealthy
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     public Registration register(String service, String address, BooleanSupplier isHealthy) {
         return register(service, address, Map.of(), isHealthy);
@@ -50,12 +50,8 @@ public final class ServiceRegistry {
             String address,
             Map<String, String> metadata,
             BooleanSupplier isHealthy) {
-        var registration = registerAsync(service, address, metadata, isHealthy);
-        try {
-            return BlockingCalls.change(registration);
-        } finally {
-            registration.cancel(false);
-        }
+        return Waits.take(
+                registerAsync(service, address, metadata, isHealthy), Registration::abandon);
     }
 
     /// The non-blocking form of `register`. Cancelling the future abandons the registration.
@@ -92,21 +88,12 @@ public final class ServiceRegistry {
     ///
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable
     public ServiceInstances discover(String service) {
-        return BlockingCalls.read(discoverAsync(service));
+        return Waits.take(discoverAsync(service), ServiceInstances::close);
     }
 
     /// The non-blocking form of [#discover].
     public CompletableFuture<ServiceInstances> discoverAsync(String service) {
-        var prefix = prefix(service);
-        return recipes.cacheAsync(prefix)
-                .thenApply(cache ->
-                        new ServiceInstances(
-                                cache, keyValue -> instance(service, prefix.length(), keyValue)));
-    }
-
-    private static ServiceInstance instance(String service, int prefixLength, KeyValue keyValue) {
-        return InstanceFormat.read(
-                service, keyValue.name().substring(prefixLength), keyValue.text());
+        return ServiceInstances.open(recipes, service, Bytes.of(prefix(service)));
     }
 
     private String prefix(String service) {

@@ -1,6 +1,7 @@
 package io.balsa.client.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.client.BalsaClient;
@@ -180,6 +181,46 @@ class LockFaultsIT {
             TestCluster.await(first::isLeading);
         }
         assertThat(other.recipes().election("e").leader()).isEmpty();
+    }
+
+    @Test
+    void blockedListenersAndCallbacksDelayNoSignalOfALoss() throws Exception {
+        var server = cluster.alone();
+        var proxy = proxy(server);
+        var recipes = client("127.0.0.1:" + proxy.port()).recipes().withTtl(SHORT);
+        var testEnd = new CompletableFuture<Void>();
+        var leading = new CompletableFuture<HeldLock>();
+        var interrupted = new CompletableFuture<Void>();
+        cluster.keep(() -> testEnd.complete(null));
+        cluster.keep(
+                recipes.election("e")
+                        .run(
+                                "me",
+                                leadership -> {
+                                    leading.complete(leadership);
+                                    catchThrowable(new CountDownLatch(1)::await);
+                                    interrupted.complete(null);
+                                }));
+        var leadership = get(leading);
+        var lost = new CompletableFuture<Void>();
+        leadership.onChange(state -> {
+            if (state != LeaseState.HELD) {
+                testEnd.join();
+            }
+        });
+        leadership.onChange(state -> {
+            if (state == LeaseState.LOST) {
+                lost.complete(null);
+            }
+        });
+        var _ = leadership.end().whenComplete((_, _) -> testEnd.join());
+        var ended = leadership.end().exceptionally(_ -> null);
+        var _ = leadership.end().whenComplete((_, _) -> testEnd.join());
+
+        proxy.cut();
+
+        get(CompletableFuture.allOf(interrupted, lost, ended));
+        proxy.heal();
     }
 
     private static Candidacy run(BalsaClient client, String name) {

@@ -2,11 +2,13 @@ package io.balsa.client.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
 import io.balsa.client.KeyRange;
+import io.balsa.client.LeaseState;
 import io.balsa.client.Operation;
 import io.balsa.client.ServerKind;
 import io.balsa.client.Transaction;
@@ -32,6 +34,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
 
 /// Every recipe, with Balsa and with etcd.
 @ParameterizedClass
@@ -67,18 +70,73 @@ class RecipesIT {
     }
 
     @Test
-    void aLockIsReentrant() throws Exception {
+    void twoTasksOfOneThreadDoNotShareALock() throws Exception {
         var lock = client().recipes().withTtl(LONG).lock("a");
-        var outer = lock.acquire();
-        try (var inner = lock.acquire()) {
-            assertThat(inner.fencingToken()).isEqualTo(outer.fencingToken());
-        }
-        var other = lock.acquireAsync();
-        assertThat(lock.tryAcquire(Duration.ZERO)).isPresent();
-        outer.close();
-        assertThat(other).isNotDone();
-        outer.close();
-        assertThat(get(other).fencingToken()).isGreaterThan(outer.fencingToken());
+        var first = lock.acquire();
+        assertThat(lock.tryAcquire(Duration.ZERO)).isEmpty();
+
+        first.close();
+        var second = lock.acquire();
+        first.close();
+
+        assertThat(second.state()).isEqualTo(LeaseState.HELD);
+        assertThat(lock.tryAcquire(Duration.ZERO)).isEmpty();
+    }
+
+    @Test
+    @SuppressWarnings("LockNotBeforeTry") // The test asserts between lock and unlock.
+    void aJavaLockIsReentrant() throws Exception {
+        var recipes = client().recipes().withTtl(LONG);
+        var write = recipes.writeLock("a").asJavaLock();
+        var read = recipes.readLock("a").asJavaLock();
+        write.lock();
+        assertThat(recipes.lock("a").asJavaLock().tryLock()).isTrue();
+        assertThat(read.tryLock()).isTrue();
+        write.unlock();
+        write.unlock();
+        assertThatThrownBy(write::unlock).isInstanceOf(IllegalMonitorStateException.class);
+        assertThat(recipes.lock("a").tryAcquire(Duration.ZERO)).isEmpty();
+        read.unlock();
+
+        assertThat(read.tryLock()).isTrue();
+        assertThatThrownBy(write::lock).hasMessageContaining("holds the read lock");
+    }
+
+    /// Spring's leader election re-enters its lock to learn whether it still leads.
+    @Test
+    @SuppressWarnings("LockNotBeforeTry") // The test asserts between lock and unlock.
+    void aJavaLockThatWasLostIsNotReentered() throws Exception {
+        var client = client();
+        var lock = client.recipes().withTtl(LONG).lock("a").asJavaLock();
+        lock.lock();
+
+        client.keys().delete(KeyRange.startingWith("a/"));
+
+        TestCluster.await(() -> catchThrowable(() -> reenter(lock)) != null);
+        assertThatThrownBy(lock::tryLock).hasMessageContaining("has lost the lock");
+        assertThatThrownBy(lock::unlock).hasMessage("the lock was lost before it was released");
+        assertThat(lock.tryLock()).isTrue();
+    }
+
+    private static void reenter(Lock lock) {
+        assertThat(lock.tryLock()).isTrue();
+        lock.unlock();
+    }
+
+    @Test
+    void namesThatArePathsDoNotInterfere() throws Exception {
+        var client = client();
+        var recipes = client.recipes().withTtl(LONG);
+        client.keys().put("a/jobs", "");
+        recipes.lock("a/42").acquire();
+        var leadership = recipes.election("a").campaign("me");
+        client.keys().put("a/1", "");
+
+        assertThat(recipes.lock("a").tryAcquire(Duration.ZERO)).isEmpty();
+        assertThat(recipes.election("a").leader().orElseThrow().text()).isEqualTo("me");
+        leadership.close();
+        assertThat(recipes.election("a").leader()).isEmpty();
+        assertThat(recipes.lock("a").tryAcquire(Duration.ZERO)).isPresent();
     }
 
     @Test
@@ -112,16 +170,6 @@ class RecipesIT {
         assertThat(late).isNotDone();
         written.close();
         get(late).close();
-
-        try (var own = recipes.writeLock("a").acquire();
-                var reading = recipes.readLock("a").acquire()) {
-            assertThat(reading).isSameAs(own);
-        }
-        try (var reading = recipes.readLock("a").acquire()) {
-            assertThat(reading.fencingToken()).isPositive();
-            assertThatThrownBy(recipes.writeLock("a")::acquire)
-                    .hasMessage("this thread holds a for reading: release that first");
-        }
     }
 
     /// Many concurrent acquisitions, in any order, do not deadlock.
@@ -263,7 +311,7 @@ class RecipesIT {
         var web = cluster.keep(client.recipes().configuration("config/web/", Web::of));
         var seen = new LinkedBlockingQueue<Web>();
         web.onChange(seen::add);
-        assertThat(web.current()).isEqualTo(new Web(80, Duration.ofSeconds(1)));
+        assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo(new Web(80, Duration.ofSeconds(1)));
 
         keys.commit(
                 Transaction.of(
@@ -353,8 +401,8 @@ class RecipesIT {
     void observesTheLeader() throws Exception {
         var election = client().recipes().withTtl(LONG).election("e");
         var seen = new LinkedBlockingQueue<String>();
-        cluster.keep(
-                election.observe(leader -> seen.add(leader.map(key -> key.text()).orElse("-"))));
+        cluster.keep(election.observe())
+                .onChange(leader -> seen.add(leader.map(key -> key.text()).orElse("-")));
         assertThat(seen.poll(60, TimeUnit.SECONDS)).isEqualTo("-");
 
         var first = election.campaign("one");

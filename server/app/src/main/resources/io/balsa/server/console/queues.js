@@ -1,6 +1,6 @@
 /**
  * Locks, elections and semaphores are queues of keys: `NAME/LEASE`, in the order in which they were
- * created. Those of locks for reading and writing are `NAME/read/LEASE` and `NAME/write/LEASE`.
+ * created. Those of readers are `NAME/read-LEASE`. Other keys with the same prefix do not count.
  */
 import {read} from './api.js';
 import {startingWith} from './bytes.js';
@@ -16,9 +16,8 @@ async function namesOfQueues(signal) {
     const {leases} = await loadLeases(signal);
     const names = new Set();
     for (const {id, keys} of leases) {
-        const end = '/' + leaseName(id);
-        keys.filter(key => key.endsWith(end)).forEach(key =>
-            names.add(key.slice(0, -end.length).replace(/\/(read|write)$/, '')));
+        const end = new RegExp(`/(read-)?${leaseName(id)}$`);
+        keys.filter(key => end.test(key)).forEach(key => names.add(key.replace(end, '')));
     }
     return [...names].sort();
 }
@@ -42,9 +41,12 @@ export async function readRanges(ranges, signal) {
 export async function loadQueues(signal) {
     const names = await namesOfQueues(signal);
     const found = await readRanges(names.map(name => inOrder(`${name}/`, CLIENTS_MAX)), signal);
-    return found.map(({kvs, count}, at) => {
+    return found.map(({kvs: all, count}, at) => {
         const name = names[at];
-        kvs.forEach(kv => (kv.access = kv.key.slice(name.length).match(/^\/(read|write)\//)?.[1]));
+        const kvs = all.filter(kv => isEntry(name, kv.key, kv.lease));
+        if (kvs.some(kv => isReader(name, kv.key))) {
+            kvs.forEach(kv => (kv.access = isReader(name, kv.key) ? 'read' : 'write'));
+        }
         const first = kvs.findIndex((_, index) => !isHolder(kvs, index));
         const holders = first < 0 ? kvs.length : first;
         return {
@@ -52,9 +54,17 @@ export async function loadQueues(signal) {
             kind: kindOf(kvs[0]),
             holders: kvs.slice(0, holders),
             waiting: kvs.slice(holders),
-            total: count,
+            total: count - (all.length - kvs.length),
         };
     }).filter(({holders}) => holders.length);
+}
+
+function isEntry(name, key, lease) {
+    return Boolean(lease) && [`${name}/`, `${name}/read-`].some(prefix => key === prefix + leaseName(lease));
+}
+
+function isReader(name, key) {
+    return key.startsWith(`${name}/read-`);
 }
 
 function inOrder(prefix, limit) {
@@ -116,8 +126,7 @@ async function search(name, holder, now, signal) {
 }
 
 async function stateAt(name, holder, revision, signal) {
-    const prefix = holder.access === 'read' ? `${name}/write/` : `${name}/`;
-    const range = {...inOrder(prefix, permits(holder)), keys_only: true, revision: String(revision)};
+    const range = {...inOrder(`${name}/`, CLIENTS_MAX), keys_only: true, revision: String(revision)};
     const found = await read('kv/range', range, signal).catch(error => {
         if (error.status === 400) {
             return null; // It was compacted.
@@ -127,6 +136,9 @@ async function stateAt(name, holder, revision, signal) {
     if (!found) {
         return 'compacted';
     }
-    const ahead = (found.kvs ?? []).filter(kv => Number(kv.create_revision) < Number(holder.create_revision));
+    const ahead = (found.kvs ?? [])
+        .filter(kv => Number(kv.create_revision) < Number(holder.create_revision))
+        .filter(kv => isEntry(name, atob(kv.key), kv.lease))
+        .filter(kv => holder.access !== 'read' || !isReader(name, atob(kv.key)));
     return ahead.length < permits(holder) ? 'held' : 'waiting';
 }

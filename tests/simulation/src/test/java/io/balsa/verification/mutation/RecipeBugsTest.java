@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// Each promise of the Java client's recipes finds a bug that breaks it.
 @Tag("nightly")
 class RecipeBugsTest {
-    private static final String TOKEN = "new HeldLock(key, position.revision,";
+    private static final String TOKEN = "keys, createRevision, lease,";
 
     private static PlantedBug inClient(String name, String type, Change change) {
         return PlantedBug.inFile(
@@ -31,7 +31,7 @@ class RecipeBugsTest {
                 inClient(
                         "the fencing token is the version of the key, which is always 1",
                         "recipes/Acquisition",
-                        new Change(TOKEN, "new HeldLock(key, 1,")),
+                        new Change(TOKEN, "keys, 1, lease,")),
                 OneHolderWrites.class);
     }
 
@@ -41,7 +41,7 @@ class RecipeBugsTest {
                 inClient(
                         "the fencing token is the id of the lease",
                         "recipes/Acquisition",
-                        new Change(TOKEN, "new HeldLock(key, position.lease.id(),")),
+                        new Change(TOKEN, "keys, lease.id(), lease,")),
                 HoldersCanWrite.class);
     }
 
