@@ -2,7 +2,7 @@
 @SuppressWarnings("module") // The simulator and the embedded server are compiled later.
 module io.balsa.client {
     requires com.google.protobuf;
-    requires transitive io.balsa.tls;
+    requires io.balsa.tls;
     requires io.balsa.wire;
     requires io.grpc;
     requires static com.google

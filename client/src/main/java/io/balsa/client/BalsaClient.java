@@ -43,6 +43,8 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /// Creates a client with these options.
+    ///
+    /// @throws IllegalArgumentException if a TLS file cannot be used; the message says why
     public static BalsaClient of(ClientOptions options) {
         return of(options, new DefaultClientRuntime());
     }

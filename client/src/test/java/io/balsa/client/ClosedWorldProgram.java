@@ -1,8 +1,5 @@
 package io.balsa.client;
 
-import io.balsa.tls.Credentials;
-import io.balsa.tls.TlsFiles;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -17,11 +14,9 @@ final class ClosedWorldProgram {
     /// @param arguments a plaintext endpoint, a TLS endpoint, and its CA file
     public static void main(String[] arguments) throws Exception {
         use(ClientOptions.of(arguments[0]));
-        try (var credentials = Credentials.loadOnce(new TlsFiles(null, Path.of(arguments[2])))) {
-            use(
-                    ClientOptions.of(arguments[1])
-                            .withSecurity(new ConnectionSecurity.Tls(credentials)));
-        }
+        use(
+                ClientOptions.of(arguments[1])
+                        .withSecurity(new ConnectionSecurity.Tls(Path.of(arguments[2]))));
     }
 
     private static void use(ClientOptions options) throws InterruptedException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.server.Server;
-import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsFiles;
 
 import org.jspecify.annotations.Nullable;
@@ -115,10 +114,13 @@ class SecuredIT {
 
     private ClientOptions options(Server server, TlsFiles.@Nullable CertificateAndKey own)
             throws Exception {
-        var files = new TlsFiles(own, directory.resolve("ca.pem"));
-        var credentials = cluster.keep(Credentials.open("a client", files));
+        var authorities = directory.resolve("ca.pem");
+        var tls =
+                own == null
+                        ? new ConnectionSecurity.Tls(authorities)
+                        : new ConnectionSecurity.Tls(authorities, own.certificate(), own.key());
         return ClientOptions.of(server.clientAddress().toString())
-                .withSecurity(new ConnectionSecurity.Tls(credentials))
+                .withSecurity(tls)
                 .withTimeout(LiveCluster.TIMEOUT);
     }
 }

@@ -4,6 +4,9 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
+import io.balsa.tls.Credentials;
+import io.balsa.tls.TlsException;
+import io.balsa.tls.TlsFiles;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
@@ -29,18 +32,30 @@ final class SocketChannels {
 
     private final EventLoopGroup loops;
     private final ChannelFactory<Channel> socket;
+    private final @Nullable Credentials credentials;
     private final @Nullable NettyTls tls;
 
     SocketChannels(ConnectionSecurity security) {
+        this.credentials = security instanceof ConnectionSecurity.Tls files ? open(files) : null;
         this.tls =
-                security instanceof ConnectionSecurity.Tls secured
-                        ? NettyTls.forClient(secured.credentials(), List.of(NettyTls.HTTP_2))
-                        : null;
+                credentials == null
+                        ? null
+                        : NettyTls.forClient(credentials, List.of(NettyTls.HTTP_2));
         var factory = new DefaultThreadFactory("balsa-client", true);
         var isNative = Epoll.isAvailable();
         var handler = isNative ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         this.loops = new MultiThreadIoEventLoopGroup(THREADS, factory, handler);
         this.socket = isNative ? EpollSocketChannel::new : NioSocketChannel::new;
+    }
+
+    private static Credentials open(ConnectionSecurity.Tls tls) {
+        try {
+            return Credentials.open(
+                    "the client",
+                    TlsFiles.ofClient(tls.authorities(), tls.certificate(), tls.key()));
+        } catch (TlsException unusable) {
+            throw new IllegalArgumentException(unusable.getMessage(), unusable);
+        }
     }
 
     ManagedChannelBuilder<?> to(Endpoint endpoint) {
@@ -63,6 +78,9 @@ final class SocketChannels {
 
     /// Stops the event loop. Close the connections first.
     void close(long nanosMax) {
+        if (credentials != null) {
+            credentials.close();
+        }
         loops.shutdownGracefully(0, nanosMax, NANOSECONDS).awaitUninterruptibly();
     }
 }

@@ -29,14 +29,8 @@ public final class BalsaAutoConfiguration {
     @ConditionalOnMissingBean(BalsaClient.class)
     static class Client {
         @Bean
-        ConfiguredClient configuredBalsaClient(BalsaProperties properties) {
-            return ConfiguredClient.of(properties);
-        }
-
-        /// Closed by the [ConfiguredClient].
-        @Bean(destroyMethod = "")
-        BalsaClient balsaClient(ConfiguredClient configured) {
-            return configured.client();
+        BalsaClient balsaClient(BalsaProperties properties) {
+            return BalsaClient.of(properties.clientOptions());
         }
     }
 

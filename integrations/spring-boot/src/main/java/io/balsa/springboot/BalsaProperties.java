@@ -1,7 +1,7 @@
 package io.balsa.springboot;
 
 import io.balsa.client.ClientOptions;
-import io.balsa.tls.TlsFiles;
+import io.balsa.client.ConnectionSecurity;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -35,15 +35,12 @@ public record BalsaProperties(
     /// @param certFile the client certificate; null for none
     /// @param keyFile the private key of `certFile`
     public record Tls(@Nullable Path caFile, @Nullable Path certFile, @Nullable Path keyFile) {
-        TlsFiles files() {
-            if (certFile != null && keyFile != null) {
-                return new TlsFiles(new TlsFiles.CertificateAndKey(certFile, keyFile), caFile);
+        ConnectionSecurity security() {
+            if ((certFile == null) != (keyFile == null)) {
+                throw new IllegalArgumentException(
+                        "balsa.tls.cert-file and balsa.tls.key-file must be set together");
             }
-            if (certFile == null && keyFile == null) {
-                return new TlsFiles(null, caFile);
-            }
-            throw new IllegalArgumentException(
-                    "balsa.tls.cert-file and balsa.tls.key-file must be set together");
+            return new ConnectionSecurity.Tls(caFile, certFile, keyFile);
         }
     }
 
@@ -58,9 +55,11 @@ public record BalsaProperties(
     /// @param role the election's name, such as `reports`; each role has one leader
     public record Leader(String role) {}
 
-    /// For a client without TLS.
     ClientOptions clientOptions() {
         var options = ClientOptions.of(endpoints.toArray(String[]::new)).withTimeout(timeout);
+        if (tls != null) {
+            options = options.withSecurity(tls.security());
+        }
         return user == null ? options : options.withLogin(new ClientOptions.Login(user, password));
     }
 

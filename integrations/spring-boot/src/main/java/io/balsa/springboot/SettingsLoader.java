@@ -1,5 +1,6 @@
 package io.balsa.springboot;
 
+import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
 
 import org.springframework.boot.context.config.ConfigData;
@@ -15,7 +16,7 @@ final class SettingsLoader implements ConfigDataLoader<SettingsLocation> {
     ///   the application then starts without these settings
     @Override
     public ConfigData load(ConfigDataLoaderContext context, SettingsLocation location) {
-        var client = ConfiguredClient.of(location.properties());
+        var client = BalsaClient.of(location.properties().clientOptions());
         try {
             return new ConfigData(List.of(SettingsSource.load(location, client)));
         } catch (CallFailure failure) {

@@ -1,5 +1,6 @@
 package io.balsa.springboot;
 
+import io.balsa.client.BalsaClient;
 import io.balsa.client.recipes.Configuration;
 
 import org.jspecify.annotations.Nullable;
@@ -13,21 +14,19 @@ import java.util.function.Consumer;
 /// `shop/settings/orders/max` is the property `orders.max`.
 final class SettingsSource extends EnumerablePropertySource<Configuration<Map<String, String>>>
         implements AutoCloseable {
-    private final ConfiguredClient client;
+    private final BalsaClient client;
 
     private SettingsSource(
-            String name, Configuration<Map<String, String>> settings, ConfiguredClient client) {
+            String name, Configuration<Map<String, String>> settings, BalsaClient client) {
         super(name, settings);
         this.client = client;
     }
 
     /// @param client owned by the source from now on
     /// @throws io.balsa.client.CallFailure if the cluster is unavailable
-    static SettingsSource load(SettingsLocation location, ConfiguredClient client) {
+    static SettingsSource load(SettingsLocation location, BalsaClient client) {
         var settings =
-                client.client()
-                        .recipes()
-                        .configuration(location.prefix(), it -> properties(it.values()));
+                client.recipes().configuration(location.prefix(), it -> properties(it.values()));
         return new SettingsSource(location.toString(), settings, client);
     }
 

@@ -27,6 +27,15 @@ public record TlsFiles(
         this(own, null, authorities, null, false, TlsPolicy.DEFAULT);
     }
 
+    /// The files of a client, which has a certificate only if both `certificate` and `key` are
+    /// given.
+    public static TlsFiles ofClient(
+            @Nullable Path authorities, @Nullable Path certificate, @Nullable Path key) {
+        var own =
+                certificate == null || key == null ? null : new CertificateAndKey(certificate, key);
+        return new TlsFiles(own, authorities);
+    }
+
     /// The same files, for peer connections.
     public TlsFiles asPeer() {
         return new TlsFiles(own, outbound, authorities, revocations, true, policy);

@@ -26,7 +26,6 @@ class ClientApiTest {
                     "io.balsa.client.admin",
                     "io.balsa.client.recipes..",
                     "io.balsa.client.users",
-                    "io.balsa.tls",
                     "io.balsa.embedded",
                     "io.balsa.junit",
                     "io.balsa.micrometer",
@@ -41,6 +40,7 @@ class ClientApiTest {
                     "io.netty..",
                     "com.google..",
                     "org.bouncycastle..",
+                    "io.balsa.tls..",
                     "io.balsa.wire..");
 
     @Test

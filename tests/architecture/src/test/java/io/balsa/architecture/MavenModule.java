@@ -211,7 +211,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                     module(
                             "integrations/spring-boot",
                             "io.balsa.springboot..",
-                            List.of("client", "integrations/spring", "raft/tls"),
+                            List.of("client", "integrations/spring"),
                             with("org.slf4j..", "org.springframework..")),
                     module(
                             "integrations/vertx",

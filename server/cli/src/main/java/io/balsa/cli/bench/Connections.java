@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.cli.member.ChannelBuilders;
+import io.balsa.cli.member.SecurityOptions;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.Channel;
@@ -44,8 +45,9 @@ final class Connections implements AutoCloseable {
         var tls =
                 switch (security) {
                     case ConnectionSecurity.Plaintext _ -> null;
-                    case ConnectionSecurity.Tls(var credentials) ->
-                            NettyTls.forClient(credentials, List.of(NettyTls.HTTP_2));
+                    case ConnectionSecurity.Tls files ->
+                            NettyTls.forClient(
+                                    SecurityOptions.credentials(files), List.of(NettyTls.HTTP_2));
                 };
         var endpoints = target.endpoints();
         var channels =

@@ -97,12 +97,18 @@ public final class SecurityOptions {
             }
             return new ConnectionSecurity.Plaintext();
         }
-        var own =
-                certificate == null || key == null
-                        ? null
-                        : new TlsFiles.CertificateAndKey(certificate, key);
+        var tls = new ConnectionSecurity.Tls(authorities, certificate, key);
+        var _ = credentials(tls);
+        return tls;
+    }
+
+    /// Loads the files, for connections that bypass the Java client.
+    ///
+    /// @throws CommandLineFailure if a file cannot be used; the message says why
+    public static Credentials credentials(ConnectionSecurity.Tls tls) {
         try {
-            return new ConnectionSecurity.Tls(Credentials.loadOnce(new TlsFiles(own, authorities)));
+            return Credentials.loadOnce(
+                    TlsFiles.ofClient(tls.authorities(), tls.certificate(), tls.key()));
         } catch (TlsException broken) {
             throw CommandLineFailure.usage(String.valueOf(broken.getMessage()));
         }

@@ -1,6 +1,7 @@
 package io.balsa.cli.migrate;
 
 import io.balsa.cli.member.ChannelBuilders;
+import io.balsa.cli.member.SecurityOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
@@ -167,8 +168,10 @@ final class EtcdConnection implements AutoCloseable {
         var builder = ChannelBuilders.to(endpoint).maxInboundMessageSize(Integer.MAX_VALUE);
         return switch (security) {
             case ConnectionSecurity.Plaintext() -> builder.usePlaintext().build();
-            case ConnectionSecurity.Tls(var credentials) -> {
-                var tls = NettyTls.forClient(credentials, List.of(NettyTls.HTTP_2));
+            case ConnectionSecurity.Tls files -> {
+                var tls =
+                        NettyTls.forClient(
+                                SecurityOptions.credentials(files), List.of(NettyTls.HTTP_2));
                 yield builder.sslContext(tls.context()).build();
             }
         };

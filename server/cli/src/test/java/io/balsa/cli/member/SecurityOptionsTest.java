@@ -51,7 +51,7 @@ class SecurityOptionsTest {
         assertThat(options.security())
                 .isInstanceOfSatisfying(
                         ConnectionSecurity.Tls.class,
-                        tls -> assertThat(tls.credentials().expiry()).isPresent());
+                        tls -> assertThat(SecurityOptions.credentials(tls).expiry()).isPresent());
         assertThat(options.adminToken()).isEqualTo(new AdminToken("0123456789abcdef"));
     }
 

@@ -37,11 +37,9 @@ interface Snippets {
 
     /// docs/use/client.md
     default ClientOptions clientTls(String password) throws Exception {
-        var files = new TlsFiles(null, Path.of("ca.pem"));
-        var credentials = Credentials.open("the client", files);
         var options =
                 ClientOptions.of("member-1.example.org:2379")
-                        .withSecurity(new ConnectionSecurity.Tls(credentials))
+                        .withSecurity(new ConnectionSecurity.Tls(Path.of("ca.pem")))
                         .withLogin(new ClientOptions.Login("web", password));
         return options;
     }
