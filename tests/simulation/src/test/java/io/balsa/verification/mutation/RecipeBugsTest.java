@@ -66,6 +66,40 @@ class RecipeBugsTest {
     }
 
     @Test
+    void unwatchedKey() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a holder ignores the deletion of its key",
+                        "recipes/KeyGuard",
+                        new Change(
+                                "for (var change : changes.changes()) {",
+                                "for (var change : changes.changes().subList(0, 0)) {")),
+                EveryoneIsServed.class);
+    }
+
+    @Test
+    void nestedNames() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a waiter waits for every key under the name",
+                        "recipes/Queue",
+                        new Change(".filter(this::contains)", "")),
+                EveryoneIsServed.class);
+    }
+
+    @Test
+    void fatalListener() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a listener that has thrown is not called again",
+                        "call/Listeners",
+                        new Change(
+                                "call(runtime, this::deliver, state);",
+                                "try { deliver(state); } catch (RuntimeException failure) { return; }")),
+                EveryoneIsServed.class);
+    }
+
+    @Test
     void retryOutsideTheSession() throws Exception {
         ServerBugs.assertFound(
                 inClient(

@@ -20,6 +20,11 @@ public final class Holders {
         holders.add(holder);
     }
 
+    /// An operator is about to take its lock, which it cannot know in advance.
+    public void exempt(Holder holder) {
+        holders.remove(holder);
+    }
+
     /// Those that hold their locks by their own, accurate clocks.
     List<Holder> current() {
         holders.removeIf(

@@ -1,6 +1,7 @@
 package io.balsa.simulator.workload.recipe;
 
 import io.balsa.client.CallFailure;
+import io.balsa.client.LeaseState;
 import io.balsa.client.recipes.HeldLock;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.simulator.cluster.SimulatedApiClient;
@@ -9,7 +10,8 @@ import io.balsa.simulator.workload.WorkloadContext;
 
 import java.util.function.Consumer;
 
-/// Repeatedly acquires a lock, writes to the resources that it protects, and releases it.
+/// Repeatedly acquires a lock, writes to the resources that it protects, and releases it. Sometimes
+/// it is stuck with the lock until an operator evicts it, and its listener is told so.
 final class RecipeContender {
     private static final long PAUSE_MILLIS = 400;
     private static final long GIVE_UP_MILLIS = 500;
@@ -60,7 +62,7 @@ final class RecipeContender {
                                 isDone = isFinishing;
                                 locks.onAcquired(holder);
                                 onAcquired.accept(lock);
-                                work(holder);
+                                use(holder);
                             } else if (acquisition.isCancelled()) {
                                 context.world().count("recipes: waits given up");
                                 start();
@@ -71,6 +73,21 @@ final class RecipeContender {
                                         "an acquisition has failed unexpectedly", failure);
                             }
                         });
+    }
+
+    private void use(Holder holder) {
+        if (isFinishing || !context.oneIn(6)) {
+            work(holder);
+            return;
+        }
+        locks.evict(holder);
+        FaultyListeners.add(
+                holder.lock(),
+                state -> {
+                    if (state == LeaseState.LOST) {
+                        release(holder);
+                    }
+                });
     }
 
     /// Checks that it holds the lock, then writes. The write may arrive after the lock is lost.

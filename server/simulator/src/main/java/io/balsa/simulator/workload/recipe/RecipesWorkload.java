@@ -45,6 +45,9 @@ public final class RecipesWorkload implements Workload {
             applications.add(new Application(context, "application " + number, locks, keys));
         }
         applications.forEach(Application::start);
+        if (context.oneIn(2)) {
+            locks.nestOtherNames();
+        }
         if (context.oneIn(5)) {
             new LateRegistration(context).start();
         }

@@ -2,12 +2,11 @@ package io.balsa.simulator.workload.recipe;
 
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.CallFailure;
+import io.balsa.client.KeyRange;
 import io.balsa.client.recipes.CachedPrefix;
-import io.balsa.client.recipes.Configuration;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.recipes.Registration;
 import io.balsa.client.recipes.ServiceInstance;
-import io.balsa.client.recipes.ServiceInstances;
 import io.balsa.client.recipes.Settings;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -41,9 +40,9 @@ final class SharedKeysUser {
     private final List<String> unfinished = new ArrayList<>();
 
     private @Nullable CachedPrefix cache;
-    private @Nullable Configuration<String> configuration;
+    private @Nullable String setting;
     private @Nullable Registration registration;
-    private @Nullable ServiceInstances instances;
+    private @Nullable List<ServiceInstance> instances;
     private long cachedRevision;
     private boolean isHealthy = true;
     private boolean isFinishing;
@@ -67,12 +66,15 @@ final class SharedKeysUser {
         retry(
                 "a configuration",
                 () -> recipes.configurationAsync(SharedKeys.SETTINGS, this::read),
-                opened -> configuration = opened);
+                opened -> FaultyListeners.add(opened, latest -> setting = latest));
         retry(
                 "a registration",
                 () -> registry.registerAsync(SERVICE, "here", Map.of(), () -> isHealthy),
                 opened -> registration = opened);
-        retry("a discovery", () -> registry.discoverAsync(SERVICE), opened -> instances = opened);
+        retry(
+                "a discovery",
+                () -> registry.discoverAsync(SERVICE),
+                opened -> FaultyListeners.add(opened, latest -> instances = latest));
         actLater();
     }
 
@@ -94,7 +96,7 @@ final class SharedKeysUser {
 
     private void act() {
         var barrier = recipes.barrier(SharedKeys.BARRIER);
-        switch (context.random().nextInt(8)) {
+        switch (context.random().nextInt(9)) {
             case 0, 1 -> add();
             case 2, 3 ->
                     once(
@@ -105,6 +107,10 @@ final class SharedKeysUser {
             case 4 -> once("a change of the settings", changeSetting());
             case 5 -> once("a compaction", keys.compact(context.ledger().revision()));
             case 6 -> awaitCache();
+            case 7 ->
+                    once(
+                            "a deletion of all instances",
+                            keys.delete(KeyRange.startingWith(SharedKeys.SERVICES)));
             default -> isHealthy = !context.oneIn(3);
         }
     }
@@ -188,7 +194,7 @@ final class SharedKeysUser {
 
     private void use(CachedPrefix opened) {
         cache = opened;
-        opened.onChange(state -> check(state, cachedRevision));
+        FaultyListeners.add(opened, state -> check(state, cachedRevision));
     }
 
     private void check(CachedPrefix.State state, long promised) {
@@ -223,11 +229,12 @@ final class SharedKeysUser {
 
     /// Empty once all its operations have ended and its caches are up to date.
     List<String> pending(Set<ServiceInstance> healthy) {
+        FaultyListeners.checkLog(client);
         var missing = new ArrayList<>(unfinished);
-        if (configuration == null || !configuration.current().equals(shared.setting())) {
+        if (!shared.setting().equals(setting)) {
             missing.add("the latest settings");
         }
-        if (instances == null || !new HashSet<>(instances.all()).equals(healthy)) {
+        if (instances == null || !new HashSet<>(instances).equals(healthy)) {
             missing.add("exactly the healthy services");
         }
         return missing;

@@ -24,6 +24,7 @@ final class SharedLocks {
 
     private final World world;
     private final List<RecipeKind> kinds;
+    private final LockOperator operator;
     private final Holders holders;
     private final HoldersKnow holdersKnow;
     private final HoldersAreAlone holdersAreAlone;
@@ -34,12 +35,24 @@ final class SharedLocks {
     SharedLocks(WorkloadContext context, List<RecipeKind> kinds) {
         this.world = context.world();
         this.kinds = kinds;
+        this.operator = new LockOperator(context);
         this.holders = new Holders(context.cluster());
         this.holdersKnow = context.checking(new HoldersKnow(world, context.ledger(), holders));
         this.holdersAreAlone = context.checking(new HoldersAreAlone(world, holders));
         this.holdersCanWrite = context.checking(new HoldersCanWrite(world, holders));
         this.oneHolderWrites = context.checking(new OneHolderWrites(world, context.ledger()));
         context.ledger().listen(_ -> holdersKnow.checkHolders());
+    }
+
+    void nestOtherNames() {
+        for (var name : List.of("lock", "other", "election", "document", "permits")) {
+            operator.nestUnder(PREFIX + name);
+        }
+    }
+
+    void evict(Holder holder) {
+        holders.exempt(holder);
+        operator.evict(holder);
     }
 
     /// The kinds that this run uses.
