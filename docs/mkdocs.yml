@@ -26,6 +26,18 @@ nav:
       - docs/use/api.md
       - docs/use/console.md
       - docs/use/client.md
+      - Recipes:
+          - docs/use/recipes/README.md
+          - docs/use/recipes/lock.md
+          - docs/use/recipes/read-write-lock.md
+          - docs/use/recipes/semaphore.md
+          - docs/use/recipes/election.md
+          - docs/use/recipes/discovery.md
+          - docs/use/recipes/configuration.md
+          - docs/use/recipes/cache.md
+          - docs/use/recipes/barrier.md
+          - docs/use/recipes/counter.md
+          - docs/use/recipes/lease.md
       - docs/use/spring-boot.md
       - docs/use/quarkus.md
       - docs/use/from-etcd.md

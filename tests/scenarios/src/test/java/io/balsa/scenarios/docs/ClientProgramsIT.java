@@ -16,15 +16,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Runs the Java programs of the client's page. Each is followed by a block with its output.
+/// Runs the Java programs of the client's pages. Each is followed by a block with its output.
 @Tag("nightly")
 class ClientProgramsIT {
-    private static final Page PAGE = new Page("docs/use/client.md");
+    private static final List<String> PAGES =
+            List.of(
+                    "client.md",
+                    "recipes/lock.md",
+                    "recipes/read-write-lock.md",
+                    "recipes/semaphore.md",
+                    "recipes/election.md",
+                    "recipes/discovery.md",
+                    "recipes/configuration.md",
+                    "recipes/cache.md",
+                    "recipes/barrier.md",
+                    "recipes/counter.md",
+                    "recipes/lease.md");
     private static final String ENDPOINTS = "127.0.0.1:2379,127.0.0.1:22379,127.0.0.1:32379";
 
     @Test
     void printWhatThePageShows(@TempDir Path directory) throws Exception {
-        var blocks = PAGE.blocks();
+        var blocks =
+                PAGES.stream()
+                        .flatMap(page -> new Page("docs/use/" + page).blocks().stream())
+                        .toList();
         var programs =
                 blocks.stream()
                         .filter(block -> block.marker().equals("tested-by: ClientProgramsIT"))
