@@ -17,23 +17,13 @@ import io.micrometer.core.instrument.Tags;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Fragments of Java code that the documents show. They are compiled, not run. `CodeBlocksTest`
 /// checks that the pages quote them exactly.
 interface Snippets {
-    void serve();
 
     void backUp(long fencingToken);
-
-    /// docs/use/client.md
-    default void lease(BalsaClient client) throws Exception {
-        try (var lease = client.leases().keepAlive(Duration.ofSeconds(15))) {
-            client.keys().put("online/me", "", lease.id());
-            serve();
-        }
-    }
 
     /// docs/use/client.md
     default ClientOptions clientTls(String password) throws Exception {

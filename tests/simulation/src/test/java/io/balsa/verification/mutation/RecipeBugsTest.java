@@ -95,7 +95,7 @@ class RecipeBugsTest {
                         "call/Listeners",
                         new Change(
                                 "call(runtime, this::deliver, state);",
-                                "try { deliver(state); } catch (RuntimeException failure) { return; }")),
+                                "try { deliver(state); } catch (Exception e) { return; }")),
                 EveryoneIsServed.class);
     }
 
