@@ -76,10 +76,10 @@ public record ClientOptions(
 
     /// The default options: a timeout of 10 s per call and 3 s per attempt, and no TLS.
     ///
-    /// @param endpoints such as `127.0.0.1:2379`
+    /// @param endpoints each one address such as `127.0.0.1:2379`, or several with commas between
     public static ClientOptions of(String... endpoints) {
         return new ClientOptions(
-                List.of(endpoints).stream().map(Endpoint::parse).toList(),
+                List.of(endpoints).stream().map(Endpoint::parseList).flatMap(List::stream).toList(),
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(3),
                 RetryBackoff.DEFAULT,

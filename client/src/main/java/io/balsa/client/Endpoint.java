@@ -1,5 +1,8 @@
 package io.balsa.client;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /// A member's client address. Prints as `host:port`, with brackets around an IPv6 address.
 ///
 /// @param host a name, or an address without brackets
@@ -7,10 +10,18 @@ public record Endpoint(String host, int port) {
     private static final int PORT_MAX = 65_535;
     private static final String SCHEME = "http://";
 
+    /// Parses a comma-separated list, such as the value of `--endpoints`.
+    ///
+    /// @throws IllegalArgumentException if an element is not an endpoint
+    public static List<Endpoint> parseList(String text) {
+        return Stream.of(text.split(",")).map(Endpoint::parse).toList();
+    }
+
     /// Parses `host:port` or `http://host:port`.
     ///
     /// @throws IllegalArgumentException if the text has neither form
-    public static Endpoint parse(String text) {
+    public static Endpoint parse(String written) {
+        var text = written.strip();
         if (text.startsWith("https://")) {
             throw new IllegalArgumentException(
                     "%s: omit https://, because TLS is configured separately".formatted(text));

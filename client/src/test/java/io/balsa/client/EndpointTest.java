@@ -27,4 +27,13 @@ class EndpointTest {
         assertThatThrownBy(() -> Endpoint.parse("https://h:1"))
                 .hasMessageContaining("omit https://");
     }
+
+    @Test
+    void optionsAcceptListsAsTheCommandLineDoes() {
+        assertThat(ClientOptions.of("a:1, http://b:2", "[::1]:3").endpoints())
+                .containsExactly(
+                        new Endpoint("a", 1), new Endpoint("b", 2), new Endpoint("::1", 3));
+        assertThatThrownBy(() -> ClientOptions.of("a:1,b"))
+                .hasMessage("'b' is not an endpoint such as 127.0.0.1:2379");
+    }
 }
