@@ -1,7 +1,7 @@
 package io.balsa.client;
 
-/// Client-side limits. A call that exceeds a concurrency limit fails immediately with
-/// [FailureReason#OVERLOADED].
+/// Client-side limits. A call that exceeds a concurrency limit waits for its turn, within its
+/// timeout. Only if 100,000 are waiting already does it fail with [FailureReason#OVERLOADED].
 ///
 /// @param inFlightCallsMax maximum number of calls in flight
 /// @param pendingWritesMax maximum number of writes from the oldest pending one to the newest; at

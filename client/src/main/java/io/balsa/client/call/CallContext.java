@@ -10,13 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /// The state shared by all calls of a client.
 ///
-/// @param permits limits the calls in flight
+/// @param calls limits the calls in flight
 /// @param isEtcd whether the server has reported that it lacks Balsa's own services
 public record CallContext(
         ClientOptions options,
@@ -24,39 +23,50 @@ public record CallContext(
         ClientLog log,
         Connections connections,
         EndpointSelector endpointSelector,
-        Semaphore permits,
+        CallQueue<Boolean> calls,
         AtomicBoolean isEtcd) {
     /// @param inProcess null to use sockets
     public static CallContext of(
             ClientOptions options, ClientRuntime runtime, @Nullable InProcessTransport inProcess) {
         var connections = new Connections(options, runtime, inProcess);
         var log = new ClientLog(runtime);
+        var selector = new EndpointSelector(options.endpoints(), connections, runtime, log);
+        var calls =
+                new CallQueue<>(
+                        CallQueue.atMost(options.limits().inFlightCallsMax()),
+                        runtime,
+                        time -> unsent(time, connections, selector));
         return new CallContext(
-                options,
-                runtime,
-                log,
-                connections,
-                new EndpointSelector(options.endpoints(), connections, runtime, log),
-                new Semaphore(options.limits().inFlightCallsMax()),
-                new AtomicBoolean());
+                options, runtime, log, connections, selector, calls, new AtomicBoolean());
+    }
+
+    /// The failure of a call that has waited for other calls until it timed out. What holds them up
+    /// is its cause too.
+    CallFailure unsent(Duration time) {
+        return unsent(time, connections, endpointSelector);
+    }
+
+    private static CallFailure unsent(
+            Duration time, Connections connections, EndpointSelector selector) {
+        if (connections.isClosed()) {
+            return new CallFailure(FailureReason.CLOSED, "the client was closed", false);
+        }
+        var cause = selector.lastFailure();
+        return cause == null
+                ? new CallFailure(
+                        FailureReason.TIMED_OUT,
+                        "timed out after %d ms behind earlier calls; the request was not sent"
+                                .formatted(time.toMillis()),
+                        false)
+                : CallFailure.timedOut(time, cause, false);
     }
 
     /// Sends a request, and retries it until it succeeds, fails permanently or times out.
     ///
     /// @param time the timeout, including all retries
     public <Q, A> CompletableFuture<A> call(CallRequest<Q, A> request, Duration time) {
-        if (!permits.tryAcquire()) {
-            return CompletableFuture.failedFuture(
-                    new CallFailure(
-                            FailureReason.OVERLOADED,
-                            ("too many calls in flight (client limit: %d): wait for some to"
-                                            + " complete")
-                                    .formatted(options.limits().inFlightCallsMax()),
-                            false));
-        }
-        return new RetryingCall<>(request, this, time)
-                .start()
-                .whenComplete((response, failure) -> permits.release());
+        return calls.submit(
+                time, (permit, left) -> new RetryingCall<>(request, this, left).start());
     }
 
     /// Calls Balsa's service, which has millisecond resolution, and falls back to etcd's if it is

@@ -20,6 +20,7 @@ public final class EndpointSelector {
     private final AtomicInteger turn = new AtomicInteger();
     private volatile Endpoint preferred;
     private volatile @Nullable Endpoint leader;
+    private volatile @Nullable CallFailure lastFailure;
 
     EndpointSelector(
             List<Endpoint> endpoints,
@@ -79,6 +80,7 @@ public final class EndpointSelector {
     /// null if the leader must be discovered.
     public @Nullable Endpoint next(Target target, Endpoint failed, CallFailure failure) {
         log.onFailure(failed, failure);
+        lastFailure = failure;
         if (target instanceof Target.One) {
             return failed;
         }
@@ -98,9 +100,17 @@ public final class EndpointSelector {
                 : endpoints.get((endpoints.indexOf(failed) + 1) % endpoints.size());
     }
 
+    /// The latest failure of any call, unless one has succeeded since.
+    @Nullable CallFailure lastFailure() {
+        return lastFailure;
+    }
+
     /// Records a successful response from this member.
     public void onSuccess(Target target, Endpoint endpoint) {
         log.onSuccess(endpoint);
+        if (lastFailure != null) {
+            lastFailure = null;
+        }
         if (target instanceof Target.AnyMember) {
             preferred = endpoint;
         } else if (target instanceof Target.Leader) {

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 
 /// Sends writes in the client's session, which the first write opens.
@@ -30,12 +29,13 @@ public final class ExactlyOnceWriter {
     private static final double OPENING_SHARE = 0.95;
 
     private final CallContext callContext;
-    private final Semaphore permits;
+    private final CallQueue<WriteWindow.Serial> writes;
     private @Nullable CompletableFuture<Session> session;
 
     public ExactlyOnceWriter(CallContext callContext) {
         this.callContext = callContext;
-        this.permits = new Semaphore(callContext.options().limits().pendingWritesMax());
+        var window = new WriteWindow(callContext.options().limits().pendingWritesMax());
+        this.writes = new CallQueue<>(window, callContext.runtime(), callContext::unsent);
     }
 
     /// Sends a write.
@@ -43,15 +43,12 @@ public final class ExactlyOnceWriter {
     /// @param time the timeout, including all retries
     public <Q, A> CompletableFuture<A> write(
             MethodDescriptor<Q, A> method, Q message, Duration time) {
-        if (!permits.tryAcquire()) {
-            return CompletableFuture.failedFuture(
-                    Session.full(callContext.options().limits().pendingWritesMax()));
-        }
-        return writeOnce(new Write<>(method, message), time)
-                .whenComplete((response, failure) -> permits.release());
+        return writes.submit(
+                time, (serial, left) -> writeOnce(new Write<>(method, message, serial), left));
     }
 
-    private record Write<Q, A>(MethodDescriptor<Q, A> method, Q message) {}
+    private record Write<Q, A>(
+            MethodDescriptor<Q, A> method, Q message, WriteWindow.Serial serial) {}
 
     private <Q, A> CompletableFuture<A> writeOnce(Write<Q, A> write, Duration time) {
         var start = callContext.runtime().nanoTime();
@@ -99,13 +96,10 @@ public final class ExactlyOnceWriter {
                             write.method, write.message, anyMember, RetryPolicy.IF_NOT_APPLIED),
                     time);
         }
-        var once = session.begin();
-        return callContext
-                .call(
-                        new CallRequest<>(
-                                write.method, write.message, anyMember, RetryPolicy.ONCE, once),
-                        time)
-                .whenComplete((response, failure) -> session.end(once));
+        var once = session.keyOf(write.serial);
+        return callContext.call(
+                new CallRequest<>(write.method, write.message, anyMember, RetryPolicy.ONCE, once),
+                time);
     }
 
     /// The open session, or the one that is being opened.
@@ -126,9 +120,7 @@ public final class ExactlyOnceWriter {
 
     private CompletableFuture<Session> open() {
         var options = callContext.options();
-        var opened =
-                new Session(options.limits().pendingWritesMax(), callContext.runtime().random());
-        var once = opened.opening();
+        var once = Session.opening(callContext.runtime().random());
         var request =
                 ExecuteRequest.newBuilder()
                         .setOpenSession(OpenSession.getDefaultInstance())
@@ -140,11 +132,9 @@ public final class ExactlyOnceWriter {
                         CallRequest.anyMember(
                                 KVServiceGrpc.getExecuteMethod(), request, RetryPolicy.ONCE),
                         time)
-                .whenComplete((response, failure) -> opened.end(once))
                 .handle((response, thrown) -> {
                     if (thrown == null) {
-                        opened.onOpened(response.getRevision());
-                        return opened;
+                        return new Session(once.getClientId(), response.getRevision());
                     }
                     var failure = failure(thrown);
                     if (failure.reason() == FailureReason.UNSUPPORTED) {
@@ -156,13 +146,9 @@ public final class ExactlyOnceWriter {
 
     /// The write itself was never sent. It fails with the reason why the session could not be
     /// opened.
-    private static CallFailure unopened(Throwable thrown, Duration time) {
+    private CallFailure unopened(Throwable thrown, Duration time) {
         if (FailureCauses.of(thrown) instanceof TimeoutException) {
-            return new CallFailure(
-                    FailureReason.TIMED_OUT,
-                    "no session was opened within %d ms; the write was not sent"
-                            .formatted(time.toMillis()),
-                    false);
+            return callContext.unsent(time);
         }
         var failure = failure(thrown);
         if (failure.reason() == FailureReason.TIMED_OUT) {

@@ -207,7 +207,10 @@ final class RetryingCall<Q, A> {
         private void report(Optional<FailureReason> failure) {
             var method = request.method().getFullMethodName();
             var time = Duration.ofNanos(runtime.nanoTime() - startedAt);
-            options.observer().onEnd(new ClientOptions.Attempt(method, endpoint, time, failure));
+            Listeners.call(
+                    runtime,
+                    options.observer()::onEnd,
+                    new ClientOptions.Attempt(method, endpoint, time, failure));
         }
 
         @Override
