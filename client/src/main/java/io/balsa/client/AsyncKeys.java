@@ -3,9 +3,11 @@ package io.balsa.client;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
-import io.balsa.client.call.ChangePublisher;
 import io.balsa.client.call.ExactlyOnceWriter;
 import io.balsa.client.call.FailureCauses;
+import io.balsa.client.watch.ChangePublisher;
+import io.balsa.client.watch.Watch;
+import io.balsa.client.watch.WatchMultiplexer;
 import io.balsa.wire.etcd.CompactionRequest;
 import io.balsa.wire.etcd.DeleteRangeRequest;
 import io.balsa.wire.etcd.KVGrpc;
@@ -18,6 +20,7 @@ import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 
@@ -29,17 +32,23 @@ import java.util.function.Consumer;
 public final class AsyncKeys {
     private final CallContext callContext;
     private final ExactlyOnceWriter writer;
+    private final WatchMultiplexer watches;
     private final Duration time;
 
-    AsyncKeys(CallContext callContext, ExactlyOnceWriter writer, Duration time) {
+    AsyncKeys(
+            CallContext callContext,
+            ExactlyOnceWriter writer,
+            WatchMultiplexer watches,
+            Duration time) {
         this.callContext = callContext;
         this.writer = writer;
+        this.watches = watches;
         this.time = time;
     }
 
     /// A copy with a different timeout per call.
     public AsyncKeys withTimeout(Duration timeout) {
-        return new AsyncKeys(callContext, writer, timeout);
+        return new AsyncKeys(callContext, writer, watches, timeout);
     }
 
     /// Writes a key without a lease. The response contains the previous key-value.
@@ -165,15 +174,34 @@ public final class AsyncKeys {
     /// notifications, without changes, report the revision that the watch has reached. A watch
     /// without a start revision first delivers one with the revision at which it starts.
     ///
-    /// @param listener may block, which delays later changes
+    /// @param listener may block, which delays the later changes of this watch only. If it throws,
+    ///   the failure is logged and delivery goes on
     public KeyWatch watch(WatchQuery query, Consumer<KeyChanges> listener) {
-        return KeyWatch.start(callContext, query, listener);
+        return watch(query, listener, callContext.runtime()::start);
+    }
+
+    /// Like [#watch(WatchQuery, Consumer)], with a listener that runs on an executor, one call at a
+    /// time. If the executor rejects a task, the watch ends with that failure.
+    ///
+    /// @param executor must neither block nor run tasks in place: that would delay other watches
+    public KeyWatch watch(WatchQuery query, Consumer<KeyChanges> listener, Executor executor) {
+        return new KeyWatch(start(query, listener, executor, Long.MAX_VALUE));
+    }
+
+    private Watch start(
+            WatchQuery query, Consumer<KeyChanges> listener, Executor executor, long demand) {
+        return watches.watch(
+                query.toProto(),
+                response -> listener.accept(KeyChanges.of(response)),
+                executor,
+                demand);
     }
 
     /// Like [#watch], with backpressure. Each subscriber has its own watch, which closes when the
     /// subscription is cancelled.
     public Flow.Publisher<KeyChanges> changes(WatchQuery query) {
-        return new ChangePublisher(this, query);
+        return new ChangePublisher(
+                listener -> start(query, listener, callContext.runtime()::start, 0));
     }
 
     /// Lists and watches a range: delivers a snapshot of its keys, and then every change, until it

@@ -82,7 +82,7 @@ public final class AsyncLeases {
         return new LeaseStatus(id, ttl, ttl, List.of());
     }
 
-    /// Grants a lease and keeps it alive until it is closed or lost, or the client is closed.
+    /// Grants a lease and keeps it alive until it is closed or lost. Closing the client revokes it.
     ///
     /// @param ttl how long its keys outlive this process. It must be longer than a leader election,
     ///   or the lease may expire during a failover
@@ -98,21 +98,22 @@ public final class AsyncLeases {
                                 start,
                                 granted.ttl()); // The lease cannot be older than the request.
                     }
-                    return keepAlive(lease);
+                    return keepAlive(lease, true);
                 });
     }
 
-    /// Keeps an existing lease alive, like [#keepAlive(Duration, Consumer)].
+    /// Keeps an existing lease alive, like [#keepAlive(Duration, Consumer)]. Closing the client
+    /// does not revoke it.
     public CompletableFuture<KeptLease> keepAlive(long id, Consumer<LeaseState> listener) {
-        return keepAlive(new KeptLease(id, this, time, listener));
+        return keepAlive(new KeptLease(id, this, time, listener), false);
     }
 
     ClientRuntime runtime() {
         return callContext.runtime();
     }
 
-    private CompletableFuture<KeptLease> keepAlive(KeptLease lease) {
-        renewals.add(lease);
+    private CompletableFuture<KeptLease> keepAlive(KeptLease lease, boolean isGranted) {
+        renewals.add(lease, isGranted);
         return lease.begin();
     }
 

@@ -7,25 +7,52 @@ import io.balsa.client.admin.Maintenance;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.DefaultClientRuntime;
 import io.balsa.client.call.ExactlyOnceWriter;
+import io.balsa.client.call.Results;
 import io.balsa.client.internal.ClientRuntime;
 import io.balsa.client.internal.InProcessTransport;
 import io.balsa.client.recipes.Recipes;
 import io.balsa.client.users.AsyncUsers;
 import io.balsa.client.users.Users;
+import io.balsa.client.watch.WatchMultiplexer;
+
+import java.util.concurrent.CompletableFuture;
 
 /// A client for one Balsa or etcd cluster. Thread-safe; one instance per process is enough.
 ///
-/// It connects lazily, on the first call. Closing it fails all calls in flight.
+/// It connects lazily, on the first call. Closing it releases all that it holds.
 public final class BalsaClient implements AutoCloseable {
     private final CallContext callContext;
     private final ExactlyOnceWriter writer;
     private final LeaseRenewals renewals;
+    private final WatchMultiplexer watches;
     private final Recipes recipes;
+
+    /// Whether a client reaches its cluster. It says nothing about a lock or a lease, which have
+    /// their own [LeaseState].
+    public enum ConnectionState {
+        /// No member has responded yet.
+        CONNECTING,
+        /// A member that has a leader responds.
+        CONNECTED,
+        /// That member has failed, fallen silent or lost its leader. The client tries the others.
+        SUSPENDED,
+        /// No member has responded for the client's timeout. The client keeps trying.
+        LOST,
+        /// Connected again, after [#SUSPENDED] or [#LOST].
+        RECONNECTED,
+        /// The client was closed.
+        CLOSED;
+
+        public boolean isConnected() {
+            return this == CONNECTED || this == RECONNECTED;
+        }
+    }
 
     private BalsaClient(CallContext callContext) {
         this.callContext = callContext;
         this.writer = new ExactlyOnceWriter(callContext);
         this.renewals = new LeaseRenewals(callContext);
+        this.watches = new WatchMultiplexer(callContext);
         this.recipes =
                 new Recipes(
                         asyncKeys(),
@@ -73,7 +100,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Asynchronous key-value operations and watches.
     public AsyncKeys asyncKeys() {
-        return new AsyncKeys(callContext, writer, callContext.options().timeout());
+        return new AsyncKeys(callContext, writer, watches, callContext.options().timeout());
     }
 
     /// Blocking lease operations.
@@ -121,16 +148,39 @@ public final class BalsaClient implements AutoCloseable {
         return new AsyncAdmin(callContext, callContext.options().timeout());
     }
 
+    /// The state of the connection. While it has listeners, the client stays connected, and checks
+    /// its member every second.
+    public Listenable<ConnectionState> connection() {
+        return watches.connection();
+    }
+
     /// Shared by all calls of this client.
     CallContext callContext() {
         return callContext;
     }
 
+    /// Releases the client's locks, leaderships, registrations and leases, fails its calls and
+    /// watches with [FailureReason#CLOSED], and ends its threads. Holders are signalled before they
+    /// are released. If the cluster does not respond for 2 s, the leases are left to expire.
     @Override
     public void close() {
-        renewals.finish();
-        renewals.close();
+        release().join();
+        disconnect();
+    }
+
+    /// The non-blocking form of [#close].
+    public CompletableFuture<Void> closeAsync() {
+        return release().thenRunAsync(this::disconnect, callContext.runtime()::start);
+    }
+
+    private CompletableFuture<Void> release() {
+        var leases = asyncLeases();
+        return renewals.close(lease -> Results.ignore(leases.revoke(lease)));
+    }
+
+    private void disconnect() {
         callContext.connections().close();
+        watches.close();
         callContext.runtime().close();
     }
 }

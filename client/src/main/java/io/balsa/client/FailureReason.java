@@ -42,11 +42,16 @@ public enum FailureReason {
     ALREADY_INITIALIZED,
     /// The requested revision was compacted.
     COMPACTED,
+    /// Another cluster responds at the endpoints, such as one that was restored from a backup.
+    CLUSTER_CHANGED,
     /// The server does not implement this call: it is an etcd member, or the endpoint is not the
     /// client port.
     UNSUPPORTED,
-    /// The client was closed, or the calling thread was interrupted.
+    /// The client was closed.
     CLOSED,
+    /// The calling thread was interrupted, and its interrupt flag is still set. The call itself is
+    /// not cancelled.
+    INTERRUPTED,
     /// An internal error in the member, or the endpoint is not a Balsa member. See the member's
     /// log.
     INTERNAL;
@@ -76,7 +81,9 @@ public enum FailureReason {
                     ALREADY_INITIALIZED,
                     COMPACTED,
                     UNSUPPORTED,
+                    CLUSTER_CHANGED,
                     CLOSED,
+                    INTERRUPTED,
                     INTERNAL ->
                     false;
         };

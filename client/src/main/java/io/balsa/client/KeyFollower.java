@@ -2,6 +2,7 @@ package io.balsa.client;
 
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.FailureCauses;
+import io.balsa.client.call.Listeners;
 import io.balsa.client.call.Results;
 
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 /// Lists and watches a range: delivers a snapshot of its keys, and then every change. Thread-safe.
 ///
 /// It recovers from all transient failures: members that fail one by one, a temporary outage of the
-/// whole cluster, or a compaction of changes that it has not seen yet. After such a compaction it
-/// starts over with a new snapshot.
+/// whole cluster, or a compaction of changes that it has not seen yet. After such a compaction, and
+/// after the cluster was restored from a backup, it starts over with a new snapshot.
 public final class KeyFollower implements AutoCloseable {
     /// The number of keys per range request.
     private static final int PAGE_KEYS = 2_000;
@@ -30,10 +31,11 @@ public final class KeyFollower implements AutoCloseable {
     private @Nullable KeyWatch watch;
     private int failureCount;
 
-    /// Called by one thread at a time. It may block, which delays later changes.
+    /// Called by one thread at a time. It may block, which delays later changes. If it throws, the
+    /// failure is logged and delivery goes on.
     public interface Listener {
         /// All keys at a revision: called first, and again whenever undelivered changes were
-        /// compacted. Replaces all earlier state.
+        /// compacted. Replaces all earlier state. After a restore, the revision may be lower.
         void onSnapshot(List<KeyValue> keyValues, long revision);
 
         /// The next changes after the snapshot.
@@ -112,12 +114,10 @@ public final class KeyFollower implements AutoCloseable {
         if (end.isDone()) {
             return;
         }
-        try {
-            listener.onSnapshot(copy.keyValues, copy.revision);
-        } catch (RuntimeException | Error failure) {
-            fail(failure);
-            return;
-        }
+        Listeners.call(
+                callContext.runtime(),
+                all -> listener.onSnapshot(all, copy.revision),
+                copy.keyValues);
         var next = keys.watch(WatchQuery.of(range).from(copy.revision + 1), listener::onChanges);
         synchronized (this) {
             failureCount = 0;
@@ -143,6 +143,7 @@ public final class KeyFollower implements AutoCloseable {
         var passes =
                 cause instanceof CallFailure failure
                         && (failure.reason() == FailureReason.COMPACTED
+                                || failure.reason() == FailureReason.CLUSTER_CHANGED
                                 || (begin.isDone() && failure.reason().isTransient()));
         if (end.isDone() || !passes) {
             fail(cause);

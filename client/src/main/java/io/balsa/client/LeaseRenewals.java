@@ -1,7 +1,5 @@
 package io.balsa.client;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.client.call.GrpcFailures;
@@ -20,14 +18,15 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
 
-/// Renews all of a client's kept leases over a single keep-alive stream.
+/// Renews all of a client's kept leases over a single keep-alive stream, which has a connection of
+/// its own.
 ///
 /// If the member does not respond in time, the stream fails over to the next one. The timeouts
 /// leave time to try four members before a lease is lost. While there are leases, a timer task runs
@@ -40,7 +39,8 @@ final class LeaseRenewals {
 
     private static final int TIMEOUT_SHARE = 6;
 
-    private static final long FINISH_NANOS_MAX = Duration.ofSeconds(1).toNanos();
+    /// A closing client gives up once no revocation has completed for this long.
+    private static final long REVOCATION_GAP_NANOS_MAX = Duration.ofSeconds(2).toNanos();
 
     private final CallContext callContext;
     private final ClientRuntime runtime;
@@ -48,7 +48,11 @@ final class LeaseRenewals {
 
     // The fields below are guarded by this.
     private final Set<KeptLease> leases = new LinkedHashSet<>();
-    private boolean isWoken;
+
+    /// Those of the leases that this client has granted. Others may be in use elsewhere.
+    private final Set<KeptLease> granted = new LinkedHashSet<>();
+
+    private boolean isClosed;
 
     /// When the next check is scheduled; null if none is.
     private @Nullable Long nextCheck;
@@ -65,10 +69,28 @@ final class LeaseRenewals {
         this.retryAt = runtime.nanoTime();
     }
 
-    synchronized void add(KeptLease lease) {
+    /// A check visits all leases, so adding or ending one does not cause a check.
+    ///
+    /// @param isGranted whether this client has granted it, and so revokes it when it closes
+    synchronized void add(KeptLease lease, boolean isGranted) {
+        if (isClosed) {
+            lease.lose(closed());
+            return;
+        }
         leases.add(lease);
-        Results.ignore(lease.end().whenComplete((response, failure) -> wake()));
-        wake();
+        if (isGranted) {
+            granted.add(lease);
+        }
+        Results.ignore(lease.end().whenComplete((response, failure) -> remove(lease)));
+        checkAfter(lease.nanosUntilRenewal());
+    }
+
+    private synchronized void remove(KeptLease lease) {
+        leases.remove(lease);
+        granted.remove(lease);
+        if (leases.isEmpty()) {
+            closeStream();
+        }
     }
 
     /// Other clients may be waiting for this revocation, so it should be sent even if the client is
@@ -78,36 +100,61 @@ final class LeaseRenewals {
         Results.ignore(revocation.whenComplete((response, thrown) -> revocations.remove(lease)));
     }
 
-    /// Waits briefly for the revocations in flight.
-    void finish() {
-        var all =
-                CompletableFuture.allOf(revocations.values().toArray(CompletableFuture<?>[]::new));
-        try {
-            Results.ignore(all.exceptionally(thrown -> null).get(FINISH_NANOS_MAX, NANOSECONDS));
-        } catch (TimeoutException | ExecutionException timedOut) {
-            // The leases are left to expire.
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+    /// Marks all leases as lost, and then revokes those that this client has granted. Completes on
+    /// any thread, when all revocations have ended or they no longer make progress.
+    CompletableFuture<Void> close(LongConsumer revoke) {
+        var held = loseAll();
+        var finished = new CompletableFuture<Void>();
+        if (held.isEmpty()) {
+            awaitRevocations(finished);
+            return finished;
         }
+        // The control thread signals the holders first: they must know before anyone succeeds them.
+        runtime.control(() -> {
+            held.forEach(lease -> revoke.accept(lease.id()));
+            awaitRevocations(finished);
+        });
+        return finished;
     }
 
-    /// Marks all leases as lost, because the client is closing.
-    synchronized void close() {
-        var closed = new CallFailure(FailureReason.CLOSED, "the client was closed", false);
+    /// Returns the granted leases that had not ended.
+    private synchronized List<KeptLease> loseAll() {
+        isClosed = true;
+        var held = granted.stream().filter(lease -> !lease.hasEnded()).toList();
+        var closed = closed();
         leases.forEach(lease -> lease.lose(closed));
         closeStream();
-        wake();
+        return held;
     }
 
-    private synchronized void wake() {
-        if (!isWoken) {
-            isWoken = true;
-            runtime.control(this::check);
+    private static CallFailure closed() {
+        return new CallFailure(FailureReason.CLOSED, "the client was closed", false);
+    }
+
+    private void awaitRevocations(CompletableFuture<Void> finished) {
+        var pending = revocations.values().toArray(CompletableFuture<?>[]::new);
+        Results.ignore(
+                CompletableFuture.allOf(pending)
+                        .whenComplete((nothing, thrown) -> finished.complete(null)));
+        giveUpIfStalled(pending.length, finished);
+    }
+
+    /// The remaining leases are then left to expire.
+    private void giveUpIfStalled(int pending, CompletableFuture<Void> finished) {
+        if (finished.isDone()) {
+            return;
         }
+        runtime.controlAfter(
+                REVOCATION_GAP_NANOS_MAX,
+                () -> {
+                    if (revocations.size() >= pending) {
+                        finished.complete(null);
+                    }
+                    giveUpIfStalled(revocations.size(), finished);
+                });
     }
 
-    private synchronized void check() {
-        isWoken = false;
+    private void check() {
         var nanos = runDue();
         if (leases.isEmpty()) {
             closeStream();
@@ -118,10 +165,10 @@ final class LeaseRenewals {
 
     /// If an earlier check is already scheduled, it will reschedule when it runs.
     private void checkAfter(long nanos) {
-        var at = runtime.nanoTime() + nanos;
+        var at = runtime.nanoTime() + Math.max(0, nanos);
         if (nextCheck == null || at - nextCheck < 0) {
             nextCheck = at;
-            runtime.controlAfter(nanos, () -> checkAt(at));
+            runtime.controlAfter(Math.max(0, nanos), () -> checkAt(at));
         }
     }
 
@@ -211,9 +258,6 @@ final class LeaseRenewals {
         if (failed != stream) {
             return;
         }
-        if (callContext.connections().isClosed()) {
-            close();
-        }
         closeStream();
         lastFailure = failure;
         next = callContext.endpointSelector().next(ANY_MEMBER, failed.endpoint, failure);
@@ -224,7 +268,7 @@ final class LeaseRenewals {
             retryAt = runtime.nanoTime() + Math.min(delay, renewalTimeout());
             callContext.connections().resetBackoff();
         }
-        wake();
+        checkAfter(0);
     }
 
     private void lose(KeptLease lease, CallFailure why) {
@@ -264,7 +308,7 @@ final class LeaseRenewals {
 
         Stream(Endpoint endpoint) {
             this.endpoint = endpoint;
-            var channel = callContext.connections().to(endpoint);
+            var channel = callContext.connections().forRenewals(endpoint);
             var options = CallOptions.DEFAULT.withExecutor(runtime::control);
             var call = channel.newCall(LeaseGrpc.getLeaseKeepAliveMethod(), options);
             this.requests = ClientCalls.asyncBidiStreamingCall(call, this);

@@ -227,6 +227,34 @@ class EtcdContractIT {
         assertThat(first.revision()).isEqualTo(first.changes().getLast().current().modRevision());
     }
 
+    /// The others would withhold the progress of the stream: etcd keeps a compacted watcher, and
+    /// takes one that starts at the next revision for one in the future.
+    @ParameterizedTest
+    @EnumSource
+    void watchesShareAStreamWithoutHinderingEachOther(ServerKind kind) throws Exception {
+        var client = client(kind);
+        var keys = client.asyncKeys();
+        client.keys().put("a", "1");
+        var revision = client.keys().put("a", "2").origin().revision();
+        client.keys().compact(revision);
+        var a = WatchQuery.of(KeyRange.of("a"));
+        var ahead = new LinkedBlockingQueue<KeyChanges>();
+        var asking = new LinkedBlockingQueue<KeyChanges>();
+
+        var compacted = keys.watch(a.from(revision - 1), _ -> {});
+        keys.watch(a.from(revision + 2), ahead::add);
+        keys.watch(a.from(revision + 1), asking::add).requestProgress();
+
+        assertThat(asking.poll(60, TimeUnit.SECONDS))
+                .isEqualTo(new KeyChanges(revision, List.of()));
+        assertThatThrownBy(compacted.end()::join).hasMessageContaining("compacted");
+        client.keys().put("a", "3");
+        client.keys().put("a", "4");
+        assertThat(ahead.poll(60, TimeUnit.SECONDS).changes())
+                .extracting(change -> change.current().text())
+                .containsExactly("4");
+    }
+
     private static final class OneByOne implements Flow.Subscriber<KeyChanges> {
         private final BlockingQueue<KeyChanges> seen = new LinkedBlockingQueue<>();
         private volatile Flow.@Nullable Subscription subscription;

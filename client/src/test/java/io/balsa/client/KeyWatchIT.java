@@ -1,7 +1,6 @@
 package io.balsa.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.raft.testkit.network.FreePorts;
@@ -141,23 +140,6 @@ class KeyWatchIT {
         var watch = cluster.client(options).asyncKeys().watch(KEY, this::add);
 
         assertThat(failure(watch.end()).reason()).isEqualTo(FailureReason.UNREACHABLE);
-    }
-
-    @Test
-    void aListenerThatFailsEndsIt() throws Exception {
-        var client = cluster.client(List.of(cluster.alone()));
-        var revision = client.keys().put("k", "1").origin().revision();
-        var watch =
-                client.asyncKeys()
-                        .watch(
-                                KEY.from(revision),
-                                _ -> {
-                                    throw new IllegalStateException("on purpose");
-                                });
-
-        assertThatThrownBy(() -> watch.end().orTimeout(60, TimeUnit.SECONDS).join())
-                .isInstanceOf(CompletionException.class)
-                .hasRootCauseMessage("on purpose");
     }
 
     private static CallFailure failure(CompletableFuture<Void> end) {

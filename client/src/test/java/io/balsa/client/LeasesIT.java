@@ -178,7 +178,8 @@ class LeasesIT {
     void aLeaseIsNotKeptAliveAfterAnInterrupt() throws Exception {
         var client = cluster.client(List.of(cluster.alone()));
         Thread.currentThread().interrupt();
-        assertThat(reason(() -> client.leases().keepAlive(SHORT))).isEqualTo(FailureReason.CLOSED);
+        assertThat(reason(() -> client.leases().keepAlive(SHORT)))
+                .isEqualTo(FailureReason.INTERRUPTED);
         assertThat(Thread.interrupted()).isTrue();
 
         LiveCluster.await(() -> !client.leases().list().isEmpty());

@@ -11,8 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
 
 /// Checks which requests are retried, and what a failure reports.
 class RetryIT {
@@ -159,40 +157,6 @@ class RetryIT {
     }
 
     @Test
-    void rejectsCallsOverItsLimit() throws Exception {
-        var member = cluster.keep(new ScriptedMember()).hangs();
-        var limits = new ClientLimits(1, 1, 1 << 20);
-        var keys = cluster.client(withLongTimeouts(member).withLimits(limits)).asyncKeys();
-        var waiting = keys.get(KEY);
-
-        var read = keys.get(KEY);
-
-        assertThat(waiting).isNotDone();
-        assertThatThrownBy(read::join)
-                .hasRootCauseMessage(
-                        "too many calls in flight (client limit: 1): wait for some to complete");
-    }
-
-    @Test
-    void rejectsWritesBeyondTheSessionWindow() throws Exception {
-        var member = cluster.keep(new ScriptedMember()).responds();
-        var keys = cluster.client(withLongTimeouts(member)).asyncKeys();
-        var waiting = new ArrayList<CompletableFuture<?>>();
-        for (var i = 0; i < ClientLimits.SESSION_RESPONSES_MAX; i++) {
-            member.hangs();
-        }
-        for (var i = 0; i < ClientLimits.SESSION_RESPONSES_MAX; i++) {
-            waiting.add(keys.put(KEY, KEY));
-        }
-
-        assertThatThrownBy(keys.put(KEY, KEY)::join)
-                .hasRootCauseMessage(
-                        "too many writes since the oldest pending one (limit: 256): wait for it"
-                                + " to complete");
-        assertThat(waiting).noneMatch(CompletableFuture::isDone);
-    }
-
-    @Test
     void failsCallsInFlightWhenItIsClosed() throws Exception {
         var member = cluster.keep(new ScriptedMember()).hangs();
         var client = BalsaClient.of(member.endpoint());
@@ -207,6 +171,26 @@ class RetryIT {
                         CallFailure.class,
                         failure -> assertThat(failure.reason()).isEqualTo(FailureReason.CLOSED));
         assertThatThrownBy(() -> client.keys().text("k")).hasMessageContaining("is closed");
+    }
+
+    @Test
+    void closedClientsLeaveNoThreads() throws Exception {
+        var member = cluster.keep(new ScriptedMember());
+        var threads = new ThreadGroup("clients");
+        Runnable twentyClients =
+                () -> {
+                    for (var i = 0; i < 20; i++) {
+                        try (var client = BalsaClient.of(withLongTimeouts(member))) {
+                            client.connection().onChange(_ -> {});
+                            client.keys().put("k", "1");
+                        }
+                    }
+                };
+
+        Thread.ofPlatform().group(threads).start(twentyClients).join();
+
+        assertThat(member.requests).hasSize(40);
+        LiveCluster.await(() -> threads.activeCount() == 0);
     }
 
     private static ClientOptions withLongTimeouts(ScriptedMember member) {

@@ -44,7 +44,11 @@ public final class BlockingCalls {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new CallFailure(
-                    FailureReason.CLOSED, "interrupted while waiting", changes, null, interrupted);
+                    FailureReason.INTERRUPTED,
+                    "interrupted while waiting",
+                    changes,
+                    null,
+                    interrupted);
         }
     }
 }

@@ -21,16 +21,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/// One lazily opened connection per member. Responses are handled on worker threads, which may
-/// block.
+/// The lazily opened connections to members: one for lease renewals, and one for everything else.
+/// Responses are handled on worker threads, which may block.
 public final class Connections implements AutoCloseable {
     /// Bounds the connections, which include those to members discovered through leader hints.
     private static final int MEMBERS_MAX = 2 * ClientOptions.ENDPOINTS_MAX;
 
     /// The keepalive interval. If a member sends nothing for this long during a call, it is pinged,
-    /// and the connection is closed if the ping times out. There is no other way to detect a hung
-    /// or partitioned member.
+    /// and the connection is closed if the ping times out. Calls and watches leave a hung or
+    /// partitioned member much sooner, but they leave its connection open.
     private static final long KEEPALIVE_SECONDS = 10;
 
     private static final long KEEPALIVE_TIMEOUT_SECONDS = 5;
@@ -42,6 +43,11 @@ public final class Connections implements AutoCloseable {
     private final @Nullable InProcessTransport inProcess;
     private final @Nullable SocketChannels sockets;
     private final Map<Endpoint, ManagedChannel> open = new HashMap<>();
+    private final Map<Endpoint, ManagedChannel> forRenewals = new HashMap<>();
+
+    /// Both connections to a member share its login.
+    private final Map<Endpoint, List<ClientInterceptor>> interceptors = new HashMap<>();
+
     private boolean isClosed;
 
     Connections(
@@ -60,11 +66,22 @@ public final class Connections implements AutoCloseable {
     /// The connection to this member, which is created when first needed.
     ///
     /// @throws CallFailure if the client is closed
-    public synchronized ManagedChannel to(Endpoint endpoint) {
+    public ManagedChannel to(Endpoint endpoint) {
+        return to(endpoint, open);
+    }
+
+    /// A connection on which a renewal waits neither for a free stream nor behind a large message.
+    ///
+    /// @throws CallFailure if the client is closed
+    public ManagedChannel forRenewals(Endpoint endpoint) {
+        return to(endpoint, forRenewals);
+    }
+
+    private synchronized ManagedChannel to(Endpoint endpoint, Map<Endpoint, ManagedChannel> known) {
         if (isClosed) {
             throw new CallFailure(FailureReason.CLOSED, "the client is closed", false);
         }
-        return open.computeIfAbsent(endpoint, this::connect);
+        return known.computeIfAbsent(endpoint, this::connect);
     }
 
     /// The connection for a call that no other member can serve. Resets gRPC's reconnect backoff,
@@ -79,7 +96,11 @@ public final class Connections implements AutoCloseable {
 
     /// Reconnects to unreachable members now. gRPC's own backoff is longer than the client's.
     public synchronized void resetBackoff() {
-        open.values().forEach(ManagedChannel::resetConnectBackoff);
+        all().forEach(ManagedChannel::resetConnectBackoff);
+    }
+
+    private List<ManagedChannel> all() {
+        return Stream.concat(open.values().stream(), forRenewals.values().stream()).toList();
     }
 
     /// The client address of a member from a leader hint; null if it is unknown, or there are too
@@ -105,17 +126,22 @@ public final class Connections implements AutoCloseable {
         return isClosed;
     }
 
-    private ManagedChannel connect(Endpoint endpoint) {
-        var interceptors = new ArrayList<ClientInterceptor>();
+    private List<ClientInterceptor> newInterceptors() {
+        var chain = new ArrayList<ClientInterceptor>();
         var token = options.adminToken();
         if (token != null) {
-            interceptors.add(new AdminTokenInterceptor(token));
+            chain.add(new AdminTokenInterceptor(token));
         }
         if (options.login() != null) {
-            interceptors.add(new LoginInterceptor(options.login(), runtime));
+            chain.add(new LoginInterceptor(options.login(), runtime));
         }
+        return chain;
+    }
+
+    private ManagedChannel connect(Endpoint endpoint) {
+        var chain = interceptors.computeIfAbsent(endpoint, member -> newInterceptors());
         if (inProcess != null) {
-            return inProcess.connector().connect(endpoint, interceptors, runtime::start);
+            return inProcess.connector().connect(endpoint, chain, runtime::start);
         }
         return requireNonNull(sockets)
                 .to(endpoint)
@@ -124,7 +150,7 @@ public final class Connections implements AutoCloseable {
                 .keepAliveTime(KEEPALIVE_SECONDS, SECONDS)
                 .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, SECONDS)
                 .maxInboundMessageSize(options.limits().responseBytesMax())
-                .intercept(interceptors)
+                .intercept(chain)
                 .build();
     }
 
@@ -145,7 +171,7 @@ public final class Connections implements AutoCloseable {
         List<ManagedChannel> closing;
         synchronized (this) {
             isClosed = true;
-            closing = List.copyOf(open.values());
+            closing = all();
         }
         closing.forEach(ManagedChannel::shutdownNow);
         awaitEnd(closing);

@@ -113,7 +113,7 @@ class LockFaultsIT {
         waiting.interrupt();
         waiting.join();
 
-        assertThat(failure.get().reason()).isEqualTo(FailureReason.CLOSED);
+        assertThat(failure.get().reason()).isEqualTo(FailureReason.INTERRUPTED);
         TestCluster.await(() -> queue(client) == 1);
         first.close();
         assertThat(lock.tryAcquire(Duration.ZERO)).isPresent();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.AdminToken;
 import io.balsa.client.BalsaClient;
+import io.balsa.client.BalsaClient.ConnectionState;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Login;
@@ -12,6 +13,7 @@ import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyRange;
 import io.balsa.client.WatchQuery;
+import io.balsa.client.users.Permission;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,38 @@ class ClientLoginTest {
         members.advance(Duration.ofSeconds(1));
 
         assertThat(seen).anySatisfy(changes -> assertThat(changes.changes()).hasSize(1));
+    }
+
+    @Test
+    void aWatchWithoutPermissionFailsAloneAndAnExpiredTokenFailsNone() {
+        var reader = new Login("reader", "word");
+        var users = client.asyncUsers();
+        members.await(users.add(reader));
+        members.await(users.addRole("read"));
+        members.await(users.grant("read", Permission.Type.READ, KeyRange.of("a")));
+        members.await(users.grantRole("reader", "read"));
+        members.await(users.enable());
+        var watcher = members.client().javaClient(options.withLogin(reader));
+        var states = new ArrayList<ConnectionState>();
+        watcher.connection().onChange(states::add);
+        var keys = watcher.asyncKeys();
+        var seen = new ArrayList<KeyChanges>();
+        keys.watch(WatchQuery.of(KeyRange.of("a")).from(1), seen::add);
+
+        var denied = keys.watch(WatchQuery.of(KeyRange.of("b")), seen::add);
+        members.advance(Duration.ofMinutes(11));
+        keys.watch(WatchQuery.of(KeyRange.of("a")).from(1), seen::add);
+        members.await(client.asyncKeys().put("a", "1"));
+        members.advance(Duration.ofSeconds(1));
+
+        assertThatThrownBy(() -> members.await(denied.end()))
+                .isInstanceOfSatisfying(
+                        CallFailure.class,
+                        failure ->
+                                assertThat(failure.reason())
+                                        .isEqualTo(FailureReason.PERMISSION_DENIED));
+        assertThat(seen).filteredOn(batch -> !batch.changes().isEmpty()).hasSize(2);
+        assertThat(states).containsExactly(ConnectionState.CONNECTING, ConnectionState.CONNECTED);
     }
 
     @Test

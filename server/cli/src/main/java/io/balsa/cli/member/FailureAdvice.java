@@ -135,7 +135,7 @@ public final class FailureAdvice {
             case COMPACTED -> "'balsa get' shows the current value.";
             case UNSUPPORTED, INTERNAL ->
                     "Is that the client port of a Balsa member? See its log for details.";
-            case INVALID, TOO_LARGE, CHANGE_REJECTED, CLOSED -> "";
+            case INVALID, TOO_LARGE, CHANGE_REJECTED, CLUSTER_CHANGED, CLOSED, INTERRUPTED -> "";
         };
     }
 }

@@ -147,7 +147,8 @@ final class ClientWorkload implements AutoCloseable {
                         STOPPED,
                         CHANGE_REJECTED,
                         ALREADY_INITIALIZED,
-                        CLOSED -> {}
+                        CLOSED,
+                        INTERRUPTED -> {}
             }
         }
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);

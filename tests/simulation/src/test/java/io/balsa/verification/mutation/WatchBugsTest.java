@@ -51,12 +51,23 @@ class WatchBugsTest {
     }
 
     @Test
-    void progressOfACancelledWatch() throws Exception {
+    void progressOfARejectedWatch() throws Exception {
         ServerBugs.assertFound(
                 PlantedBug.inFile(
-                        "the Java client takes a stream's progress for that of a cancelled watch",
-                        "client/src/main/java/io/balsa/client/KeyWatch.java",
-                        new Change("end.isDone() || isCancelled", "end.isDone()")),
+                        "the Java client takes a stream's progress for that of a rejected watch",
+                        "client/src/main/java/io/balsa/client/watch/WatchStream.java",
+                        new Change("if (watcher != null && watcher.id != NO_ID) {", "if (true) {")),
+                JavaWatchesAreReliable.class);
+    }
+
+    @Test
+    void eventsBeforeARewoundWatch() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inFile(
+                        "the Java client delivers events from before the start of a watch",
+                        "client/src/main/java/io/balsa/client/watch/WatchStream.java",
+                        new Change(
+                                "this.neededRevision = watch.next();", "this.neededRevision = 0;")),
                 JavaWatchesAreReliable.class);
     }
 

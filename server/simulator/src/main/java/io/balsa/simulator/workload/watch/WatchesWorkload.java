@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Clients with a stream of watches each, and one writer. In the end, every watch must show the
 /// writer's last transaction.
@@ -15,12 +16,13 @@ public final class WatchesWorkload implements Workload {
     private final WorkloadContext context;
     private final List<WatchingClient> watchers = new ArrayList<>();
     private final Writer writer;
-    private final @Nullable WatchBurst burst;
+    private final @Nullable JavaWatcher javaWatcher;
+    private long lastRevision;
 
     public WatchesWorkload(WorkloadContext context) {
         this.context = context;
         this.writer = new Writer(context);
-        this.burst = context.clients() > 2 ? new WatchBurst(context) : null;
+        this.javaWatcher = context.clients() > 2 ? new JavaWatcher(context) : null;
         WatchObserver.observe(context.cluster()).forEach(context::checking);
     }
 
@@ -32,21 +34,31 @@ public final class WatchesWorkload implements Workload {
                     new WatchingClient(context, context.cluster().newClient("watcher " + number)));
         }
         watchers.forEach(WatchingClient::start);
-        if (burst != null) {
-            burst.start();
+        if (javaWatcher != null) {
+            javaWatcher.start();
         }
     }
 
     @Override
     public void finish() {
         watchers.forEach(WatchingClient::stopActing);
-        writer.finish(revision -> watchers.forEach(watcher -> watcher.finishAt(revision)));
+        if (javaWatcher != null) {
+            javaWatcher.stopActing();
+        }
+        writer.finish(revision -> {
+            lastRevision = revision;
+            watchers.forEach(watcher -> watcher.finishAt(revision));
+        });
     }
 
     @Override
     public List<String> pending() {
-        return writer.isDone()
-                ? watchers.stream().flatMap(WatchingClient::pending).toList()
-                : List.of("the last write to the watched keys");
+        if (!writer.isDone()) {
+            return List.of("the last write to the watched keys");
+        }
+        return Stream.concat(
+                        watchers.stream().flatMap(WatchingClient::pending),
+                        javaWatcher == null ? Stream.empty() : javaWatcher.pending(lastRevision))
+                .toList();
     }
 }
