@@ -10,14 +10,10 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.integration.leader.DefaultCandidate;
-import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
+import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.integration.support.locks.LockRegistry;
-
-import java.util.UUID;
 
 /// Auto-configures a client, its recipes, a lock registry, an optional leader election, and dynamic
 /// configuration. Each bean backs off if the application defines its own.
@@ -53,16 +49,16 @@ public final class BalsaAutoConfiguration {
     /// leadership.
     @Bean
     @ConditionalOnProperty("balsa.leader.role")
-    @ConditionalOnMissingBean
-    LockRegistryLeaderInitiator balsaLeaderInitiator(
-            LockRegistry<?> locks, BalsaProperties properties) {
+    BalsaLeaderInitiator balsaLeaderInitiator(
+            AbstractApplicationContext context, Recipes recipes, BalsaProperties properties) {
         var role = requireNonNull(properties.leader()).role();
-        return new LockRegistryLeaderInitiator(
-                locks, new DefaultCandidate(UUID.randomUUID().toString(), role));
+        var locks = properties.locks();
+        var election = recipes.withTtl(locks.ttl()).election(locks.prefix() + role);
+        return new BalsaLeaderInitiator(context, election, role);
     }
 
     @Bean
-    SettingsReload balsaSettingsReload(ConfigurableApplicationContext context) {
+    SettingsReload balsaSettingsReload(AbstractApplicationContext context) {
         return new SettingsReload(context);
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.springboot;
 
 import io.balsa.client.BalsaClient;
 
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -16,7 +17,7 @@ import org.springframework.context.annotation.Bean;
 public final class BalsaHealthAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "balsaHealthIndicator")
-    HealthIndicator balsaHealthIndicator(BalsaClient client) {
-        return new BalsaHealthIndicator(client);
+    HealthIndicator balsaHealthIndicator(BalsaClient client, ListableBeanFactory beans) {
+        return new BalsaHealthIndicator(client, beans);
     }
 }

@@ -1,6 +1,5 @@
 package io.balsa.springboot;
 
-import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
 
 import org.springframework.boot.context.config.ConfigData;
@@ -12,15 +11,13 @@ import java.util.List;
 
 /// Loads a [SettingsLocation], and keeps its client open to watch for changes.
 final class SettingsLoader implements ConfigDataLoader<SettingsLocation> {
-    /// @throws ConfigDataResourceNotFoundException if the cluster is unavailable; with `optional:`,
-    ///   the application then starts without these settings
+    /// @throws ConfigDataResourceNotFoundException if the cluster is unavailable, and the location
+    ///   is not optional
     @Override
     public ConfigData load(ConfigDataLoaderContext context, SettingsLocation location) {
-        var client = BalsaClient.of(location.properties().clientOptions());
         try {
-            return new ConfigData(List.of(SettingsSource.load(location, client)));
+            return new ConfigData(List.of(SettingsSource.load(location)));
         } catch (CallFailure failure) {
-            client.close();
             throw new ConfigDataResourceNotFoundException(location, failure);
         }
     }

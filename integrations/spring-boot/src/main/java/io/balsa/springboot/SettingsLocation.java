@@ -6,14 +6,20 @@ import org.springframework.boot.context.config.ConfigDataResource;
 final class SettingsLocation extends ConfigDataResource {
     private final String prefix;
     private final BalsaProperties properties;
+    private final boolean isRequired;
 
-    SettingsLocation(String prefix, BalsaProperties properties) {
+    SettingsLocation(String prefix, BalsaProperties properties, boolean isRequired) {
+        this.isRequired = isRequired;
         this.prefix = prefix;
         this.properties = properties;
     }
 
     String prefix() {
         return prefix;
+    }
+
+    boolean isRequired() {
+        return isRequired;
     }
 
     BalsaProperties properties() {

@@ -20,6 +20,8 @@ final class SettingsLocationResolver implements ConfigDataLocationResolver<Setti
     public List<SettingsLocation> resolve(
             ConfigDataLocationResolverContext context, ConfigDataLocation location) {
         var properties = context.getBinder().bindOrCreate("balsa", BalsaProperties.class);
-        return List.of(new SettingsLocation(location.getNonPrefixedValue(SCHEME), properties));
+        return List.of(
+                new SettingsLocation(
+                        location.getNonPrefixedValue(SCHEME), properties, !location.isOptional()));
     }
 }

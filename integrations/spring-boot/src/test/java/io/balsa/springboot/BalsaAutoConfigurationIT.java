@@ -3,8 +3,10 @@ package io.balsa.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.client.KeyRange;
 import io.balsa.embedded.EmbeddedMember;
 import io.balsa.embedded.MemberOptions;
 import io.balsa.raft.testkit.contract.Polling;
@@ -22,13 +24,17 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.integration.leader.event.OnGrantedEvent;
+import org.springframework.integration.leader.event.OnRevokedEvent;
 import org.springframework.integration.support.locks.LockRegistry;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 
 class BalsaAutoConfigurationIT {
     private static EmbeddedMember member;
@@ -122,6 +128,47 @@ class BalsaAutoConfigurationIT {
                     Polling.until(
                             "the application is the leader",
                             () -> roles.equals(List.of("reports")));
+                });
+    }
+
+    /// An application whose listeners block, before one that must not wait for them.
+    @Configuration
+    static class Stuck {
+        private final CompletableFuture<Leadership> granted = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> revoked = new CompletableFuture<>();
+
+        @EventListener
+        void onGranted(OnGrantedEvent event) throws InterruptedException {
+            granted.complete((Leadership) event.getContext());
+            new CountDownLatch(1).await();
+        }
+
+        @EventListener
+        @Order(1)
+        void waitForTheNext(OnRevokedEvent event) {
+            revoked.join();
+        }
+
+        @EventListener
+        @Order(2)
+        void onRevoked(OnRevokedEvent event) {
+            revoked.complete(event.getContext().isLeader());
+        }
+    }
+
+    @Test
+    void noListenerDelaysTheEndOfALeadership() {
+        application()
+                .withUserConfiguration(Stuck.class)
+                .withPropertyValues("balsa.leader.role=stuck")
+                .run(context -> {
+                    var stuck = context.getBean(Stuck.class);
+                    var leadership = stuck.granted.get(60, SECONDS);
+                    assertThat(leadership.isLeader()).isTrue();
+
+                    member.client().keys().delete(KeyRange.of(leadership.lock().key()));
+
+                    assertThat(stuck.revoked.get(60, SECONDS)).isFalse();
                 });
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.client.KeyRange;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,51 @@ class BalsaLockRegistryIT {
         assertThat(next.get(60, TimeUnit.SECONDS)).isTrue();
     }
 
+    @Test
+    void aLeaderStepsDownWhenItsKeyIsDeleted() throws Exception {
+        var client = cluster.keep(BalsaClient.of(TestCluster.endpoint(cluster.alone())));
+        var leader = initiator(client, "first");
+        TestCluster.await(() -> isLeader(leader));
+        var rival = client.recipes().lock("locks/role").acquireAsync();
+        var queue = KeyRange.startingWith("locks/role/");
+        TestCluster.await(() -> client.keys().range(queue).count() == 2);
+
+        client.keys()
+                .delete(
+                        KeyRange.of(
+                                client.recipes()
+                                        .election("locks/role")
+                                        .leader()
+                                        .orElseThrow()
+                                        .key()));
+
+        rival.get(60, TimeUnit.SECONDS);
+        TestCluster.await(() -> !isLeader(leader));
+    }
+
+    @Test
+    void keysThatArePrefixesOfEachOtherAreDifferentLocks() throws Exception {
+        var endpoint = TestCluster.endpoint(cluster.alone());
+        var here = registry(cluster.keep(BalsaClient.of(endpoint)));
+        var there = registry(cluster.keep(BalsaClient.of(endpoint)));
+
+        assertThat(here.obtain("orders/42").tryLock()).isTrue();
+
+        assertThat(there.obtain("orders").tryLock()).isTrue();
+        here.obtain("orders/42").unlock();
+    }
+
+    @Test
+    void theDocumentedExampleReleasesItsLock() throws Exception {
+        var endpoint = TestCluster.endpoint(cluster.alone());
+
+        Checkout.main(new String[] {endpoint});
+
+        var keys = cluster.keep(BalsaClient.of(endpoint)).keys();
+        assertThat(keys.text("orders/42")).contains("paid");
+        assertThat(keys.range(KeyRange.startingWith("locks/")).count()).isZero();
+    }
+
     /// Spring's own election works with these locks.
     @Test
     void springElectsALeader() throws Exception {
@@ -60,7 +106,11 @@ class BalsaLockRegistryIT {
     }
 
     private LockRegistryLeaderInitiator initiator(String endpoint, String id) {
-        var registry = registry(cluster.keep(BalsaClient.of(endpoint)));
+        return initiator(cluster.keep(BalsaClient.of(endpoint)), id);
+    }
+
+    private LockRegistryLeaderInitiator initiator(BalsaClient client, String id) {
+        var registry = registry(client);
         var initiator = new LockRegistryLeaderInitiator(registry, new DefaultCandidate(id, "role"));
         initiator.start();
         cluster.keep(initiator::stop);

@@ -1,0 +1,19 @@
+package io.balsa.spring;
+
+import io.balsa.client.BalsaClient;
+
+import java.time.Duration;
+
+class Checkout {
+    public static void main(String[] members) throws Exception {
+        try (var client = BalsaClient.of(members)) {
+            var locks = new BalsaLockRegistry(client.recipes(), "locks/");
+            locks.executeLocked(
+                    "orders/42",
+                    Duration.ofSeconds(30),
+                    () -> {
+                        client.keys().put("orders/42", "paid");
+                    });
+        }
+    }
+}
