@@ -3,14 +3,20 @@ package io.balsa.vertx;
 import io.balsa.client.recipes.CachedPrefix;
 import io.vertx.core.spi.cluster.NodeListener;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /// The locally cached list of the Vert.x cluster's nodes.
 final class ClusterNodes implements AutoCloseable {
-    private final int prefixLength;
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterNodes.class);
+
+    private final KeyNames names;
     private final String self;
     private final CachedPrefix all;
     private final AtomicReference<NodeListener> listener;
@@ -18,7 +24,7 @@ final class ClusterNodes implements AutoCloseable {
 
     ClusterNodes(
             KeyNames names, String self, CachedPrefix all, AtomicReference<NodeListener> listener) {
-        this.prefixLength = names.nodes().length();
+        this.names = names;
         this.self = self;
         this.all = all;
         this.listener = listener;
@@ -28,9 +34,9 @@ final class ClusterNodes implements AutoCloseable {
 
     private Set<String> ids(CachedPrefix.State state) {
         var ids = new TreeSet<String>();
-        state.keyValues()
-                .values()
-                .forEach(keyValue -> ids.add(keyValue.name().substring(prefixLength)));
+        state.keyValues().values().stream()
+                .filter(names::isOfNode)
+                .forEach(keyValue -> ids.add(keyValue.name().substring(names.nodes().length())));
         return ids;
     }
 
@@ -48,10 +54,23 @@ final class ClusterNodes implements AutoCloseable {
         }
         now.stream()
                 .filter(id -> !before.contains(id) && !id.equals(self))
-                .forEach(current::nodeAdded);
+                .forEach(id -> call(current::nodeAdded, id));
         before.stream()
                 .filter(id -> !now.contains(id) && !id.equals(self))
-                .forEach(current::nodeLeft);
+                .forEach(id -> call(current::nodeLeft, id));
+    }
+
+    /// A failure must not hide the other nodes of the same change.
+    private static void call(Consumer<String> listener, String id) {
+        try {
+            listener.accept(id);
+        } catch (RuntimeException failure) {
+            LOG.warn("the listener for node {} failed", id, failure);
+        }
+    }
+
+    boolean isCurrent() {
+        return all.isCurrent();
     }
 
     @Override

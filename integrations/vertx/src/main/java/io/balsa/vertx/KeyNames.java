@@ -2,6 +2,8 @@ package io.balsa.vertx;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.client.KeyValue;
+
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 
@@ -20,6 +22,13 @@ record KeyNames(String prefix) {
     /// The key prefix of the subscriptions to this address.
     String subscriptions(String address) {
         return subscriptions() + encoded(address) + "/";
+    }
+
+    /// Whether a key under [#nodes] or [#subscriptions] belongs to a node. Other keys are ignored.
+    boolean isOfNode(KeyValue keyValue) {
+        var slashes = keyValue.name().substring(prefix.length()).chars().filter(c -> c == '/');
+        return keyValue.lease() != 0
+                && slashes.count() == (keyValue.name().startsWith(nodes()) ? 1 : 3);
     }
 
     /// The address to which the key of a subscription belongs.

@@ -9,6 +9,8 @@ import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.core.spi.cluster.RegistrationUpdateEvent;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// The event bus subscriptions by address. Cluster-wide subscriptions are keys, which this process
 /// caches; local-only ones are kept in memory.
 final class Subscriptions implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final KeyNames names;
@@ -83,7 +86,9 @@ final class Subscriptions implements AutoCloseable {
             if (!keyValue.key().startsWith(prefix)) {
                 break;
             }
-            found.add(decode(keyValue));
+            if (names.isOfNode(keyValue)) {
+                found.add(decode(keyValue));
+            }
         }
         return found;
     }
@@ -92,12 +97,12 @@ final class Subscriptions implements AutoCloseable {
         var changed = new TreeSet<String>();
         now.keyValues()
                 .forEach((key, keyValue) -> {
-                    if (!known.containsKey(key)) {
+                    if (!known.containsKey(key) && names.isOfNode(keyValue)) {
                         changed.add(names.address(keyValue.name()));
                     }
                 });
         known.forEach((key, keyValue) -> {
-            if (!now.keyValues().containsKey(key)) {
+            if (!now.keyValues().containsKey(key) && names.isOfNode(keyValue)) {
                 changed.add(names.address(keyValue.name()));
             }
         });
@@ -105,10 +110,19 @@ final class Subscriptions implements AutoCloseable {
         changed.forEach(this::notifyListener);
     }
 
+    /// A failure must not hide the other addresses of the same change.
     private void notifyListener(String address) {
-        if (listener != null && listener.wantsUpdatesFor(address)) {
-            listener.registrationsUpdated(new RegistrationUpdateEvent(address, known(address)));
+        try {
+            if (listener != null && listener.wantsUpdatesFor(address)) {
+                listener.registrationsUpdated(new RegistrationUpdateEvent(address, known(address)));
+            }
+        } catch (RuntimeException failure) {
+            LOG.warn("cannot update the subscriptions to {}", address, failure);
         }
+    }
+
+    boolean isCurrent() {
+        return all.isCurrent();
     }
 
     @Override

@@ -54,7 +54,8 @@ public final class VertxCluster implements ClusterManager {
     private volatile @Nullable Joined joined;
 
     /// The node's state while it belongs to the cluster.
-    private record Joined(NodeKeys keys, ClusterNodes nodes, Subscriptions subscriptions) {}
+    private record Joined(
+            NodeKeys keys, ClusterNodes nodes, Subscriptions subscriptions, long repairTimer) {}
 
     /// @param client must stay open as long as Vert.x; several nodes of a process can share one
     /// @param prefix the prefix of all keys of this Vert.x cluster
@@ -102,24 +103,27 @@ public final class VertxCluster implements ClusterManager {
     public void join(Completable<Void> promise) {
         blocking(
                 () -> {
-                    var keys = new NodeKeys(client, ttl, this::onReturn);
-                    keys.put(names.nodes() + nodeId, Bytes.EMPTY).join();
-                    var recipes = client.recipes();
-                    joined =
-                            new Joined(
-                                    keys,
-                                    new ClusterNodes(
-                                            names,
-                                            nodeId,
-                                            recipes.cache(names.nodes()),
-                                            nodeListener),
-                                    new Subscriptions(
-                                            names,
-                                            recipes.cache(names.subscriptions()),
-                                            registrationListener));
+                    joined = join();
                     return null;
                 },
                 promise);
+    }
+
+    private Joined join() {
+        var keys = new NodeKeys(client, ttl, this::onReturn);
+        try {
+            keys.put(names.nodes() + nodeId, Bytes.EMPTY).join();
+            var recipes = client.recipes();
+            return new Joined(
+                    keys,
+                    new ClusterNodes(names, nodeId, recipes.cache(names.nodes()), nodeListener),
+                    new Subscriptions(
+                            names, recipes.cache(names.subscriptions()), registrationListener),
+                    vertx().setPeriodic(ttl.toMillis() / 3, timer -> keys.repair()));
+        } catch (RuntimeException failure) {
+            Results.ignore(keys.close());
+            throw failure;
+        }
     }
 
     private void onReturn() {
@@ -136,6 +140,7 @@ public final class VertxCluster implements ClusterManager {
             promise.succeed();
             return;
         }
+        vertx().cancelTimer(left.repairTimer);
         left.nodes.close();
         left.subscriptions.close();
         var releases = locks.stream().map(HeldLock::release).toArray(CompletableFuture[]::new);
@@ -144,6 +149,13 @@ public final class VertxCluster implements ClusterManager {
                         .handle((done, lost) -> null)
                         .thenCompose(done -> left.keys.close()),
                 promise);
+    }
+
+    /// Whether this node's copies of the other nodes and of their subscriptions are
+    /// [current][io.balsa.client.recipes.LiveView#isCurrent]. Use it in a health check.
+    public boolean isCurrent() {
+        var now = joined;
+        return now != null && now.nodes.isCurrent() && now.subscriptions.isCurrent();
     }
 
     @Override
@@ -213,7 +225,15 @@ public final class VertxCluster implements ClusterManager {
             return;
         }
         var key = now.subscriptions.key(address, wanted);
-        forward(now.keys.put(key, Subscriptions.encode(wanted)), promise);
+        forward(
+                now.keys
+                        .put(key, Subscriptions.encode(wanted))
+                        .whenComplete((done, failure) -> {
+                            if (failure != null) { // Or a repair would write it after all.
+                                Results.ignore(now.keys.remove(key));
+                            }
+                        }),
+                promise);
     }
 
     @Override

@@ -58,4 +58,49 @@ class VertxClusterIT {
             assertThat(keys.range(KeyRange.startingWith(CLUSTER)).count()).isZero();
         }
     }
+
+    @Test
+    void theDocumentedExampleLeavesNoKeys(@TempDir Path directory) throws Exception {
+        var options =
+                MemberOptions.standalone(directory)
+                        .withClientPort("127.0.0.1:0")
+                        .with("raft.log_segment_bytes", "" + (4 << 20));
+        try (var member = EmbeddedMember.start(options)) {
+            Greeter.main(new String[] {member.endpoint().orElseThrow()});
+
+            var left = member.client().keys().range(KeyRange.startingWith(CLUSTER));
+            assertThat(left.origin().revision()).isGreaterThan(1);
+            assertThat(left.count()).isZero();
+        }
+    }
+
+    /// As after a restore, the lease is alive but has other keys.
+    @Test
+    void aNodeRepairsItsKeysAndIgnoresOthers(@TempDir Path directory) throws Exception {
+        var options =
+                MemberOptions.standalone(directory).with("raft.log_segment_bytes", "" + (4 << 20));
+        try (var member = EmbeddedMember.start(options)) {
+            var keys = member.client().keys();
+            keys.put(CLUSTER + "subscriptions/README", "not a subscription");
+            keys.put(CLUSTER + "subscriptions/orders/README", "not a subscription");
+            var node = join(member);
+            var received = new AtomicInteger();
+            node.eventBus().consumer("orders", order -> received.incrementAndGet());
+            var subscriptions = KeyRange.startingWith(CLUSTER + "subscriptions/orders/");
+            Polling.until("it listens", () -> keys.range(subscriptions).count() == 2);
+            var nodes = KeyRange.startingWith(CLUSTER + "nodes/");
+            var lease = keys.range(nodes).keyValues().get(0).lease();
+
+            keys.delete(nodes);
+            keys.put(CLUSTER + "subscriptions/returns/old/1", "", lease);
+
+            Polling.until("it is back", () -> keys.range(nodes).count() == 1);
+            Polling.until(
+                    "the old subscription is gone",
+                    () -> keys.get(CLUSTER + "subscriptions/returns/old/1").isEmpty());
+            node.eventBus().send("orders", "Ada");
+            Polling.until("the message arrives", () -> received.get() == 1);
+            node.close().toCompletionStage().toCompletableFuture().get(60, SECONDS);
+        }
+    }
 }
