@@ -39,6 +39,10 @@ nav:
           - docs/use/recipes/counter.md
           - docs/use/recipes/lease.md
       - docs/use/spring-boot.md
+      - docs/use/spring-integration.md
+      - docs/use/shedlock.md
+      - docs/use/vertx.md
+      - docs/use/micrometer.md
       - docs/use/quarkus.md
       - docs/use/from-etcd.md
       - docs/use/from-zookeeper.md

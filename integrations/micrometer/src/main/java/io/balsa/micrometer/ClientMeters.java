@@ -2,6 +2,8 @@ package io.balsa.micrometer;
 
 import io.balsa.client.ClientOptions.Attempt;
 import io.balsa.client.ClientOptions.CallObserver;
+import io.balsa.client.recipes.LiveView;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
@@ -21,6 +23,16 @@ public final class ClientMeters implements CallObserver {
 
     public ClientMeters(MeterRegistry registry) {
         this.registry = registry;
+    }
+
+    /// Registers the gauge `balsa.client.view.current`: 1 while the view is current, otherwise 0.
+    ///
+    /// @param name the value of the tag `view`
+    public void monitor(String name, LiveView<?> view) {
+        Gauge.builder("balsa.client.view.current", view, each -> each.isCurrent() ? 1 : 0)
+                .description("Whether a cache, a configuration or a service list is up to date.")
+                .tag("view", name)
+                .register(registry);
     }
 
     @Override

@@ -33,6 +33,34 @@ class ClientMetersIT {
                 .isPositive();
     }
 
+    @Test
+    void reportsWhetherAViewIsCurrent() throws Exception {
+        var members = TestCluster.endpoint(cluster.alone());
+        var registry = new SimpleMeterRegistry();
+
+        var meters = new ClientMeters(registry);
+        try (var client = BalsaClient.of(ClientOptions.of(members).withObserver(meters));
+                var prices = client.recipes().cache("prices/")) {
+            meters.monitor("prices", prices);
+            TestCluster.await(() -> isCurrent(registry) == 1);
+        }
+
+        assertThat(isCurrent(registry)).isNotEqualTo(1);
+    }
+
+    @Test
+    void theDocumentedExampleRuns() throws Exception {
+        var endpoint = TestCluster.endpoint(cluster.alone());
+
+        Prices.main(new String[] {endpoint});
+
+        assertThat(cluster.keep(BalsaClient.of(endpoint)).keys().text("prices/tea")).contains("3");
+    }
+
+    private static double isCurrent(SimpleMeterRegistry registry) {
+        return registry.get("balsa.client.view.current").tag("view", "prices").gauge().value();
+    }
+
     private static long count(SimpleMeterRegistry registry, String member, String outcome) {
         return registry.get("balsa.client.attempts")
                 .tags("method", "etcdserverpb.KV/Put", "member", member, "outcome", outcome)

@@ -4,10 +4,12 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.Bytes;
+import io.balsa.client.CallFailure;
 import io.balsa.client.Condition;
 import io.balsa.client.Condition.Attribute;
 import io.balsa.client.Condition.Relation;
 import io.balsa.client.KeyRange;
+import io.balsa.client.LeaseStatus;
 import io.balsa.client.Operation;
 import io.balsa.client.Transaction;
 
@@ -18,6 +20,8 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.Utils;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 /// A lock is a key whose lease expires after `lockAtMostFor`. Expiry uses the cluster's clock, not
 /// those of the processes.
 public final class BalsaLockProvider implements ExtensibleLockProvider {
+    private static final Logger LOG = System.getLogger(BalsaLockProvider.class.getName());
     private static final String PREFIX = "shedlock/";
 
     private final BalsaClient client;
@@ -46,28 +51,34 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
         var key = Bytes.of(prefix + configuration.getName());
-        return write(key, Condition.absent(key), configuration.getLockAtMostFor())
-                .map(lease -> new Held(configuration, key, lease));
+        var time = configuration.getLockAtMostFor();
+        var lease = client.leases().grant(time);
+        try {
+            return write(key, Condition.absent(key), lease, time)
+                    ? Optional.of(new Held(configuration, key, lease.id()))
+                    : Optional.empty();
+        } catch (CallFailure failure) {
+            // The write may have been applied, and would block the task for lockAtMostFor.
+            var unused = client.asyncLeases().revoke(lease.id());
+            throw failure;
+        }
     }
 
-    /// Writes a key that expires after `time`, if the condition holds. Returns its lease.
-    private Optional<Long> write(Bytes key, Condition condition, Duration time) {
-        var lease = client.leases().grant(time);
+    /// Writes a key that expires after `time` if the condition holds, and otherwise revokes the
+    /// lease.
+    private boolean write(Bytes key, Condition condition, LeaseStatus lease, Duration time) {
         var put = Operation.put(key, Bytes.of(Utils.getHostname()), lease.id());
-        try {
-            if (client.keys().commit(Transaction.when(condition).then(put)).succeeded()) {
-                return Optional.of(lease.id());
-            }
+        if (!client.keys().commit(Transaction.when(condition).then(put)).succeeded()) {
             revoke(lease.id());
-            return Optional.empty();
-        } finally {
-            // The cluster may grant more than a short TTL. Schedule the revocation only after the
-            // write, which needs the lease.
-            if (lease.ttl().compareTo(time) > 0) {
-                CompletableFuture.delayedExecutor(time.toNanos(), NANOSECONDS)
-                        .execute(() -> revoke(lease.id()));
-            }
+            return false;
         }
+        if (lease.ttl().compareTo(time) > 0) { // The cluster may grant more than a short TTL.
+            CompletableFuture.delayedExecutor(time.toNanos(), NANOSECONDS, Runnable::run)
+                    .execute(() -> {
+                        var unused = client.asyncLeases().revoke(lease.id());
+                    });
+        }
+        return true;
     }
 
     /// If this fails, the lease has already expired, or is left to expire.
@@ -93,17 +104,33 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
         @Override
         protected void doUnlock() {
             var left = Duration.between(ClockProvider.now(), lockConfiguration.getUnlockTime());
-            if (left.toMillis() > 0) {
-                write(key, isHeld(), left);
-            }
+            var wasHeld =
+                    left.toMillis() > 0
+                            ? write(key, isHeld(), client.leases().grant(left), left)
+                            : client.keys()
+                                    .commit(
+                                            Transaction.when(isHeld())
+                                                    .then(Operation.delete(KeyRange.of(key))))
+                                    .succeeded();
             revoke(lease);
+            if (!wasHeld) {
+                LOG.log(
+                        Level.WARNING,
+                        "the lock {0} expired or was deleted while its task ran, so another"
+                                + " process may have run the task at the same time",
+                        key.text());
+            }
         }
 
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
-            var next = write(key, isHeld(), configuration.getLockAtMostFor());
-            next.ifPresent(granted -> revoke(lease));
-            return next.map(granted -> new Held(configuration, key, granted));
+            var time = configuration.getLockAtMostFor();
+            var next = client.leases().grant(time);
+            if (!write(key, isHeld(), next, time)) {
+                return Optional.empty();
+            }
+            revoke(lease);
+            return Optional.of(new Held(configuration, key, next.id()));
         }
     }
 }

@@ -28,12 +28,14 @@ class BalsaLockProviderIT {
 
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
+    private String endpoint;
     private BalsaClient client;
     private BalsaLockProvider provider;
 
     @BeforeEach
     void start() throws Exception {
-        client = cluster.keep(BalsaClient.of(TestCluster.endpoint(cluster.alone())));
+        endpoint = TestCluster.endpoint(cluster.alone());
+        client = cluster.keep(BalsaClient.of(endpoint));
         provider = new BalsaLockProvider(client);
     }
 
@@ -69,6 +71,29 @@ class BalsaLockProviderIT {
 
         lock.unlock();
         assertThat(lock("a")).isEmpty();
+    }
+
+    @Test
+    void aHolderWhoseKeyWasDeletedCannotTouchTheNextOne() {
+        var first = lock("a").orElseThrow();
+        client.keys().delete("shedlock/a");
+        var second = lock("a").orElseThrow();
+        client.keys().delete("shedlock/a");
+        assertThat(lock("a")).isPresent();
+
+        first.unlock();
+
+        assertThat(second.extend(LONG, Duration.ZERO)).isEmpty();
+        assertThat(lock("a")).isEmpty();
+        assertThat(lock("a/b")).isPresent();
+    }
+
+    @Test
+    void theDocumentedExampleRunsItsTaskOnce() {
+        DailyReport.main(new String[] {endpoint});
+        DailyReport.main(new String[] {endpoint});
+
+        assertThat(client.recipes().counter("reports-sent").get()).isEqualTo(1);
     }
 
     @Test

@@ -1,0 +1,22 @@
+package io.balsa.shedlock;
+
+import io.balsa.client.BalsaClient;
+
+import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+
+import java.time.Duration;
+import java.time.Instant;
+
+class DailyReport {
+    public static void main(String[] members) {
+        try (var client = BalsaClient.of(members)) {
+            var executor = new DefaultLockingTaskExecutor(new BalsaLockProvider(client));
+            var atMost = Duration.ofMinutes(10);
+            var atLeast = Duration.ofMinutes(1);
+            Runnable send = () -> client.recipes().counter("reports-sent").add(1);
+            executor.executeWithLock(
+                    send, new LockConfiguration(Instant.now(), "report", atMost, atLeast));
+        }
+    }
+}
