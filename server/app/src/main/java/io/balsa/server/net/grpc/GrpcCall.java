@@ -406,12 +406,16 @@ final class GrpcCall<Q, A> extends ServerCall<Q, A> implements Http2Exchange, Re
         memory.releaseRequest();
     }
 
-    private synchronized boolean end(Status reason, Metadata trailers) {
-        if (hasEnded()) {
-            return false;
+    private boolean end(Status reason, Metadata trailers) {
+        synchronized (this) {
+            if (hasEnded()) {
+                return false;
+            }
+            status = reason;
+            output.queue(GrpcHeaders.trailers(stream, reason, trailers, areHeadersSent));
         }
-        status = reason;
-        output.send(GrpcHeaders.trailers(stream, reason, trailers, areHeadersSent));
+        // The event loop may take over this CPU at once, and would then spin on the lock.
+        output.scheduleTurn();
         return true;
     }
 
