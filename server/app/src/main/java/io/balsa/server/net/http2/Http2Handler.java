@@ -11,6 +11,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.http2.AbstractHttp2ConnectionHandlerBuilder;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
@@ -53,6 +54,11 @@ import java.util.function.LongSupplier;
 public final class Http2Handler extends Http2ConnectionHandler {
     /// The flow-control window of the connection, and of each stream.
     private static final int WINDOW_BYTES = 1 << 20;
+
+    /// Netty's flow controller hands the socket at most this much per system call, and each call
+    /// wakes the client. These bytes are in memory already, and charged to their senders.
+    private static final WriteBufferWaterMark WRITE_BYTES =
+            new WriteBufferWaterMark(256 << 10, 512 << 10);
 
     /// A client may cancel all its calls twice within this window. More resets are treated as a
     /// rapid-reset attack.
@@ -118,6 +124,7 @@ public final class Http2Handler extends Http2ConnectionHandler {
         var pipeline = previous.pipeline();
         var handler = new Builder(client).build();
         var silenceNanos = limits.keepAlive().intervalNanos();
+        previous.channel().config().setWriteBufferWaterMark(WRITE_BYTES);
         pipeline.addAfter(previous.name(), null, handler);
         pipeline.addAfter(
                 previous.name(), null, new IdleStateHandler(silenceNanos, 0, 0, NANOSECONDS));
