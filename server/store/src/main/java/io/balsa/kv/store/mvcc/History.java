@@ -10,6 +10,7 @@ import io.balsa.kv.store.model.ValueSource;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// The superseded versions of keys (overwritten or deleted), ordered by key and then by revision. A
@@ -21,6 +22,11 @@ public final class History {
     private final ValueSource values;
     private final StoreCounters counters;
     private final List<HistoryChunk> chunks = new ArrayList<>();
+
+    /// The first key of each chunk, so that a write finds its chunk without visiting others: it
+    /// would miss the CPU's cache twice for each. That of the first chunk is never compared.
+    private final List<byte[]> firstKeys = new ArrayList<>();
+
     private final View now;
     private @Nullable View frozen;
 
@@ -40,13 +46,14 @@ public final class History {
         this.now = new View(chunks, values);
     }
 
-    /// Adds a version that was superseded at `end`.
+    /// Adds a version that was superseded at `end`, later than all others of its key.
     void add(KeyValue keyValue, long end) {
         frozen = null;
         if (chunks.isEmpty()) {
             chunks.add(new HistoryChunk(generation));
+            firstKeys.add(keyValue.key().array());
         }
-        var index = now.indexOfChunk(keyValue.key(), end);
+        var index = lastChunkOf(keyValue.key());
         var chunk = own(index);
         var slot = chunk.slot(keyValue.key(), end);
         chunk.insert(slot, keyValue, end);
@@ -55,10 +62,26 @@ public final class History {
             var cut = slot == chunk.size() - 1 ? slot : chunk.size() / 2;
             chunks.set(index, new HistoryChunk(generation).addAll(chunk, 0, cut, 0));
             chunks.add(index + 1, new HistoryChunk(generation).addAll(chunk, cut, chunk.size(), 0));
+            firstKeys.add(index + 1, chunk.keyArray(cut));
             if (index < unswept && unswept < chunks.size()) {
                 unswept++;
             }
         }
+    }
+
+    /// The last chunk that does not start after `key`.
+    private int lastChunkOf(Bytes key) {
+        var low = 1;
+        var high = firstKeys.size();
+        while (low < high) {
+            var middle = (low + high) >>> 1;
+            if (Arrays.compareUnsigned(firstKeys.get(middle), key.array()) <= 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low - 1;
     }
 
     /// Marks revisions before this one as unreadable. [#sweep] frees their versions.
@@ -86,14 +109,20 @@ public final class History {
         var rest = new HistoryChunk(generation).addAll(chunk, 0, chunk.size(), compactedRevision);
         counters.add(Counter.VERSIONS_COMPACTED, chunk.size() - rest.size());
         if (rest.size() == 0) {
-            chunks.remove(unswept);
+            remove(unswept);
         } else if (unswept > 0 && chunks.get(unswept - 1).hasCapacityFor(rest)) {
             own(unswept - 1).addAll(rest, 0, rest.size(), 0);
-            chunks.remove(unswept);
+            remove(unswept);
         } else {
+            firstKeys.set(unswept, rest.keyArray(0));
             chunks.set(unswept++, rest);
         }
         return true;
+    }
+
+    private void remove(int index) {
+        chunks.remove(index);
+        firstKeys.remove(index);
     }
 
     /// A live view, valid on this thread until the next change.
@@ -114,6 +143,7 @@ public final class History {
     void clear() {
         frozen = null;
         chunks.clear();
+        firstKeys.clear();
         compactedRevision = 0;
         unswept = Integer.MAX_VALUE;
     }

@@ -10,8 +10,9 @@ import java.util.Arrays;
 
 /// A chunk of the [History]: superseded versions, ordered by key and then by end.
 ///
-/// A version is not an object. It is a reference to its key's array, which all versions of the key
-/// share, and about fifteen bytes in [VersionFormat], preceded by its end.
+/// A version is not an object, but about fifteen bytes in [VersionFormat], preceded by its end. Its
+/// key's array is shared with the index, and listed once per chunk. So another version of a key
+/// changes no reference, which the garbage collector would have to trace.
 final class HistoryChunk {
     private static final int VERSIONS_MAX = 128;
 
@@ -23,7 +24,13 @@ final class HistoryChunk {
 
     private final long generation;
 
+    /// The distinct keys, in order.
     private byte[][] keys = {};
+
+    private int keyCount;
+
+    /// Where each version's key is in `keys`.
+    private byte[] keyIndexes = {};
 
     /// Where each version is in `data`, which is in order of insertion.
     private char[] offsets = {};
@@ -48,6 +55,8 @@ final class HistoryChunk {
     HistoryChunk copy(long generation) {
         var copy = new HistoryChunk(generation);
         copy.keys = keys.clone();
+        copy.keyCount = keyCount;
+        copy.keyIndexes = keyIndexes.clone();
         copy.offsets = offsets.clone();
         copy.data = data.clone();
         copy.dataSize = dataSize;
@@ -78,11 +87,15 @@ final class HistoryChunk {
     }
 
     Bytes key(int slot) {
-        return Bytes.owning(keys[slot]);
+        return Bytes.owning(keyArray(slot));
+    }
+
+    byte[] keyArray(int slot) {
+        return keys[keyIndexes[slot]];
     }
 
     boolean hasKey(int slot, Bytes key) {
-        return Arrays.equals(keys[slot], key.array());
+        return Arrays.equals(keyArray(slot), key.array());
     }
 
     /// The revision that overwrote or deleted a version.
@@ -101,8 +114,11 @@ final class HistoryChunk {
 
     /// Compares a version with the version of `key` that ended at `end`.
     int compare(int slot, Bytes key, long end) {
-        var order = Arrays.compareUnsigned(keys[slot], key.array());
-        return order != 0 ? order : Long.compare(end(slot), end);
+        var order = Arrays.compareUnsigned(keyArray(slot), key.array());
+        if (order != 0) {
+            return order;
+        }
+        return newestEnd < end ? -1 : Long.compare(end(slot), end);
     }
 
     /// The first slot that sorts at or after the version of `key` that ended at `end`.
@@ -129,16 +145,17 @@ final class HistoryChunk {
 
     /// Inserts a slot, and returns where its bytes go.
     private ByteBuffer makeRoom(int slot, byte[] key, long end, int bytesMax) {
-        if (size == keys.length) {
-            keys = Arrays.copyOf(keys, size + VERSIONS_STEP);
+        if (size == offsets.length) {
+            keyIndexes = Arrays.copyOf(keyIndexes, size + VERSIONS_STEP);
             offsets = Arrays.copyOf(offsets, size + VERSIONS_STEP);
         }
         if (data.length - dataSize < bytesMax) {
             data = Arrays.copyOf(data, dataSize + 3 * VERSION_BYTES_MAX);
         }
-        System.arraycopy(keys, slot, keys, slot + 1, size - slot);
+        var keyIndex = addKey(slot, key);
+        System.arraycopy(keyIndexes, slot, keyIndexes, slot + 1, size - slot);
         System.arraycopy(offsets, slot, offsets, slot + 1, size - slot);
-        keys[slot] = key;
+        keyIndexes[slot] = (byte) keyIndex;
         offsets[slot] = (char) dataSize;
         size++;
         oldestEnd = Math.min(oldestEnd, end);
@@ -146,16 +163,33 @@ final class HistoryChunk {
         return ByteBuffer.wrap(data).position(dataSize);
     }
 
+    /// Returns the index of the key of a new slot, which follows the other versions of its key.
+    private int addKey(int slot, byte[] key) {
+        var index = slot == 0 ? 0 : keyIndexes[slot - 1] + 1;
+        if (index > 0 && Arrays.equals(keys[index - 1], key)) {
+            return index - 1;
+        }
+        if (keyCount == keys.length) {
+            keys = Arrays.copyOf(keys, keyCount + Math.min(keyCount + 1, VERSIONS_STEP));
+        }
+        System.arraycopy(keys, index, keys, index + 1, keyCount++ - index);
+        keys[index] = key;
+        for (var later = slot; later < size; later++) {
+            keyIndexes[later]++;
+        }
+        return index;
+    }
+
     /// Appends the versions between two slots of `other` that ended after `revision`.
     HistoryChunk addAll(HistoryChunk other, int from, int to, long revision) {
+        var source = ByteBuffer.wrap(other.data);
         for (var slot = from; slot < to; slot++) {
-            var source = other.bytesAt(slot);
-            var start = source.position();
-            var end = VersionFormat.readNumber(source);
+            int start = other.offsets[slot];
+            var end = VersionFormat.readNumber(source.position(start));
             if (end > revision) {
                 VersionFormat.skip(source);
                 var length = source.position() - start;
-                makeRoom(size, other.keys[slot], end, length).put(other.data, start, length);
+                makeRoom(size, other.keyArray(slot), end, length).put(other.data, start, length);
                 dataSize += length;
             }
         }
