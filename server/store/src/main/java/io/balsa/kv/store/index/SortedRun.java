@@ -17,6 +17,11 @@ final class SortedRun {
     /// The keys of `keyValues`, for faster searches.
     private final byte[][] keys = new byte[KEYS_MAX][];
 
+    /// Of each key, the four bytes after the prefix that all share. A search compares these first,
+    /// because each key that it visits is a miss in the CPU's cache.
+    private final int[] heads = new int[KEYS_MAX];
+
+    private int prefixLength;
     private final @Nullable KeyValue[] keyValues = new KeyValue[KEYS_MAX];
     private final long generation;
     private int size;
@@ -41,7 +46,9 @@ final class SortedRun {
     /// A copy that is writable in another generation.
     SortedRun copy(long generation) {
         var copy = new SortedRun(generation);
-        copy.append(this);
+        copy.addAll(this);
+        System.arraycopy(heads, 0, copy.heads, 0, size);
+        copy.prefixLength = prefixLength;
         copy.latest = latest;
         return copy;
     }
@@ -113,10 +120,7 @@ final class SortedRun {
         var slot = slot(keyValue.key());
         var overwritten = has(keyValue.key(), slot) ? at(slot) : null;
         if (overwritten == null) {
-            System.arraycopy(keys, slot, keys, slot + 1, size - slot);
-            System.arraycopy(keyValues, slot, keyValues, slot + 1, size - slot);
-            keys[slot] = keyValue.key().array();
-            size++;
+            insert(slot, keyValue.key().array());
         } else {
             bytes -= overwritten.bytes();
             digest -= StateHash.of(overwritten);
@@ -128,6 +132,39 @@ final class SortedRun {
         return overwritten;
     }
 
+    private void insert(int slot, byte[] key) {
+        System.arraycopy(keys, slot, keys, slot + 1, size - slot);
+        System.arraycopy(heads, slot, heads, slot + 1, size - slot);
+        System.arraycopy(keyValues, slot, keyValues, slot + 1, size - slot);
+        keys[slot] = key;
+        heads[slot] = head(key);
+        size++;
+        if ((slot == 0 || slot == size - 1) && sharedLength() != prefixLength) {
+            computeHeads();
+        }
+    }
+
+    private int sharedLength() {
+        var length = Arrays.mismatch(keys[0], keys[size - 1]);
+        return length < 0 ? keys[0].length : length;
+    }
+
+    private void computeHeads() {
+        prefixLength = sharedLength();
+        for (var slot = 0; slot < size; slot++) {
+            heads[slot] = head(keys[slot]);
+        }
+    }
+
+    /// A key that ends earlier is padded with zeros, so a smaller head means a smaller key.
+    private int head(byte[] key) {
+        var head = 0;
+        for (var at = prefixLength; at < prefixLength + Integer.BYTES; at++) {
+            head = head << Byte.SIZE | (at < key.length ? Byte.toUnsignedInt(key[at]) : 0);
+        }
+        return head;
+    }
+
     /// Removes the key-values between two slots.
     void remove(int from, int to) {
         for (var i = from; i < to; i++) {
@@ -135,6 +172,7 @@ final class SortedRun {
             digest -= StateHash.of(at(i));
         }
         System.arraycopy(keys, to, keys, from, size - to);
+        System.arraycopy(heads, to, heads, from, size - to);
         System.arraycopy(keyValues, to, keyValues, from, size - to);
         cut(size - (to - from));
     }
@@ -160,6 +198,8 @@ final class SortedRun {
         }
         digest -= rest.digest;
         cut(left);
+        computeHeads();
+        rest.computeHeads();
         return rest;
     }
 
@@ -170,6 +210,11 @@ final class SortedRun {
 
     /// Appends the key-values of the next run.
     void append(SortedRun next) {
+        addAll(next);
+        computeHeads();
+    }
+
+    private void addAll(SortedRun next) {
         System.arraycopy(next.keys, 0, keys, size, next.size);
         System.arraycopy(next.keyValues, 0, keyValues, size, next.size);
         size += next.size;
@@ -180,14 +225,19 @@ final class SortedRun {
 
     /// The slot of the first key at or after `key`, or the size if there is none.
     int slot(Bytes key) {
+        var order = size == 0 ? 0 : compareWithPrefix(key.array());
+        if (order != 0) {
+            return order < 0 ? 0 : size;
+        }
+        var head = head(key.array());
         // Start at the hint: a write follows the read of its key, and snapshots insert in order.
         var hint = Math.min(latest, size);
-        var isLater = hint < size && compare(hint, key) < 0;
+        var isLater = hint < size && isBefore(hint, head, key);
         var low = isLater ? hint + 1 : 0;
         var high = isLater ? size : hint;
         var middle = isLater ? low : high - 1;
         while (low < high) {
-            if (compare(middle, key) < 0) {
+            if (isBefore(middle, head, key)) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -196,6 +246,17 @@ final class SortedRun {
         }
         latest = low;
         return low;
+    }
+
+    private int compareWithPrefix(byte[] key) {
+        var length = Math.min(key.length, prefixLength);
+        return Arrays.compareUnsigned(key, 0, length, keys[0], 0, prefixLength);
+    }
+
+    private boolean isBefore(int slot, int head, Bytes key) {
+        return heads[slot] == head
+                ? compare(slot, key) < 0
+                : Integer.compareUnsigned(heads[slot], head) < 0;
     }
 
     private boolean has(Bytes key, int slot) {

@@ -61,6 +61,27 @@ class KeyIndexTest {
         }
     }
 
+    /// A search skips the prefix that a run's keys share, and pads short keys with zeros.
+    @Test
+    void ordersKeysThatArePrefixesOfEachOtherOrEndInZeros() {
+        var random = new SplittableRandom(8);
+        for (var i = 0; i < 100 * ROUNDS; i++) {
+            var bytes = new byte[random.nextInt(1, 12)];
+            for (var at = 0; at < bytes.length; at++) {
+                bytes[at] = (byte) (random.nextInt(3) - 1);
+            }
+            var key = Bytes.owning(bytes);
+            assertThat(store.get(key)).isEqualTo(map.get(key));
+            if (map.remove(key) == null) {
+                map.put(key, KeyValue.created(key, Bytes.EMPTY, i + 2, 0, 0));
+                store.put(map.get(key));
+            } else {
+                store.remove(key);
+            }
+        }
+        assertThat(scan(KeyRange.ALL)).isEqualTo(List.copyOf(map.values()));
+    }
+
     @Test
     void canBeEmptiedAndFilledAgain() {
         for (var i = 0; i < 3_000; i++) {
