@@ -6,7 +6,8 @@ import io.balsa.kv.store.model.SessionLimits;
 ///
 /// @param cacheBytes the memory for recent and hot values
 /// @param fileBytes the size at which a revision file is finished
-/// @param recentChangesMax how many of the latest changes watches can read without the disk
+/// @param recentChangesMax how many of the latest changes watches can read without the disk. The
+///   garbage collector copies them, so each costs every write some time
 /// @param limits must be identical on all members and never change
 /// @param supportedVersion the highest cluster version to accept; differs from [KvStore#VERSION]
 ///   only in tests of upgrades
@@ -20,7 +21,7 @@ public record StoreOptions(
             new StoreOptions(
                     16 << 20,
                     64 << 20,
-                    16_384,
+                    4_096,
                     new Limits(SessionLimits.DEFAULT, KvStore.REVOKE_KEYS_MAX),
                     KvStore.VERSION);
 

@@ -27,6 +27,9 @@ public final class ValueCache implements ValueSource {
     /// A value is renewed if it is used within this last fraction of its time.
     private static final int RENEWAL_DIVISOR = 4;
 
+    /// A larger value would push out hundreds of others, and a worker reads it in any case.
+    private static final int VALUE_BYTES_MAX = 64 << 10;
+
     private static final long FIRST_POSITION = KeyValue.NOT_CACHED + 1;
 
     private final ValueSource files;
@@ -60,7 +63,8 @@ public final class ValueCache implements ValueSource {
 
     @Override
     public void onLoad(KeyValue keyValue, Bytes value) {
-        keyValue.onCached(value.size() > capacity ? KeyValue.NOT_CACHED : append(value));
+        var fits = value.size() <= Math.min(capacity, VALUE_BYTES_MAX);
+        keyValue.onCached(fits ? append(value) : KeyValue.NOT_CACHED);
     }
 
     /// Returns the value's position.
