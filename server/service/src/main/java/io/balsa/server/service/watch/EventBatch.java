@@ -17,6 +17,9 @@ public final class EventBatch {
     /// Up to this size, the events are joined into one array that all watches' responses share.
     private static final int JOINED_BYTES_MAX = 1 << 20;
 
+    /// Only small events are joined: for others, the copy costs more than it saves the responses.
+    private static final int JOINED_EVENT_BYTES_MAX = 512;
+
     private final List<WatchEvent> events;
     private final SharedPin pin;
     private @Nullable Encoding plain;
@@ -138,7 +141,9 @@ public final class EventBatch {
             } else if (encoded == null) {
                 var parts = events.stream().map(event -> event.encoded(previous)).toList();
                 var size = parts.stream().mapToLong(part -> part.length).sum();
-                encoded = size > JOINED_BYTES_MAX ? parts : List.of(join(parts, (int) size));
+                var joinedMax =
+                        Math.min(JOINED_BYTES_MAX, (long) JOINED_EVENT_BYTES_MAX * parts.size());
+                encoded = size > joinedMax ? parts : List.of(join(parts, (int) size));
             }
             return encoded;
         }

@@ -91,19 +91,20 @@ final class EventDelivery {
     }
 
     /// Reads the values of the collected events. Runs on another thread, while the delivery waits.
-    ///
-    /// @return the collected revisions with these values, for a delivery that replaces this one
-    List<RevisionChanges> load() {
-        var loaded = new IdentityHashMap<KeyChange, KeyChange>();
+    void load() {
         for (var event : events) {
-            var change = event.change();
             try {
                 event.load();
-                loaded.put(change, event.change());
             } catch (ValueUnavailableException _) {
                 // Sending the event fails again, and then only for the watches that need it.
             }
         }
+    }
+
+    /// The collected revisions with the loaded values, for a delivery that replaces this one.
+    List<RevisionChanges> loadedRevisions() {
+        var loaded = new IdentityHashMap<KeyChange, KeyChange>();
+        events.forEach(event -> loaded.put(event.logged(), event.change()));
         return revisions.subList(0, revisionIndex).stream()
                 .map(each ->
                         new RevisionChanges(

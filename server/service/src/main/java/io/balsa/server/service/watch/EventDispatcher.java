@@ -350,12 +350,12 @@ final class EventDispatcher {
             }
             var additions = group.additions();
             read(() -> {
-                var loaded = delivery.load();
+                delivery.load();
                 return () -> {
                     if (group.additions() == additions) {
                         send(delivery);
                     } else {
-                        collect(loaded, last);
+                        collect(delivery.loadedRevisions(), last);
                     }
                 };
             });

@@ -14,6 +14,7 @@ public final class WatchEvent {
     /// The heap size of an event and its two key-values, without the key and the values.
     private static final long HEAP_BYTES = 200;
 
+    private final KeyChange logged;
     private KeyChange change;
     private final int position;
     private final EventEncoder encoder;
@@ -26,6 +27,7 @@ public final class WatchEvent {
 
     WatchEvent(KeyChange change, int position, EventEncoder encoder) {
         this.position = position;
+        this.logged = change;
         this.change = change;
         this.encoder = encoder;
     }
@@ -40,6 +42,11 @@ public final class WatchEvent {
 
     public KeyChange change() {
         return change;
+    }
+
+    /// The change as it was before [#load].
+    KeyChange logged() {
+        return logged;
     }
 
     Bytes key() {
@@ -82,13 +89,16 @@ public final class WatchEvent {
                 && (!needsPrevious || before == null || before.isLoaded());
     }
 
-    /// Reads its values from the disk, and keeps them. A previous value is not worth caching.
+    /// Reads the values that are not cached, and keeps them. A previous value is not worth caching.
     void load() {
+        var keyValue = change.keyValue();
         var before = change.previous();
         change =
                 new KeyChange(
-                        change.keyValue().loaded(),
-                        needsPrevious && before != null ? before.holding(before.value()) : before);
+                        keyValue.isLoaded() ? keyValue : keyValue.loaded(),
+                        needsPrevious && before != null && !before.isLoaded()
+                                ? before.holding(before.value())
+                                : before);
     }
 
     void forgetEncodings() {
