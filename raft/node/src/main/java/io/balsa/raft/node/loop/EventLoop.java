@@ -332,7 +332,7 @@ final class EventLoop<R> {
             case PeerMessage.ChangeRequest request
                     when request.term() < firstLedTerm
                             && !(request.what() instanceof PeerMessage.GroupChange.CatchUp) -> {}
-            case PeerMessage.Proposal proposal -> proposals.onForwarded(from, proposal, this::step);
+            case PeerMessage.Proposal proposal -> proposals.onForwarded(from, proposal);
             case PeerMessage.ProposalAccepted accepted -> proposals.onAccepted(accepted);
             case PeerMessage.ProposalRejected rejected -> proposals.onRejected(rejected);
             case PeerMessage.ChangeRequest request ->

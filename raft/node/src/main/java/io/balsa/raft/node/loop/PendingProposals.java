@@ -54,7 +54,13 @@ final class PendingProposals<R> {
     /// Local commands not yet submitted to the core.
     private final List<Command<R>> gathered = new ArrayList<>();
 
+    /// Proposals of other members not yet submitted to the core.
+    private final List<Event.Proposed> gatheredForeign = new ArrayList<>();
+
+    // Of both kinds together.
+    private int gatheredCommands;
     private long gatheredBytes;
+
     private long gatheredSince = NEVER;
     private long offeredSince = NEVER;
     private long submittedSince = NEVER;
@@ -141,6 +147,7 @@ final class PendingProposals<R> {
     /// Adds a local caller's command to the batch.
     void propose(Command<R> caller) {
         gathered.add(caller);
+        gatheredCommands++;
         gatheredBytes += caller.bytes();
     }
 
@@ -159,19 +166,18 @@ final class PendingProposals<R> {
     /// Handles commands that another member forwarded. The leader knows all members, because only
     /// it changes the membership. A non-member may be a former member, so it is told that its
     /// commands were rejected.
-    ///
-    /// @param core processes events
-    void onForwarded(MemberId sender, PeerMessage.Proposal message, Consumer<Event> core) {
+    void onForwarded(MemberId sender, PeerMessage.Proposal message) {
         if (!raft.membership().isMember(sender)) {
             var rejection = new Rejection.NotLeader(null);
             link.send(sender, new PeerMessage.ProposalRejected(message.proposal(), rejection));
         } else if (isNew(sender, message.proposal())) {
             foreign.put(
                     ++lastProposal, new Foreign(sender, message.proposal(), message.commands()));
-            submit(
+            gatheredForeign.add(
                     new Event.Proposed(
-                            lastProposal, message.count(), message.commandBytes(), message.term()),
-                    core);
+                            lastProposal, message.count(), message.commandBytes(), message.term()));
+            gatheredCommands += message.count();
+            gatheredBytes += message.commandBytes();
         }
     }
 
@@ -200,7 +206,7 @@ final class PendingProposals<R> {
             gatheredSince = now;
         }
         var since = Math.min(now, gatheredSince);
-        if (!batcher.holdsBack(now, gathered.size(), gatheredBytes)) {
+        if (!batcher.holdsBack(now, gatheredCommands, gatheredBytes)) {
             submitGathered(core);
         }
         return since;
@@ -208,11 +214,14 @@ final class PendingProposals<R> {
 
     private void submitGathered(Consumer<Event> core) {
         gatheredSince = NEVER;
+        gatheredForeign.forEach(proposed -> submit(proposed, core));
+        gatheredForeign.clear();
         if (!gathered.isEmpty()) {
             split(gathered, setup.limits()).forEach(proposal -> submit(proposal, core));
             gathered.clear();
-            gatheredBytes = 0;
         }
+        gatheredCommands = 0;
+        gatheredBytes = 0;
         submittedSince = Math.min(submittedSince, offeredSince);
         offeredSince = NEVER;
     }

@@ -6,8 +6,8 @@ import io.balsa.raft.core.Role;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.apply.Applier;
 
-/// Collects a leader's proposals into batches: see docs/decisions/0012. Runs on the event loop
-/// only, unless stated otherwise.
+/// Collects the proposals that reach a leader into batches: see docs/decisions/0012. Runs on the
+/// event loop only, unless stated otherwise.
 final class ProposalBatcher {
     /// How long proposals may wait for this member's disk.
     private static final long DISK_NANOS_MAX = 1_000_000;
@@ -15,6 +15,13 @@ final class ProposalBatcher {
     /// How long they may then wait for the rest of the replication round. With distant members, a
     /// round takes longer than batching is worth.
     private static final long ROUND_NANOS_MAX = 250_000;
+
+    /// A busy leader's rounds take longer, and each costs every member a write and several
+    /// wake-ups. So both limits grow with the commands in flight, and with the bytes that wait.
+    private static final long NANOS_PER_COMMAND = 100_000;
+
+    private static final long NANOS_PER_BYTE = 10;
+    private static final long BUSY_NANOS_MAX = 4_000_000;
 
     /// A larger batch waits only for the disk: its per-message overhead is negligible, and
     /// pipelining such batches keeps more members busy.
@@ -33,7 +40,7 @@ final class ProposalBatcher {
 
     private long idleSince;
     private boolean isDiskBusy;
-    private boolean isRoundInFlight;
+    private long commandsInFlight;
 
     ProposalBatcher(Raft raft, Limits limits, DiskWriter writer, Applier<?> applier) {
         this.raft = raft;
@@ -62,11 +69,11 @@ final class ProposalBatcher {
     /// they include those of callers whose previous command just completed.
     void poll() {
         isDiskBusy = !writer.isIdle();
-        isRoundInFlight = isAnyPending();
+        commandsInFlight = pending();
     }
 
-    private boolean isAnyPending() {
-        return applier.completedIndex() < raft.lastEntry().index();
+    private long pending() {
+        return Math.max(0, raft.lastEntry().index() - applier.completedIndex());
     }
 
     /// Whether this many proposals, with `bytes` in total, should wait at time `now`. Call it in
@@ -86,7 +93,7 @@ final class ProposalBatcher {
                 since = now;
                 idleSince = Long.MAX_VALUE;
             }
-            until = waitUntil(now, isSmall);
+            until = waitUntil(now, isSmall, busyNanos(bytes));
             if (now < until) {
                 suppressWakeUps(now, isSmall);
                 return true;
@@ -98,21 +105,28 @@ final class ProposalBatcher {
         return false;
     }
 
+    private long busyNanos(long bytes) {
+        var nanos = NANOS_PER_COMMAND * commandsInFlight + NANOS_PER_BYTE * bytes;
+        return Math.min(nanos, BUSY_NANOS_MAX);
+    }
+
     /// Followers' disks are probably busy while this one is, and callers whose commands are just
     /// completing will propose again.
-    private long waitUntil(long now, boolean isSmall) {
+    private long waitUntil(long now, boolean isSmall, long busyNanos) {
         if (isDiskBusy) {
-            return since + DISK_NANOS_MAX;
+            return since + Math.max(DISK_NANOS_MAX, busyNanos);
         }
         idleSince = Math.min(idleSince, now);
-        return isRoundInFlight && isSmall ? idleSince + ROUND_NANOS_MAX : now;
+        return commandsInFlight > 0 && isSmall
+                ? Math.max(idleSince + ROUND_NANOS_MAX, since + busyNanos)
+                : now;
     }
 
     /// From now on the apply lane wakes the event loop. If it has just finished, the event loop
     /// polls again immediately.
     private void suppressWakeUps(long now, boolean isSmall) {
         suppressesWakeUps = isSmall;
-        if (isSmall && isRoundInFlight && !isAnyPending()) {
+        if (isSmall && commandsInFlight > 0 && pending() == 0) {
             until = now;
         }
     }

@@ -2,6 +2,8 @@ package io.balsa.raft.node.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.LocalGroup;
 import io.balsa.raft.node.ManualRuntime;
@@ -11,8 +13,11 @@ import io.balsa.raft.node.RaftNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /// Checks which proposals are combined, and for how long they wait: a group of one with a clock
 /// that the test controls.
@@ -141,6 +146,41 @@ class ProposalBatcherTest {
         assertThat(appended()).isEqualTo(1);
         runtime.pass(1);
         assertThat(appended()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 2000000", "200, 4000000"})
+    void waitsLongerTheMoreCommandsAreInFlight(int commands, long nanos) {
+        runtime.hold("apply");
+        for (var number = 0; number < commands; number++) {
+            assertThat(leader.submit(ByteBuffer.allocate(0))).isTrue();
+        }
+        runtime.run();
+        propose(0);
+
+        runtime.pass(nanos - 1);
+        assertThat(appended()).isEqualTo(commands);
+        runtime.pass(1);
+        assertThat(appended()).isEqualTo(commands + 1);
+    }
+
+    @Test
+    void forwardedProposalsJoinTheLeadersBatch() {
+        var shared = new ManualRuntime();
+        try (var three = LocalGroup.of(3, shared)) {
+            shared.pass(SECONDS.toNanos(1));
+            var last = three.node(1).state().lastEntry().index();
+            shared.hold("disk");
+            for (var member : List.of(1, 2, 3, 1)) {
+                assertThat(three.node(member).submit(ByteBuffer.allocate(1))).isTrue();
+                shared.run();
+            }
+            assertThat(three.node(1).state().lastEntry().index()).isEqualTo(last + 1);
+
+            shared.release();
+            shared.run();
+            assertThat(three.node(1).state().appliedIndex()).isEqualTo(last + 4);
+        }
     }
 
     @Test
