@@ -48,10 +48,12 @@ class WordsTest {
                 .isEmpty();
     }
 
+    /// Spring binds properties through JavaBean getters.
     @Test
     void queriesAreNouns() {
         assertThat(Syntax.methods())
                 .filteredOn(m -> GETTER.matcher(m.name()).matches() && !m.isOverride())
+                .filteredOn(m -> !m.file().startsWith("integrations/spring-boot/src/test/"))
                 .isEmpty();
     }
 
