@@ -87,7 +87,12 @@ take_port
   --advertise-client-urls "http://$url" --listen-peer-urls "http://$host:$port" >"$work_dir/restored.log" 2>&1 9>&- &
 pids[4]=$!
 await 'Balsa serves' curl -sf -o "$work_dir/health" "http://$url/health"
-compare restored-content 'Balsa has what etcd had'
+# The snapshot descends from one of Balsa, so this is a restore, which drops the history.
+if [ "$(ctl get --prefix '' -w json | sed -E 's/"header":\{[^}]*\},//')" = "$(head -n 1 "$work_dir/balsa")" ]; then
+  ok 'Balsa has the keys that etcd had'
+else
+  fail 'Balsa has the keys that etcd had'
+fi
 
 step 'Reject the directory that etcd has run on'
 kill -STOP "$etcd"

@@ -172,7 +172,12 @@ public final class EtcdDataDirectory {
             return null;
         }
         var byClock = RevisionBump.at(Instant.now()).revision();
-        return new RevisionBump(Math.max(byClock, snapshot.revision() + 1));
+        var revision = Math.max(byClock, snapshot.revision() + 1);
+        log().info(
+                        "unlike etcd, revisions continue at about {} and the history is dropped, so that no"
+                                + " revision is used twice",
+                        revision);
+        return new RevisionBump(revision);
     }
 
     /// etcd's id depends only on the token and the members, which a runbook usually keeps. This one
