@@ -21,6 +21,12 @@ public final class FailureCauses {
         return of(thrown) instanceof CallFailure failure && failure.reason().isTransient();
     }
 
+    /// Whether a watch has ended because its next changes no longer exist. Read the keys again.
+    public static boolean isLostHistory(Throwable thrown) {
+        return isCall(thrown, FailureReason.COMPACTED)
+                || isCall(thrown, FailureReason.CLUSTER_CHANGED);
+    }
+
     /// Whether this is a [CallFailure] with this reason.
     public static boolean isCall(Throwable thrown, FailureReason reason) {
         return of(thrown) instanceof CallFailure failure && failure.reason() == reason;

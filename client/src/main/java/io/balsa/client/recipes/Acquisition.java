@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.client.Bytes;
 import io.balsa.client.CallFailure;
-import io.balsa.client.FailureReason;
 import io.balsa.client.KeptLease;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyRange;
@@ -288,7 +287,7 @@ final class Acquisition {
     }
 
     private static CompletableFuture<Object> unlessHistoryIsLost(Throwable thrown) {
-        return FailureCauses.isCall(thrown, FailureReason.COMPACTED)
+        return FailureCauses.isLostHistory(thrown)
                 ? CompletableFuture.completedFuture(thrown)
                 : CompletableFuture.failedFuture(thrown);
     }

@@ -18,13 +18,16 @@ import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Listeners;
 import io.balsa.client.call.Results;
 import io.balsa.client.internal.ClientRuntime;
+import io.balsa.client.recipes.RevisionProbe.Reading;
 
 import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,11 +42,12 @@ import java.util.function.Predicate;
 /// It always reflects exactly one revision. It may lag behind the cluster: [#refresh] waits until
 /// it contains all earlier writes. While no member is reachable, it keeps its last state.
 public final class CachedPrefix implements LiveView<CachedPrefix.State> {
-    /// The retry interval for progress requests, which are lost if the member fails.
+    /// The retry interval for progress requests, because a member may lag behind the revision.
     private static final long PROGRESS_RETRY_NANOS = Duration.ofMillis(500).toNanos();
 
     private final AsyncKeys keys;
     private final ClientRuntime runtime;
+    private final RevisionProbe probe;
     private final KeyRange range;
     private final Predicate<KeyValue> filter;
     private final Listeners<State> listeners;
@@ -51,10 +55,20 @@ public final class CachedPrefix implements LiveView<CachedPrefix.State> {
     private volatile @Nullable KeyFollower follower;
     private volatile boolean hasEnded;
 
+    /// It has every write that was acknowledged before this time.
+    private volatile long currentAt;
+
     // The fields below are guarded by this.
     private final List<Waiter> waiters = new ArrayList<>();
     private SortedMap<Bytes, KeyValue> keyValues = new TreeMap<>();
     private long revision;
+
+    /// Lower than [#revision] while the view that is built on this cache processes a change.
+    private long shownRevision;
+
+    /// Those that are ahead of [#shownRevision], oldest first.
+    private final Deque<Reading> readings = new ArrayDeque<>();
+
     private @Nullable State state;
 
     /// An immutable snapshot of the keys at a revision.
@@ -68,6 +82,8 @@ public final class CachedPrefix implements LiveView<CachedPrefix.State> {
     CachedPrefix(Recipes recipes, Bytes prefix, Predicate<KeyValue> filter) {
         this.keys = recipes.keys();
         this.runtime = recipes.runtime();
+        this.probe = recipes.probe();
+        this.currentAt = runtime.nanoTime();
         this.range = KeyRange.startingWith(prefix);
         this.filter = filter;
         this.listeners = new Listeners<>(runtime, this::state);
@@ -83,6 +99,7 @@ public final class CachedPrefix implements LiveView<CachedPrefix.State> {
                 keys.follow(range, new Changes(afterChange))
                         .thenApply(started -> {
                             follower = started;
+                            probe.add(this);
                             Results.ignore(
                                     started.end().whenComplete((nothing, thrown) -> onEnd(thrown)));
                             return view;
@@ -106,8 +123,32 @@ public final class CachedPrefix implements LiveView<CachedPrefix.State> {
 
     @Override
     public boolean isCurrent() {
-        var open = follower;
-        return open != null && !hasEnded;
+        return !hasEnded && isRecent(currentAt);
+    }
+
+    private boolean isRecent(long time) {
+        return runtime.nanoTime() - time <= LAG_MAX.toNanos();
+    }
+
+    KeyRange range() {
+        return range;
+    }
+
+    /// If only other keys have changed, it takes a progress notification to reach the reading.
+    synchronized void onReading(Reading reading) {
+        readings.removeIf(earlier -> !isRecent(earlier.sentAt()));
+        readings.add(reading);
+        confirm(shownRevision);
+        if (revision < reading.revision()) {
+            requireNonNull(follower).requestProgress();
+        }
+    }
+
+    private synchronized void confirm(long shown) {
+        shownRevision = shown;
+        while (!readings.isEmpty() && readings.element().revision() <= shown) {
+            currentAt = readings.remove().sentAt();
+        }
     }
 
     @Override
@@ -247,6 +288,7 @@ public final class CachedPrefix implements LiveView<CachedPrefix.State> {
         public void onSnapshot(List<KeyValue> copied, long copiedRevision) {
             replace(copied, copiedRevision);
             notifyListeners();
+            confirm(copiedRevision);
         }
 
         @Override
@@ -255,6 +297,7 @@ public final class CachedPrefix implements LiveView<CachedPrefix.State> {
             if (!changes.changes().isEmpty()) {
                 notifyListeners();
             }
+            confirm(revision());
         }
 
         private void notifyListeners() {

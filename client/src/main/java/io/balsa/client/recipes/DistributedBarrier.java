@@ -1,7 +1,6 @@
 package io.balsa.client.recipes;
 
 import io.balsa.client.AsyncKeys;
-import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyRange;
 import io.balsa.client.RangeQuery;
@@ -94,7 +93,7 @@ public final class DistributedBarrier {
         Results.ignore(
                 watch.end()
                         .exceptionally(thrown -> {
-                            if (FailureCauses.isCall(thrown, FailureReason.COMPACTED)) {
+                            if (FailureCauses.isLostHistory(thrown)) {
                                 check(released, revision - 1);
                             } else {
                                 released.completeExceptionally(FailureCauses.of(thrown));

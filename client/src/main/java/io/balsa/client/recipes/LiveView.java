@@ -2,14 +2,19 @@ package io.balsa.client.recipes;
 
 import io.balsa.client.Listenable;
 
+import java.time.Duration;
+
 /// A local copy of something in the cluster, which a watch keeps up to date. Thread-safe.
 ///
 /// While no member is reachable, it keeps its last state, and says that it is not current.
 ///
 /// @param <T> what its listeners receive
 public interface LiveView<T> extends Listenable<T>, AutoCloseable {
-    /// Whether it has every change but those of the last few seconds, by the client's own clock:
-    /// see [io.balsa.client.KeyFollower#isCurrent]. False once it is closed.
+    /// How far a view that is current may lag behind the cluster. A failover takes less.
+    Duration LAG_MAX = Duration.ofSeconds(5);
+
+    /// Whether it is known to have every write that was acknowledged more than [#LAG_MAX] ago, by
+    /// the client's own clock. False once it is closed.
     boolean isCurrent();
 
     /// Reports [#isCurrent].

@@ -30,6 +30,7 @@ public final class Recipes {
     private final AsyncLeases leases;
     private final ClientRuntime runtime;
     private final BooleanSupplier isClosed;
+    private final RevisionProbe probe;
     private final Duration ttl;
     private final Map<JavaLock.Owner, JavaLock.Hold> threadHolds;
 
@@ -41,6 +42,7 @@ public final class Recipes {
         this.leases = leases;
         this.runtime = runtime;
         this.isClosed = isClosed;
+        this.probe = new RevisionProbe(keys, runtime);
         this.ttl = TTL;
         this.threadHolds = new ConcurrentHashMap<>();
     }
@@ -50,6 +52,7 @@ public final class Recipes {
         this.leases = other.leases;
         this.runtime = other.runtime;
         this.isClosed = other.isClosed;
+        this.probe = other.probe;
         this.ttl = ttl;
         this.threadHolds = other.threadHolds;
     }
@@ -168,6 +171,10 @@ public final class Recipes {
 
     ClientRuntime runtime() {
         return runtime;
+    }
+
+    RevisionProbe probe() {
+        return probe;
     }
 
     Duration ttl() {

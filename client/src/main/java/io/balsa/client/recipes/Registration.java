@@ -130,12 +130,18 @@ public final class Registration implements Listenable<Boolean>, AutoCloseable {
                     if (thrown != null || !adopt(fresh)) {
                         revoke(fresh);
                     } else {
-                        new KeyGuard(recipes, fresh, key, why -> revoke(fresh))
+                        new KeyGuard(recipes, fresh, key, why -> onKeyLost(fresh))
                                 .watchAfter(put.origin().revision());
                         listeners.signal();
                     }
                 })
                 .thenAccept(Results::ignore);
+    }
+
+    /// Runs on the control thread, which makes no calls.
+    private void onKeyLost(KeptLease owner) {
+        owner.stop();
+        recipes.runtime().start(() -> revoke(owner));
     }
 
     /// A health check that hangs must not keep the instance registered.

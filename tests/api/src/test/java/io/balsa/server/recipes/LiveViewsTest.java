@@ -12,7 +12,9 @@ import io.balsa.client.recipes.Registration;
 import io.balsa.client.recipes.ServiceInstance;
 import io.balsa.client.recipes.Settings;
 import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.RequestProxy;
 import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.etcd.WatchGrpc;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -87,6 +89,55 @@ class LiveViewsTest {
         assertThat(seen).hasSize(2);
         assertThat(members.client().loggedFailures()).hasSize(2);
         assertThat(view.isCurrent()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aViewSaysWhetherItIsCurrent(View kind) {
+        var view = open(kind);
+        var reports = new ArrayList<Boolean>();
+        view.freshness().onChange(reports::add);
+        for (var i = 0; i < 10; i++) {
+            put("elsewhere", "");
+            members.advance(Duration.ofSeconds(2));
+        }
+
+        member.running().process().control().pause();
+        members.advance(LiveView.LAG_MAX.plusSeconds(1));
+        assertThat(view.isCurrent()).isFalse();
+        member.running().process().control().resume();
+        members.advance(Duration.ofSeconds(5));
+        assertThat(view.isCurrent()).isTrue();
+        view.close();
+        members.advance(Duration.ofSeconds(1));
+
+        assertThat(reports).containsExactly(true, false, true, false);
+    }
+
+    @Test
+    void aViewIsNotCurrentWhenItsProcessResumes() {
+        var view = open(View.CACHE);
+
+        members.client().process().control().pause();
+        members.advance(LiveView.LAG_MAX.plus(MOMENT));
+
+        assertThat(view.isCurrent()).isFalse();
+    }
+
+    @Test
+    void aViewIsNotCurrentWhileOnlyItsWatchIsStuck() {
+        var proxy = new RequestProxy(members.client());
+        proxy.hold(WatchGrpc.getWatchMethod());
+        var cache =
+                members.await(
+                        proxy.client(ClientOptions.of(member.address()))
+                                .recipes()
+                                .cacheAsync("a/"));
+
+        put("a/1", "");
+        members.advance(LiveView.LAG_MAX);
+
+        assertThat(cache.isCurrent()).isFalse();
     }
 
     private static long size(Settings settings) {

@@ -19,6 +19,7 @@ import io.balsa.simulator.cluster.RequestProxy;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.WatchGrpc;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -228,6 +229,12 @@ class LockRecipesTest {
     @EnumSource(names = {"LOCK", "PERMIT"})
     void aReleaseWakesOnlyTheNextWaiter(Kind kind) {
         serveInTurn(kind, 50);
+    }
+
+    @Test
+    @Tag("nightly")
+    void servesTenThousandWaiters() {
+        serveInTurn(Kind.LOCK, 10_000);
     }
 
     private void serveInTurn(Kind kind, int count) {

@@ -5,6 +5,7 @@ import io.balsa.simulator.property.recipe.AddsCountOnce;
 import io.balsa.simulator.property.recipe.BarriersHold;
 import io.balsa.simulator.property.recipe.CachesAreExact;
 import io.balsa.simulator.property.recipe.CachesMoveOn;
+import io.balsa.simulator.property.recipe.CurrentViewsAreFresh;
 import io.balsa.simulator.property.recipe.HoldersAreAlone;
 import io.balsa.simulator.property.recipe.HoldersCanWrite;
 import io.balsa.simulator.property.recipe.HoldersKnow;
@@ -139,6 +140,16 @@ class RecipeBugsTest {
                                 "if (this.revision >= revision)",
                                 "if (this.revision + 1 >= revision)")),
                 CachesMoveOn.class);
+    }
+
+    @Test
+    void silentlyStaleCache() throws Exception {
+        ServerBugs.assertFound(
+                inClient(
+                        "a cache is current as long as its watch has not ended",
+                        "recipes/CachedPrefix",
+                        new Change("!hasEnded && isRecent(currentAt)", "!hasEnded")),
+                CurrentViewsAreFresh.class);
     }
 
     @Test

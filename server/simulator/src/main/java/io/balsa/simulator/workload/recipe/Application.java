@@ -15,6 +15,9 @@ final class Application {
     private static final long FAULT_INTERVAL_MILLIS = 2_000;
     private static final long OUTAGE_MILLIS = 1_200;
 
+    /// Often long enough for its caches to become stale.
+    private static final long LONG_OUTAGE_MILLIS = 6_000;
+
     /// The clock of a suspended machine almost stops.
     private static final double SUSPENDED_RATE = 0.1;
 
@@ -68,7 +71,7 @@ final class Application {
 
     private void injectFault() {
         var client = running.client;
-        switch (context.random().nextInt(5)) {
+        switch (context.random().nextInt(6)) {
             case 0 -> {
                 narrate("is killed");
                 client.crash();
@@ -82,20 +85,21 @@ final class Application {
             }
             case 2 -> {
                 client.host().skewClock(SUSPENDED_RATE);
-                pause("is suspended");
+                pause("is suspended", OUTAGE_MILLIS);
             }
-            default -> pause("is paused");
+            case 3 -> pause("is paused for long", LONG_OUTAGE_MILLIS);
+            default -> pause("is paused", OUTAGE_MILLIS);
         }
     }
 
-    private void pause(String how) {
+    private void pause(String how, long meanMillis) {
         narrate(how);
         running.client.process().control().pause();
         if (context.oneIn(2)) {
             breakConnections();
         }
         later(
-                OUTAGE_MILLIS,
+                meanMillis,
                 () -> {
                     narrate("resumes");
                     resume();
@@ -113,6 +117,7 @@ final class Application {
     }
 
     private void resume() {
+        running.user.checkFreshness();
         running.client.host().restoreClock();
         running.client.process().control().resume();
     }

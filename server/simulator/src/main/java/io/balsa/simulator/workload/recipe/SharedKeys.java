@@ -6,6 +6,7 @@ import io.balsa.simulator.property.recipe.AddsCountOnce;
 import io.balsa.simulator.property.recipe.BarriersHold;
 import io.balsa.simulator.property.recipe.CachesAreExact;
 import io.balsa.simulator.property.recipe.CachesMoveOn;
+import io.balsa.simulator.property.recipe.CurrentViewsAreFresh;
 import io.balsa.simulator.property.recipe.InstancesKeepTheirLease;
 import io.balsa.simulator.workload.WorkloadContext;
 
@@ -23,6 +24,7 @@ final class SharedKeys {
     final BarriersHold barriersHold;
     final CachesAreExact cachesAreExact;
     final CachesMoveOn cachesMoveOn;
+    final CurrentViewsAreFresh currentViewsAreFresh;
     private String setting = "";
 
     SharedKeys(WorkloadContext context) {
@@ -31,6 +33,7 @@ final class SharedKeys {
         this.barriersHold = context.checking(new BarriersHold(world));
         this.cachesAreExact = context.checking(new CachesAreExact(world, context.ledger()));
         this.cachesMoveOn = context.checking(new CachesMoveOn(world));
+        this.currentViewsAreFresh = context.checking(new CurrentViewsAreFresh(world));
         context.checking(new InstancesKeepTheirLease(world, context.ledger(), SERVICES));
         context.ledger().listen(commit -> commit.changes().forEach(this::onCommitted));
     }

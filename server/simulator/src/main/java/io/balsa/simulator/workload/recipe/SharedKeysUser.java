@@ -182,7 +182,10 @@ final class SharedKeysUser {
 
     private CompletableFuture<?> changeSetting() {
         return keys.put(
-                SharedKeys.SETTINGS + SharedKeys.SETTING, "" + context.random().nextInt(1_000_000));
+                        SharedKeys.SETTINGS + SharedKeys.SETTING,
+                        "" + context.random().nextInt(1_000_000))
+                .thenAccept(
+                        put -> shared.currentViewsAreFresh.onAcknowledged(put.origin().revision()));
     }
 
     private String read(Settings settings) {
@@ -201,6 +204,13 @@ final class SharedKeysUser {
         shared.cachesMoveOn.onState(state, promised);
         shared.cachesAreExact.onState(SharedKeys.PREFIX, state);
         cachedRevision = state.revision();
+    }
+
+    /// Also while the process is paused: it may look at its cache before its client runs again.
+    void checkFreshness() {
+        if (cache != null) {
+            shared.currentViewsAreFresh.check(client, cache);
+        }
     }
 
     private void awaitCache() {
