@@ -185,23 +185,35 @@ public final class AsyncKeys {
     ///
     /// @param executor must neither block nor run tasks in place: that would delay other watches
     public KeyWatch watch(WatchQuery query, Consumer<KeyChanges> listener, Executor executor) {
-        return new KeyWatch(start(query, listener, executor, Long.MAX_VALUE));
+        return new KeyWatch(start(query, listener, executor, Long.MAX_VALUE, 0));
+    }
+
+    /// Watches the changes after a read, and fails if the cluster has lost its revision since.
+    KeyWatch watchAfter(KeyRange range, long revision, Consumer<KeyChanges> listener) {
+        var query = WatchQuery.of(range).from(revision + 1);
+        return new KeyWatch(
+                start(query, listener, callContext.runtime()::start, Long.MAX_VALUE, revision));
     }
 
     private Watch start(
-            WatchQuery query, Consumer<KeyChanges> listener, Executor executor, long demand) {
+            WatchQuery query,
+            Consumer<KeyChanges> listener,
+            Executor executor,
+            long demand,
+            long seen) {
         return watches.watch(
                 query.toProto(),
                 response -> listener.accept(KeyChanges.of(response)),
                 executor,
-                demand);
+                demand,
+                seen);
     }
 
     /// Like [#watch], with backpressure. Each subscriber has its own watch, which closes when the
     /// subscription is cancelled.
     public Flow.Publisher<KeyChanges> changes(WatchQuery query) {
         return new ChangePublisher(
-                listener -> start(query, listener, callContext.runtime()::start, 0));
+                listener -> start(query, listener, callContext.runtime()::start, 0, 0));
     }
 
     /// Lists and watches a range: delivers a snapshot of its keys, and then every change, until it

@@ -118,7 +118,7 @@ public final class KeyFollower implements AutoCloseable {
                 callContext.runtime(),
                 all -> listener.onSnapshot(all, copy.revision),
                 copy.keyValues);
-        var next = keys.watch(WatchQuery.of(range).from(copy.revision + 1), listener::onChanges);
+        var next = keys.watchAfter(range, copy.revision, listener::onChanges);
         synchronized (this) {
             failureCount = 0;
             watch = next;

@@ -2,8 +2,13 @@ package io.balsa.client.watch;
 
 import io.balsa.client.CallFailure;
 import io.balsa.client.FailureReason;
+import io.balsa.client.call.CallRequest;
+import io.balsa.client.call.CallRequest.RetryPolicy;
+import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Results;
+import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.ResponseHeader;
+import io.balsa.wire.etcd.TxnRequest;
 import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.etcd.WatchResponse;
 
@@ -20,13 +25,17 @@ public final class Watch {
     /// The first revision that it has not received; 0 until a member has said where "now" is.
     private long next;
 
+    /// A revision that the cluster is known to have had. Unlike [#next], it is never in the future.
+    private long seen;
+
     private boolean hasBegun;
     private long clusterId;
     private boolean isPaused;
     private boolean wantsProgress;
     private int rejectionCount;
 
-    Watch(WatchMultiplexer multiplexer, WatchCreateRequest request, Backlog backlog) {
+    Watch(WatchMultiplexer multiplexer, WatchCreateRequest request, Backlog backlog, long seen) {
+        this.seen = seen;
         this.multiplexer = multiplexer;
         this.request = request;
         this.backlog = backlog;
@@ -96,14 +105,52 @@ public final class Watch {
         hasBegun = true;
         clusterId = header.getClusterId();
         rejectionCount = 0;
+        if (header.getRevision() < seen) {
+            checkCluster(seen);
+        }
+        seen = Math.max(seen, header.getRevision());
         if (next == 0) {
             onProgress(header);
+        }
+    }
+
+    /// Either the member lags, or the cluster has lost writes but kept its id, as etcd does in a
+    /// restore. A linearizable read tells which.
+    private void checkCluster(long expected) {
+        var callContext = multiplexer.callContext();
+        var read =
+                CallRequest.anyMember(
+                        KVGrpc.getTxnMethod(), TxnRequest.getDefaultInstance(), RetryPolicy.READ);
+        Results.ignore(
+                callContext
+                        .call(read, callContext.options().timeout())
+                        .whenCompleteAsync(
+                                (response, thrown) -> {
+                                    if (thrown == null) {
+                                        onChecked(response.getHeader().getRevision(), expected);
+                                    } else if (FailureCauses.isTransient(thrown)
+                                            && !backlog.end().isDone()) {
+                                        checkCluster(expected);
+                                    }
+                                },
+                                multiplexer.executor()));
+    }
+
+    private void onChecked(long latest, long expected) {
+        if (latest < expected) {
+            fail(
+                    new CallFailure(
+                            FailureReason.CLUSTER_CHANGED,
+                            "the cluster has gone back from revision %d to %d: read the keys again"
+                                    .formatted(expected, latest),
+                            false));
         }
     }
 
     /// @param response has the events of whole revisions
     void onEvents(WatchResponse response) {
         next = response.getEvents(response.getEventsCount() - 1).getKv().getModRevision() + 1;
+        seen = Math.max(seen, next - 1);
         deliver(response);
     }
 
@@ -113,6 +160,7 @@ public final class Watch {
             return false;
         }
         next = header.getRevision() + 1;
+        seen = Math.max(seen, next - 1);
         deliver(WatchResponse.newBuilder().setHeader(header).build());
         return true;
     }

@@ -61,14 +61,16 @@ public final class WatchMultiplexer {
     /// @param listener receives the responses with events, and the progress notifications
     /// @param listenerExecutor must not run a task that may block on the calling thread
     /// @param demand how many responses the listener accepts before [Watch#request]
+    /// @param seen a revision that the caller has read from the cluster, or 0
     public Watch watch(
             WatchCreateRequest request,
             Consumer<WatchResponse> listener,
             Executor listenerExecutor,
-            long demand) {
+            long demand,
+            long seen) {
         var backlog = new Backlog(callContext.runtime(), listener, listenerExecutor, backlogBytes);
         backlog.request(demand);
-        var watch = new Watch(this, request, backlog);
+        var watch = new Watch(this, request, backlog, seen);
         executor.execute(() -> {
             watches.add(watch);
             attach(watch);
