@@ -143,6 +143,9 @@ public final class ServerSimulation {
         properties.add(NoInternalErrors.of(cluster));
         properties.add(NoDamageIsServed.of(cluster));
         properties.add(new ChangesAreAudited(cluster));
+        if (plan.workloads().containsKey(WorkloadKind.USERS)) {
+            cluster.setAdminToken(WorkloadContext.ADMIN_TOKEN); // All workloads need to know.
+        }
         plan.workloads().forEach(this::addWorkload);
         properties.add(new BudgetsReturnToZero(cluster));
         addStorage();

@@ -29,7 +29,6 @@ public final class UsersWorkload implements Workload {
 
     public UsersWorkload(WorkloadContext context) {
         var cluster = context.cluster();
-        cluster.setAdminToken(WorkloadContext.ADMIN_TOKEN);
         history = new AccessHistory(cluster);
         var targets = new CatchUpTargets(cluster);
         context.checking(new NoChangeWithoutPermission(cluster, history));
