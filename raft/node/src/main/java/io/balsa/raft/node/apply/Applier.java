@@ -58,7 +58,7 @@ import java.util.function.Consumer;
 ///   covered it ([CommandsAwaitingApply]).
 /// - A read runs between two entries, and never before its read index is applied.
 /// - [#completedIndex] trails the applied index: it advances after each work item, when its futures
-///   are complete. The event loop uses it to batch proposals and commit notices.
+///   are complete. The event loop uses it to batch proposals.
 ///
 /// **Failures and crashes.** An exception from the state machine or a store stops the lane
 /// immediately, because the state may be inconsistent, and fails the member. An exception from a

@@ -10,35 +10,41 @@ import io.balsa.raft.node.Transport;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 
-/// The event loop's link to other members. It delays a leader's commit notices so that the commit
-/// index can be piggybacked on the next entries: see docs/decisions/0015. To the protocol, this
-/// looks like a slightly slower network. Runs on the event loop only, unless stated otherwise.
+/// The event loop's link to other members. While writes follow each other closely, it delays a
+/// leader's commit notices so that the commit index can be piggybacked on the next entries: see
+/// docs/decisions/0015. To the protocol, this looks like a slightly slower network. Runs on the
+/// event loop only.
 final class CommitNotices implements Transport.Link {
-    /// How long a notice may wait for the next proposals of the leader's own callers.
-    private static final long HOLD_NANOS_MAX = 250_000;
+    /// How long a notice may wait for the next entries.
+    private static final long HOLD_NANOS_MAX = 2_000_000;
+
+    /// Notices wait only after entries have followed this many commits in time. So a writer that
+    /// waits for a follower to apply its write is rarely held up.
+    private static final int STREAK_MIN = 8;
+
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final Transport.Link link;
-    private final LongSupplier completedIndex;
     private final Map<MemberId, CommitNotice> held = new TreeMap<>();
 
     /// Members that forwarded the command at this index, and whose callers wait for its commit.
     private final Map<MemberId, Long> awaited = new TreeMap<>();
 
-    private volatile boolean isHolding;
-    private long until = Long.MAX_VALUE;
-    private long deadline = Long.MAX_VALUE;
+    private long until = NEVER;
+    private long deadline = NEVER;
 
-    /// @param completedIndex the index up to which local callers' futures are complete
-    CommitNotices(Transport.Link link, LongSupplier completedIndex) {
+    /// When the first commit was announced that no entries have followed yet.
+    private long committedAt = NEVER;
+
+    private int streak;
+
+    // What this iteration has sent or held.
+    private boolean hasNotice;
+    private boolean hasEntries;
+
+    CommitNotices(Transport.Link link) {
         this.link = link;
-        this.completedIndex = completedIndex;
-    }
-
-    /// Whether a notice is held until more is applied. Can be called on any thread.
-    boolean isHolding() {
-        return isHolding;
     }
 
     /// The time of the next check.
@@ -51,6 +57,7 @@ final class CommitNotices implements Transport.Link {
         switch (message) {
             case PeerMessage.Protocol(CommitNotice notice, _) when !isAwaited(to, notice) -> {
                 held.put(to, notice);
+                hasNotice = true;
                 return;
             }
             case PeerMessage.Protocol(AppendEntries append, _) -> onAppend(to, append);
@@ -73,6 +80,7 @@ final class CommitNotices implements Transport.Link {
 
     /// `AppendEntries` carries the commit index too.
     private void onAppend(MemberId to, AppendEntries append) {
+        hasEntries = true;
         var notice = held.get(to);
         if (notice != null && notice.commit() <= append.commit()) {
             held.remove(to);
@@ -92,26 +100,27 @@ final class CommitNotices implements Transport.Link {
     ///
     /// @param isMoreDue whether proposals are about to become entries
     void poll(long now, boolean isMoreDue) {
-        if (held.isEmpty()) {
-            until = Long.MAX_VALUE;
-        } else {
-            until = Math.min(until, now + HOLD_NANOS_MAX);
-            isHolding = true; // Set before reading the completed index; the apply lane does the
-            // reverse.
-            if (!isMoreDue && (now >= until || isAllCompleted())) {
-                held.forEach(
-                        (to, notice) -> link.send(to, PeerMessage.Protocol.withoutEntries(notice)));
-                held.clear();
-                until = Long.MAX_VALUE;
-            }
+        countStreak(now);
+        until = held.isEmpty() ? NEVER : Math.min(until, now + HOLD_NANOS_MAX);
+        if (!held.isEmpty() && !isMoreDue && (streak < STREAK_MIN || now >= until)) {
+            held.forEach(
+                    (to, notice) -> link.send(to, PeerMessage.Protocol.withoutEntries(notice)));
+            held.clear();
+            until = NEVER;
         }
-        isHolding = !held.isEmpty();
-        deadline = isMoreDue ? Long.MAX_VALUE : until;
+        deadline = isMoreDue ? NEVER : until;
     }
 
-    private boolean isAllCompleted() {
-        var completed = completedIndex.getAsLong();
-        return held.values().stream().allMatch(notice -> notice.commit() <= completed);
+    private void countStreak(long now) {
+        if (hasEntries && committedAt != NEVER) {
+            streak = now - committedAt < HOLD_NANOS_MAX ? Math.min(streak + 1, STREAK_MIN) : 0;
+            committedAt = NEVER;
+        }
+        if (hasNotice) {
+            committedAt = Math.min(committedAt, now);
+        }
+        hasNotice = false;
+        hasEntries = false;
     }
 
     @Override

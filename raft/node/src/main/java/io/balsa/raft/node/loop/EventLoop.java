@@ -108,7 +108,7 @@ final class EventLoop<R> {
         this.setup = setup;
         this.inbox = inbox;
         this.lanes = lanes;
-        link = new CommitNotices(lanes.link(), lanes.applier()::completedIndex);
+        link = new CommitNotices(lanes.link());
         log =
                 new EntryPayloads(
                         restoredState, lanes, link, setup.nodeLimits().entryCacheBytesMax());
@@ -138,11 +138,6 @@ final class EventLoop<R> {
     /// its own. Can be called on any thread.
     boolean isGathering() {
         return proposals.suppressesWakeUps();
-    }
-
-    /// Whether the loop must be woken when more is applied. Can be called on any thread.
-    boolean awaitsApply() {
-        return isGathering() || link.isHolding();
     }
 
     StatePublisher statePublisher() {

@@ -236,7 +236,7 @@ public final class RunningMember<R> {
         }
         metrics.counterRecorder()
                 .count(RaftCounter.ENTRIES_APPLIED, lanes.applier().takeAppliedCommands());
-        if (loop.statePublisher().isFollowed() || loop.awaitsApply()) {
+        if (loop.statePublisher().isFollowed() || loop.isGathering()) {
             loopLane.wake();
         }
     }

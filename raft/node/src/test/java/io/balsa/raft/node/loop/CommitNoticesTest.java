@@ -18,12 +18,12 @@ import java.util.List;
 class CommitNoticesTest {
     private static final MemberId TWO = MemberId.of(2);
     private static final MemberId THREE = MemberId.of(3);
-    private static final long HOLD_NANOS = 250_000;
+    private static final long HOLD_NANOS = 2_000_000;
+    private static final int STREAK = 8;
 
     private record Sent(MemberId to, PeerMessage message) {}
 
     private final List<Sent> sent = new ArrayList<>();
-    private long completed;
     private long now = 1_000_000;
     private final CommitNotices notices =
             new CommitNotices(
@@ -35,8 +35,7 @@ class CommitNoticesTest {
 
                         @Override
                         public void close() {}
-                    },
-                    () -> completed);
+                    });
 
     private static PeerMessage committed(long index) {
         return PeerMessage.Protocol.withoutEntries(new Message.CommitNotice(1, index));
@@ -51,30 +50,51 @@ class CommitNoticesTest {
         notices.poll(now, false);
     }
 
+    /// Commits, each followed by entries after a pause.
+    private void write(int times, long pauseNanos) {
+        for (var i = 0; i < times; i++) {
+            notices.send(TWO, committed(4));
+            endIteration();
+            now += pauseNanos;
+            notices.send(TWO, entries(4));
+            endIteration();
+        }
+        sent.clear();
+    }
+
     @Test
-    void isSentOnceTheLeadersOwnCommandsComplete() {
+    void isSentAtOnceUnlessWritesHaveFollowedEachOtherClosely() {
+        write(STREAK, HOLD_NANOS);
+        write(STREAK - 1, HOLD_NANOS - 1);
         notices.send(TWO, committed(5));
         notices.send(THREE, committed(5));
         endIteration();
-        assertThat(sent).isEmpty();
-        assertThat(notices.isHolding()).isTrue();
 
-        completed = 5;
-        endIteration();
         assertThat(sent)
                 .containsExactly(new Sent(TWO, committed(5)), new Sent(THREE, committed(5)));
-        assertThat(notices.isHolding()).isFalse();
         assertThat(notices.deadline()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
-    void isPiggybackedOnEntriesWithTheSameCommitIndex() {
+    void isSentAtOnceAfterOneHasWaitedInVain() {
+        write(10 * STREAK, 1);
+        write(1, HOLD_NANOS);
         notices.send(TWO, committed(5));
+        endIteration();
+
+        assertThat(sent).containsExactly(new Sent(TWO, committed(5)));
+    }
+
+    @Test
+    void isPiggybackedOnEntriesWithTheSameCommitIndex() {
+        write(STREAK, HOLD_NANOS - 1);
+        notices.send(TWO, committed(5));
+        endIteration();
         notices.send(TWO, entries(5));
         endIteration();
 
         assertThat(sent).containsExactly(new Sent(TWO, entries(5)));
-        assertThat(notices.isHolding()).isFalse();
+        assertThat(notices.deadline()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test
@@ -88,16 +108,15 @@ class CommitNoticesTest {
     @Test
     void theLastNoticeSupersedesEarlierOnes() {
         notices.send(TWO, committed(5));
-        endIteration();
         notices.send(TWO, committed(6));
-        completed = 6;
         endIteration();
 
         assertThat(sent).containsExactly(new Sent(TWO, committed(6)));
     }
 
     @Test
-    void waitsForASlowStateMachineForAQuarterOfAMillisecondAtMost() {
+    void waitsForTwoMillisecondsAtMost() {
+        write(STREAK, 1);
         notices.send(TWO, committed(5));
         endIteration();
         assertThat(notices.deadline()).isEqualTo(now + HOLD_NANOS);
@@ -114,7 +133,6 @@ class CommitNoticesTest {
     @Test
     void waitsAsLongAsProposalsDoThatWillBeEntriesSoon() {
         notices.send(TWO, committed(5));
-        completed = 5;
         now += HOLD_NANOS;
         notices.poll(now, true);
         assertThat(sent).isEmpty();
