@@ -4,26 +4,28 @@ import io.netty.buffer.ByteBuf;
 
 import java.util.Arrays;
 
-/// Collects the bytes of a frame whose length is known. Memory is allocated only for bytes that
-/// have arrived, not for the announced length.
+/// Collects the bytes of a frame whose length is known. Its memory follows the bytes that have
+/// arrived, not the announced length.
 public final class InboundFrame {
-    private static final int CHUNK_BYTES = 256 << 10;
+    /// The array is at most this many times what has arrived. One read of a socket then makes room
+    /// for a full frame of entries, so nothing is copied twice.
+    private static final int GROWTH = 32;
+
+    private static final byte[] EMPTY = {};
 
     private final int length;
-    private byte[] bytes;
+    private byte[] bytes = EMPTY;
     private int filled;
 
     public InboundFrame(int length) {
         this.length = length;
-        this.bytes = new byte[Math.min(length, CHUNK_BYTES)];
     }
 
     /// Takes the missing bytes from `part`.
     public void add(ByteBuf part) {
         var more = Math.min(length - filled, part.readableBytes());
         if (filled + more > bytes.length) {
-            var capacity = Math.max(filled + more, Math.min(length, 2 * bytes.length));
-            bytes = Arrays.copyOf(bytes, capacity);
+            bytes = Arrays.copyOf(bytes, (int) Math.min(length, (long) GROWTH * (filled + more)));
         }
         part.readBytes(bytes, filled, more);
         filled += more;
