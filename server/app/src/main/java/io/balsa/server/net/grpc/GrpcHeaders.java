@@ -90,9 +90,13 @@ public final class GrpcHeaders {
 
     /// gRPC would log a stack trace for `connection`, but Netty has rejected that one.
     private static boolean isValid(AsciiString name) {
-        return name.chars()
-                .allMatch(c ->
-                        (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || "-_.".indexOf(c) >= 0);
+        for (var i = 0; i < name.length(); i++) {
+            var c = name.charAt(i);
+            if (!(c >= 'a' && c <= 'z') && !(c >= '0' && c <= '9') && "-_.".indexOf(c) < 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static void put(Metadata metadata, String name, String value) throws StatusException {

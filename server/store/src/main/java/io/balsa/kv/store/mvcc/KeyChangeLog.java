@@ -1,7 +1,5 @@
 package io.balsa.kv.store.mvcc;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.kv.store.files.RevisionFiles;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.RevisionChanges;
@@ -30,6 +28,10 @@ public final class KeyChangeLog {
     /// The latest revisions, each at its number modulo the length.
     private final AtomicReferenceArray<@Nullable RevisionChanges> recent;
 
+    // The sizes of those revisions, so that dropping one need not fetch it into the CPU's cache.
+    private final int[] changeCounts;
+    private final long[] keyBytes;
+
     private volatile Revisions revisions =
             new Revisions(
                     MvccStore.FIRST_REVISION, MvccStore.NEVER_COMPACTED, MvccStore.NEVER_COMPACTED);
@@ -48,6 +50,8 @@ public final class KeyChangeLog {
         this.files = files;
         this.recentChangesMax = recentChangesMax;
         this.recent = new AtomicReferenceArray<>(recentChangesMax + 1);
+        this.changeCounts = new int[recent.length()];
+        this.keyBytes = new long[recent.length()];
     }
 
     /// Calls `listener` after each new change, replacing any previous listener. It runs on the
@@ -136,12 +140,16 @@ public final class KeyChangeLog {
     /// Publishes the changes of the next revision, which are in the files already.
     void append(RevisionChanges changes) {
         recentChanges += changes.list().size();
-        recentKeyBytes += keyBytes(changes);
+        var bytes = keyBytes(changes);
+        recentKeyBytes += bytes;
         while (firstRecent < changes.revision()
                 && (recentChanges > recentChangesMax || recentKeyBytes > RECENT_KEY_BYTES_MAX)) {
             dropOldest();
         }
-        recent.setRelease(slot(changes.revision()), changes);
+        var slot = slot(changes.revision());
+        changeCounts[slot] = changes.list().size();
+        keyBytes[slot] = bytes;
+        recent.setRelease(slot, changes);
         lastRevision = changes.revision();
         listener.run();
     }
@@ -149,9 +157,10 @@ public final class KeyChangeLog {
     private void dropOldest() {
         var oldest = firstRecent;
         firstRecent = oldest + 1;
-        var dropped = requireNonNull(recent.getAndSet(slot(oldest), null));
-        recentChanges -= dropped.list().size();
-        recentKeyBytes -= keyBytes(dropped);
+        var slot = slot(oldest);
+        recent.setRelease(slot, null);
+        recentChanges -= changeCounts[slot];
+        recentKeyBytes -= keyBytes[slot];
     }
 
     private static long keyBytes(RevisionChanges changes) {
