@@ -7,6 +7,7 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 
 import io.balsa.server.net.grpc.CallErrorInterceptor;
@@ -47,22 +48,27 @@ public final class EncodedRequest<Q> {
     }
 
     /// The requests of one method.
+    ///
+    /// @param sharesBytes whether decoded byte strings refer to the encoded message. That saves a
+    ///   copy, but keeps all of it in memory, which only a short call is charged for
     record Type<Q>(
             String method,
             Descriptor descriptor,
             Parser<? extends Message> parser,
-            Class<Q> javaType)
+            Class<Q> javaType,
+            boolean sharesBytes)
             implements Marshaller<EncodedRequest<Q>> {
 
         /// @throws IllegalArgumentException if the requests of the method are not protobuf messages
-        static <Q> Type<Q> of(MethodDescriptor<Q, ?> method) {
+        static <Q> Type<Q> of(MethodDescriptor<Q, ?> method, boolean sharesBytes) {
             if (method.getRequestMarshaller() instanceof PrototypeMarshaller<Q> requests
                     && requests.getMessagePrototype() instanceof Message empty) {
                 return new Type<>(
                         method.getFullMethodName(),
                         empty.getDescriptorForType(),
                         DiscardUnknownFieldsParser.wrap(empty.getParserForType()),
-                        requests.getMessageClass());
+                        requests.getMessageClass(),
+                        sharesBytes);
             }
             throw new IllegalArgumentException(
                     method.getFullMethodName() + " does not use protobuf");
@@ -112,7 +118,11 @@ public final class EncodedRequest<Q> {
                         .withDescription("etcdserver: request is too large")
                         .asException();
             }
-            return type.javaType.cast(type.parser.parseFrom(bytes));
+            var in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+            in.enableAliasing(type.sharesBytes);
+            var message = type.parser.parseFrom(in);
+            in.checkLastTagWas(0);
+            return type.javaType.cast(message);
         } catch (IOException broken) {
             throw CallErrorInterceptor.malformed(type.method, broken).asException();
         }

@@ -193,12 +193,14 @@ public final class GrpcService implements BindableService {
 
     private <Q, A> GrpcService add(MethodDescriptor<Q, A> method, CallHandlers<Q, A> handlers) {
         var endpoint = Endpoints.named(method.getFullMethodName());
-        var encoded =
-                method.toBuilder(EncodedRequest.Type.of(method), method.getResponseMarshaller())
-                        .build();
         var isLong =
                 method.getType() != MethodDescriptor.MethodType.UNARY
                         || endpoint.work() == WorkClass.WAITING;
+        var encoded =
+                method.toBuilder(
+                                EncodedRequest.Type.of(method, !isLong),
+                                method.getResponseMarshaller())
+                        .build();
         ServerCallHandler<EncodedRequest<Q>, A> handler =
                 (grpc, headers) -> {
                     var listener =

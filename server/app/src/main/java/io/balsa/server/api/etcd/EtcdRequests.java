@@ -76,9 +76,13 @@ final class EtcdRequests {
         if (request.getIgnoreLease() && request.getLease() != 0) {
             throw EtcdErrors.LEASE_PROVIDED.asException();
         }
-        var value = request.getIgnoreValue() ? null : bytes(request.getValue());
+        var value = request.getIgnoreValue() ? null : value(request.getValue());
         var lease = request.getIgnoreLease() ? null : request.getLease();
         return new Put(key, value, lease, request.getPrevKv());
+    }
+
+    private static Bytes value(ByteString value) {
+        return Bytes.sharing(value.asReadOnlyByteBuffer(), value.size());
     }
 
     static Operation delete(DeleteRangeRequest request) throws StatusException {

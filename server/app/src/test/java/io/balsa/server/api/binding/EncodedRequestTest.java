@@ -22,7 +22,7 @@ import java.util.Collections;
 class EncodedRequestTest {
 
     private static <Q> EncodedRequest<Q> encoded(MethodDescriptor<Q, ?> method, ByteString bytes) {
-        return EncodedRequest.Type.of(method).parse(bytes.newInput());
+        return EncodedRequest.Type.of(method, true).parse(bytes.newInput());
     }
 
     private static ByteString repeated(int count, int... bytes) {

@@ -43,7 +43,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Decodes exactly what [CommandFormat] encodes. The result does not share the input buffer.
+/// Decodes exactly what [CommandFormat] encodes. The large values of puts share the input buffer.
 public final class CommandReader {
     private final ByteBuffer source;
 
@@ -226,7 +226,7 @@ public final class CommandReader {
                                 | CommandFormat.KEEPS_LEASE
                                 | CommandFormat.HAS_LEASE);
         var key = bytes();
-        var value = (flags & CommandFormat.KEEPS_VALUE) == 0 ? bytes() : null;
+        var value = (flags & CommandFormat.KEEPS_VALUE) == 0 ? value() : null;
         var lease = (flags & CommandFormat.HAS_LEASE) == 0 ? 0L : lease();
         var keepsLease = (flags & CommandFormat.KEEPS_LEASE) != 0;
         require(!keepsLease || lease == 0);
@@ -293,6 +293,12 @@ public final class CommandReader {
         var copy = new byte[length()];
         source.get(copy);
         return Bytes.owning(copy);
+    }
+
+    private Bytes value() throws MalformedCommandException {
+        var value = Bytes.sharing(source, length());
+        source.position(source.position() + value.size());
+        return value;
     }
 
     /// Reads a count of bytes, or of elements of at least one byte, so it cannot exceed the

@@ -79,7 +79,7 @@ public final class ValueCache implements ValueSource {
             if (chunks[chunk] == null) {
                 chunks[chunk] = new byte[chunkBytes];
             }
-            System.arraycopy(value.array(), done, chunks[chunk], offset, count);
+            value.copyTo(done, chunks[chunk], offset, count);
             done += count;
         }
         return position;
