@@ -1,6 +1,7 @@
 package io.balsa.simulator.workload.recipe;
 
 import io.balsa.client.recipes.HeldLock;
+import io.balsa.client.recipes.LiveView;
 import io.balsa.client.recipes.ServiceInstance;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.workload.WorkloadContext;
@@ -15,8 +16,7 @@ final class Application {
     private static final long FAULT_INTERVAL_MILLIS = 2_000;
     private static final long OUTAGE_MILLIS = 1_200;
 
-    /// Often long enough for its caches to become stale.
-    private static final long LONG_OUTAGE_MILLIS = 6_000;
+    private static final long STALE_PAUSE_NANOS = LiveView.LAG_MAX.plusSeconds(2).toNanos();
 
     /// The clock of a suspended machine almost stops.
     private static final double SUSPENDED_RATE = 0.1;
@@ -71,7 +71,7 @@ final class Application {
 
     private void injectFault() {
         var client = running.client;
-        switch (context.random().nextInt(6)) {
+        switch (context.random().nextInt(5)) {
             case 0 -> {
                 narrate("is killed");
                 client.crash();
@@ -85,21 +85,20 @@ final class Application {
             }
             case 2 -> {
                 client.host().skewClock(SUSPENDED_RATE);
-                pause("is suspended", OUTAGE_MILLIS);
+                pause("is suspended");
             }
-            case 3 -> pause("is paused for long", LONG_OUTAGE_MILLIS);
-            default -> pause("is paused", OUTAGE_MILLIS);
+            default -> pause("is paused");
         }
     }
 
-    private void pause(String how, long meanMillis) {
+    private void pause(String how) {
         narrate(how);
         running.client.process().control().pause();
         if (context.oneIn(2)) {
             breakConnections();
         }
         later(
-                meanMillis,
+                OUTAGE_MILLIS,
                 () -> {
                     narrate("resumes");
                     resume();
@@ -117,7 +116,6 @@ final class Application {
     }
 
     private void resume() {
-        running.user.checkFreshness();
         running.client.host().restoreClock();
         running.client.process().control().resume();
     }
@@ -141,6 +139,23 @@ final class Application {
         resume();
         running.contender.finish();
         running.user.finish();
+        if (context.oneIn(8)) {
+            pauseUntilStale();
+        }
+    }
+
+    /// The faulty part of a run is too short for this. Meanwhile, others make their last writes.
+    private void pauseUntilStale() {
+        narrate("is paused until its caches are stale");
+        running.client.process().control().pause();
+        context.world()
+                .time()
+                .after(
+                        STALE_PAUSE_NANOS,
+                        () -> {
+                            running.user.checkFreshness();
+                            resume();
+                        });
     }
 
     /// @param healthy the service instances that it must discover

@@ -227,7 +227,13 @@ final class SharedKeysUser {
     /// notification.
     void finish() {
         isFinishing = true;
-        retry("a last write", () -> keys.put("recipes/uncached", ""), _ -> awaitCache());
+        retry(
+                "a last write",
+                () -> keys.put("recipes/uncached", ""),
+                put -> {
+                    shared.currentViewsAreFresh.onAcknowledged(put.origin().revision());
+                    awaitCache();
+                });
     }
 
     /// The instances that others must eventually discover.
