@@ -121,10 +121,13 @@ public final class GroupMembership {
     /// use [ReplaceVoters][io.balsa.raft.core.MembershipChange.ReplaceVoters] instead.
     public CompletableFuture<MembershipEntry> remove(MemberId member) {
         var members = new TreeSet<>(Set.of(member));
+        if (runningMember.state().membership().retired().contains(member)) {
+            return change(new MembershipChange.RemoveVoters(members, false)); // Changes nothing.
+        }
         return change(
                 new MembershipChange.Batch(
                         List.of(
-                                new MembershipChange.RemoveVoters(members, false),
+                                new MembershipChange.RemoveVoters(members, true),
                                 new MembershipChange.RemoveLearners(members))));
     }
 
