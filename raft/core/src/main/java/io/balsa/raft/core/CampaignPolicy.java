@@ -50,7 +50,12 @@ final class CampaignPolicy {
     long electionTimeout() {
         var timing = state.timing();
         return random.nextLong(timing.electionMinNanos(), timing.electionMaxNanos())
-                + timing.electionMaxNanos() / PRIORITY_MAX * (PRIORITY_MAX - priority());
+                + priorityDelay(timing.electionMaxNanos());
+    }
+
+    /// The share of `nanosMax` by which this member lets those with the highest priority go first.
+    long priorityDelay(long nanosMax) {
+        return nanosMax / PRIORITY_MAX * (PRIORITY_MAX - priority());
     }
 
     private int priority() {

@@ -3,9 +3,11 @@ package io.balsa.raft.core;
 /// Elections: pre-votes, votes and terms (§5.2, §5.4.1, Raft thesis §9.6).
 final class Election {
     private final CoreState state;
+    private final Failover failover;
 
     Election(CoreState state) {
         this.state = state;
+        failover = new Failover(state);
     }
 
     /// Starts as a follower. No member starts as a leader.
@@ -18,7 +20,32 @@ final class Election {
                         state.now() + state.campaignPolicy().electionTimeout(), stickyUntil));
     }
 
+    /// The time of the next timeout in this member's role, or of its next pre-vote in a failover.
+    long deadline() {
+        return Math.min(state.roleState().deadline(), failover.deadline());
+    }
+
+    /// A follower that has lost all connections to its leader acts as if its election timeout had
+    /// expired. If the leader is alive, the members that still hear it reject the pre-vote.
+    ///
+    /// That does not prove that the leader has stopped, so if it may hold a lease, leader
+    /// stickiness runs its full course (docs/internals/lease-reads.md).
+    void onDisconnected(MemberId member) {
+        if (state.roleState() instanceof FollowerState followerState
+                && member.equals(followerState.leader())) {
+            var stickyUntil =
+                    followerState.mayLeaderHoldLease()
+                            ? followerState.stickyUntil()
+                            : FollowerState.NOT_STICKY;
+            state.become(FollowerState.leaderless(followerState.campaignAt(), stickyUntil));
+            failover.begin(stickyUntil);
+        }
+    }
+
     void onTimePassed() {
+        if (state.now() >= failover.deadline()) {
+            onFailoverTurn();
+        }
         switch (state.roleState()) {
             case FollowerState followerState when followerState.isTimeToCampaign(state.now()) ->
                     onElectionTimeout();
@@ -26,6 +53,13 @@ final class Election {
                     onElectionTimeout();
             case LeaderState leaderState when leaderState.mustStepDown() -> stepDown();
             case FollowerState _, CandidateState _, LeaderState _ -> {}
+        }
+    }
+
+    private void onFailoverTurn() {
+        failover.postpone();
+        if (state.campaignPolicy().campaignsAutomatically() && !hasLiveLeader()) {
+            campaign();
         }
     }
 
@@ -127,6 +161,23 @@ final class Election {
                         candidate,
                         new Message.PreVote(
                                 term, granted, state.ballot().unproven(), state.log().lastEntry()));
+        if (failover.isInProgress()) {
+            takeTurns(candidate, request, granted);
+        }
+    }
+
+    /// In a failover, a member makes way for the candidate that it supports, and follows at once on
+    /// one that it rejects for its log.
+    private void takeTurns(MemberId candidate, Message.RequestPreVote request, boolean granted) {
+        var goesFirst =
+                state.roleState() instanceof CandidateState
+                        && failover.precedes(candidate, request.lastEntry());
+        if (granted && !goesFirst) {
+            stepDown();
+            failover.postpone();
+        } else if (!hasLiveLeader() && state.log().lastEntry().compareTo(request.lastEntry()) > 0) {
+            failover.moveUp();
+        }
     }
 
     /// Only a candidate adopts a higher term from a response. A learner that did would propagate

@@ -14,6 +14,10 @@ public sealed interface Event {
     /// The connection to `member` failed. Messages to it may be lost.
     record Unreachable(MemberId member) implements Event {}
 
+    /// No connection to or from `member` is left, and an attempt to connect has failed. Its process
+    /// has probably ended, but safety does not depend on that.
+    record Disconnected(MemberId member) implements Event {}
+
     /// A request to append commands, in this order.
     ///
     /// @param proposal identifies this request in effects

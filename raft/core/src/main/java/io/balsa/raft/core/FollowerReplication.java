@@ -53,6 +53,7 @@ final class FollowerReplication {
             return;
         }
         var followerState = follow(leader);
+        followerState.onHeartbeat(message);
         learnCommit(followerState, message.commit());
         var matched = Math.min(followerState.matched(), state.durability().index());
         state.outbox()

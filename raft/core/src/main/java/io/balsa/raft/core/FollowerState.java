@@ -12,6 +12,7 @@ final class FollowerState implements RoleState {
     private long campaignAt;
     private long stickyUntil;
     private long matched;
+    private boolean mayLeaderHoldLease = true;
 
     private FollowerState(@Nullable MemberId leader, @Nullable FollowerReads reads) {
         this.leader = leader;
@@ -61,6 +62,15 @@ final class FollowerState implements RoleState {
         state.recordLeaderContact(state.now());
         stickyUntil = state.now() + state.timing().electionMinNanos();
         campaignAt = state.now() + state.campaignPolicy().electionTimeout();
+    }
+
+    /// Whether the leader may rely on this member's stickiness. True until a heartbeat denies it.
+    boolean mayLeaderHoldLease() {
+        return mayLeaderHoldLease;
+    }
+
+    void onHeartbeat(Message.Heartbeat heartbeat) {
+        mayLeaderHoldLease = heartbeat.lease();
     }
 
     /// Leader stickiness: a member that has recently heard from its leader grants no votes to

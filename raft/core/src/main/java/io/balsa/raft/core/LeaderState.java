@@ -298,7 +298,11 @@ final class LeaderState implements RoleState {
 
     private void sendCommit(MemberId member, Progress follower, boolean withHeartbeat) {
         if (withHeartbeat) {
-            state.outbox().send(member, new Message.Heartbeat(state.term(), state.commit(), stamp));
+            var lease = state.config().options().hasLease();
+            state.outbox()
+                    .send(
+                            member,
+                            new Message.Heartbeat(state.term(), state.commit(), stamp, lease));
             follower.onNotified(state.commit());
         } else if (follower.needsCommitNotice(state.commit())) {
             state.outbox().send(member, new Message.CommitNotice(state.term(), state.commit()));

@@ -142,7 +142,20 @@ public sealed interface Message {
 
     /// Sent periodically by the leader so that no follower starts an election. It is small, so that
     /// bulk traffic does not delay it.
-    record Heartbeat(long term, long commit, long stamp) implements Message {}
+    ///
+    /// @param lease whether the leader serves lease reads, and so relies on leader stickiness
+    record Heartbeat(long term, long commit, long stamp, boolean lease) implements Message {
+        /// The heartbeat of a leader without lease reads.
+        public Heartbeat(long term, long commit, long stamp) {
+            this(term, commit, stamp, false);
+        }
+
+        @Override
+        public String toString() {
+            return "Heartbeat[term=%d, commit=%d, stamp=%d%s]"
+                    .formatted(term, commit, stamp, lease ? ", lease" : "");
+        }
+    }
 
     /// The response to [Heartbeat]. `matched` makes up for lost responses to [AppendEntries].
     ///

@@ -71,6 +71,7 @@ public final class Raft {
             case Event.TimePassed() -> election.onTimePassed();
             case Event.Received(var from, var message) -> onMessage(from, message);
             case Event.Unreachable(var member) -> onUnreachable(member);
+            case Event.Disconnected(var member) -> election.onDisconnected(member);
             case Event.Proposed proposed -> onProposed(proposed);
             case Event.ReadRequested request -> onReadRequested(request);
             case Event.Persisted(var sequence) -> onPersisted(sequence);
@@ -104,7 +105,7 @@ public final class Raft {
 
     /// The time by which [Event.TimePassed] must be delivered; [Long#MAX_VALUE] for never.
     public long deadline() {
-        return state.roleState().deadline();
+        return election.deadline();
     }
 
     private void onMessage(MemberId from, Message message) {

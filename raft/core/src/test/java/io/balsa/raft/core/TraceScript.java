@@ -49,6 +49,9 @@ final class TraceScript {
                     cluster.member(ids.getFirst()).step(new Event.ReadRequested(++requests, false));
             case "unreachable" ->
                     cluster.member(ids.get(0)).step(new Event.Unreachable(MemberId.of(ids.get(1))));
+            case "disconnected" ->
+                    cluster.member(ids.get(0))
+                            .step(new Event.Disconnected(MemberId.of(ids.get(1))));
             case "slow-disk" -> cluster.member(ids.getFirst()).slowDisk();
             case "finish-writes" -> cluster.member(ids.getFirst()).finishWrites();
             case "crash" -> cluster.member(ids.getFirst()).crash();

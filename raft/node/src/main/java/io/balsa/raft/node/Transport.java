@@ -69,5 +69,12 @@ public interface Transport extends AutoCloseable {
         /// of drops, not per message; otherwise a receiver that resends immediately would loop
         /// forever.
         void onUnreachable(MemberId member);
+
+        /// No connection to or from `member` is left, and an attempt to connect has failed, as when
+        /// its process has ended. If it was the leader, an election starts without waiting for a
+        /// timeout. May be called for each failed attempt.
+        ///
+        /// A false report is safe, and a transport need not report this at all.
+        default void onDisconnected(MemberId member) {}
     }
 }

@@ -40,6 +40,17 @@ public final class InProcessTransport {
         return introduced.getOrDefault(member, new TreeMap<>());
     }
 
+    /// Cuts `member` off, and reports to the others that their connections to it are lost.
+    void disconnect(MemberId member) {
+        cut(member);
+        ways.forEach((place, way) -> {
+            if (!place.member().equals(member)) {
+                way.receiver.onUnreachable(member);
+                way.receiver.onDisconnected(member);
+            }
+        });
+    }
+
     void reconnect(MemberId member) {
         cut.remove(member);
     }

@@ -107,6 +107,11 @@ public final class ManualClockGroup implements AutoCloseable {
         }
     }
 
+    void disconnect(int member) {
+        network.disconnect(MemberId.of(member));
+        run();
+    }
+
     /// Needs logs that survive it.
     void restart(int id) {
         node(id).close();

@@ -185,11 +185,13 @@ public final class ClusterFaults {
             case CRASH -> crash(victim, random);
             case CRASH_OF_ALL ->
                     all(cluster.members().stream().map(each -> crash(each, random)).toList());
+            case KILL -> kill(victim);
             case RESTART -> restart(victim);
             case PAUSE ->
                     victim.isUp() ? pause(victim.toString(), victim.running().process()) : null;
             case PARTITION -> partitions.split(victim, random);
             case ONE_WAY_PARTITION -> partitions.cutOneWay(victim, random);
+            case REFUSED_CONNECTIONS -> partitions.refuse(victim, incident.nanos(), random);
             case LOSSY_NETWORK -> partitions.degrade(random);
             case SLOW_DISK -> slowDisk(victim);
             case HANGING_DISK -> hangDisk(victim);
@@ -225,6 +227,12 @@ public final class ClusterFaults {
             member.crash();
             member.start();
         };
+    }
+
+    private Runnable kill(SimulatedServer member) {
+        member.crash();
+        cluster.peers().resetConnectionsOf(member.id());
+        return member::start;
     }
 
     private Runnable restart(SimulatedServer member) {

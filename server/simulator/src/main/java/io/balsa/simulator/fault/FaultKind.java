@@ -6,6 +6,8 @@ public enum FaultKind {
     CRASH,
     /// All members lose power at the same instant.
     CRASH_OF_ALL,
+    /// A member's process is killed, so that the others lose their connections at once.
+    KILL,
     /// A member is shut down gracefully, and restarted.
     RESTART,
     /// A member's process is paused.
@@ -14,6 +16,9 @@ public enum FaultKind {
     PARTITION,
     /// A member cannot send, or cannot receive, or cannot reach one other member.
     ONE_WAY_PARTITION,
+    /// One other member, or all, lose their connections to a member that keeps running, as behind a
+    /// firewall or a proxy.
+    REFUSED_CONNECTIONS,
     /// Messages between members are lost, duplicated, delayed and reordered.
     LOSSY_NETWORK,
     /// A member's disk becomes a hundred times slower.

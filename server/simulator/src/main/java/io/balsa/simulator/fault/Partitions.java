@@ -54,6 +54,21 @@ final class Partitions {
         return cut("members %s cannot send to %s".formatted(cut.from, cut.to), List.of(cut));
     }
 
+    /// Sometimes messages still pass, as if they had been delayed.
+    Runnable refuse(SimulatedServer victim, long nanos, SplittableRandom random) {
+        var one = List.of(victim.id());
+        var refused =
+                ids().filter(id -> !one.contains(id))
+                        .limit(random.nextBoolean() ? 1 : Long.MAX_VALUE)
+                        .toList();
+        refused.forEach(id -> cluster.peers().refuse(id, victim.id(), nanos));
+        return cut(
+                "members %s cannot connect to %s".formatted(refused, one),
+                random.nextInt(4) > 0
+                        ? List.of(new Cut(one, refused), new Cut(refused, one))
+                        : List.of());
+    }
+
     /// The others still hear these members.
     Runnable deafen(List<MemberId> side) {
         var others = ids().filter(id -> !side.contains(id)).toList();

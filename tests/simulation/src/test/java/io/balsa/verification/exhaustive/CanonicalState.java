@@ -31,6 +31,7 @@ final class CanonicalState {
                     "CoreState.heardAt",
                     "FollowerState.campaignAt",
                     "FollowerState.stickyUntil",
+                    "FollowerState.mayLeaderHoldLease",
                     "CandidateState.retryAt",
                     "CandidateState.isBehind",
                     "LeaderState.heartbeatAt",

@@ -160,6 +160,20 @@ class PlantedBugsTest {
                         new Change("&& !leaderState.mayHaveTransferred()", ""))
                 .foundBy(196),
         PlantedBug.inCore(
+                "a failover does not wait for the leader's lease",
+                "Election",
+                new Change("followerState.mayLeaderHoldLease()", "false")),
+        PlantedBug.inCore(
+                "a failover skips the pre-vote",
+                "Election",
+                new Change(
+                        "&& !hasLiveLeader()) {\n            campaign();",
+                        "&& !hasLiveLeader()) {\n            startElection(false);")),
+        PlantedBug.inNode(
+                "a failover supersedes forwarded commands that are in the log",
+                "CommandsInDoubt",
+                new Change("absent.remove(entry.payload());", "")),
+        PlantedBug.inCore(
                         "an empty member is trusted immediately",
                         "Ballot",
                         new Change("new Ballot(0, null, true)", "new Ballot(0, null, false)"))

@@ -25,6 +25,7 @@ final class RequiredCoverage {
                     "members: cannot start because of its disk",
                     "requests: rejected: DiskFull",
                     "requests: outcome unknown",
+                    "failovers without a timeout",
                     "torn writes",
                     "truncations",
                     "reverted members isolated",

@@ -55,7 +55,8 @@ import java.util.function.Consumer;
 /// - A proposer gets a result only if the applied entry has the index and the term that the leader
 ///   assigned to its command. It fails with `Superseded` if its entry can no longer be applied, and
 ///   with `OutcomeUnknown` if the result is not available here, for example because a snapshot
-///   covered it ([CommandsAwaitingApply]).
+///   covered it ([CommandsAwaitingApply]). If the leader was replaced before it assigned an entry,
+///   the log decides between these two ([CommandsInDoubt]).
 /// - A read runs between two entries, and never before its read index is applied.
 /// - [#completedIndex] trails the applied index: it advances after each work item, when its futures
 ///   are complete. The event loop uses it to batch proposals.
@@ -79,6 +80,10 @@ public final class Applier<R> {
     sealed interface Work<R> {
         /// The entries from `first` on are these callers' commands.
         record Expect<R>(EntryId first, List<Command<R>> callers) implements Work<R> {}
+
+        /// The leader of `term` may have appended these callers' commands, after `afterIndex`.
+        record Resolve<R>(long term, long afterIndex, List<Command<R>> callers)
+                implements Work<R> {}
 
         /// Apply entries up to `index`. If `entries` is null, read them from disk.
         record Apply<R>(long index, @Nullable List<Entry> entries) implements Work<R> {}
@@ -106,6 +111,7 @@ public final class Applier<R> {
     private final Consumer<Throwable> onFailure;
 
     private final CommandsAwaitingApply<R> awaited = new CommandsAwaitingApply<>();
+    private final CommandsInDoubt<R> inDoubt;
     private final ReadsAwaitingApply reads = new ReadsAwaitingApply();
     private volatile long completedIndex;
     private Consumer<PeerMessage.AppliedDigest> onSpan = _ -> {};
@@ -137,6 +143,7 @@ public final class Applier<R> {
                         .lane("apply", () -> direct.runExclusively(this::runAndNotify));
         state = new AppliedState<>(setup.machine(), setup.environment().observer());
         store = setup.environment().store();
+        inDoubt = new CommandsInDoubt<>(store);
         snapshotStore = setup.environment().snapshots();
         this.snapshots = snapshots;
         this.onFailure = onFailure;
@@ -169,6 +176,11 @@ public final class Applier<R> {
 
     public void expect(EntryId first, List<Command<R>> callers) {
         queue.add(new Work.Expect<>(first, callers));
+    }
+
+    /// Fails commands that the leader of `term` has not responded to, once their outcome is final.
+    public void resolve(long term, long afterIndex, List<Command<R>> callers) {
+        queue.add(new Work.Resolve<>(term, afterIndex, callers));
     }
 
     public void apply(long index, @Nullable List<Entry> entries) {
@@ -303,18 +315,7 @@ public final class Applier<R> {
                     return;
                 }
                 current = work;
-                switch (work) {
-                    case Work.Expect<R>(var first, var callers) ->
-                            awaited.add(first, callers, state.last());
-                    case Work.Apply<R>(var index, var entries) -> onApply(index, entries);
-                    case Work.Restore<R>(var metadata) -> onRestore(metadata);
-                    case Work.CheckSnapshot<R>() -> considerNow();
-                    case Work.Read<R>(var index, var queries) -> onRead(index, queries);
-                    case Work.End<R>(var index) -> {
-                        awaited.end(index);
-                        reads.end(index);
-                    }
-                }
+                execute(work);
                 completedIndex = state.index();
             }
         } catch (IOException | RuntimeException | Error e) {
@@ -324,6 +325,27 @@ public final class Applier<R> {
             }
         } finally {
             current = null;
+        }
+    }
+
+    private void execute(Work<R> work) throws IOException {
+        switch (work) {
+            case Work.Expect<R>(var first, var callers) ->
+                    awaited.add(first, callers, state.last());
+            case Work.Resolve<R>(var term, var afterIndex, var callers) ->
+                    inDoubt.add(term, afterIndex, callers);
+            case Work.Apply<R>(var index, var entries) -> onApply(index, entries);
+            case Work.Restore<R>(var metadata) -> onRestore(metadata);
+            case Work.CheckSnapshot<R>() -> considerNow();
+            case Work.Read<R>(var index, var queries) -> onRead(index, queries);
+            case Work.End<R>(var index) -> {
+                awaited.end(index);
+                inDoubt.drain(CommandsAwaitingApply::failRemoved);
+                reads.end(index);
+            }
+        }
+        if (!inDoubt.isEmpty()) {
+            inDoubt.resolve(state.last());
         }
     }
 
@@ -436,16 +458,18 @@ public final class Applier<R> {
     }
 
     /// Fails all pending requests. Only call this after the lane has stopped.
-    public void failAll(RaftException.Stopped inDoubt, RaftException.Stopped unread) {
+    public void failAll(RaftException.Stopped maybeApplied, RaftException.Stopped unread) {
         isClosed = true;
         direct.failAll(unread);
         var rest = new ArrayDeque<>(queue);
         queue.clear();
         var callers = new ArrayList<Command<R>>();
         awaited.drain(callers::add);
+        inDoubt.drain(callers::add);
         for (var work : rest) {
             switch (work) {
                 case Work.Expect<R>(_, var late) -> callers.addAll(late);
+                case Work.Resolve<R>(_, _, var late) -> callers.addAll(late);
                 case Work.Apply<R> _,
                         Work.Restore<R> _,
                         Work.CheckSnapshot<R> _,
@@ -453,7 +477,7 @@ public final class Applier<R> {
                 case Work.Read<R>(var index, var queries) -> reads.add(index, queries);
             }
         }
-        callers.forEach(caller -> caller.fail(inDoubt));
+        callers.forEach(caller -> caller.fail(maybeApplied));
         reads.failAll(unread);
     }
 

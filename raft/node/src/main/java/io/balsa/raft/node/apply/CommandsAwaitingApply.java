@@ -144,14 +144,14 @@ final class CommandsAwaitingApply<R> {
                                 + " may not be applied"));
     }
 
-    private static <R> void failRemoved(Command<R> caller) {
+    static <R> void failRemoved(Command<R> caller) {
         caller.fail(
                 new RaftException.OutcomeUnknown(
                         "this member was removed from its group before it learned the"
                                 + " outcome of the command; try another member"));
     }
 
-    private static <R> void supersede(Command<R> caller) {
+    static <R> void supersede(Command<R> caller) {
         caller.fail(
                 new RaftException.Superseded(
                         "the leader changed before the command was committed; it was not"

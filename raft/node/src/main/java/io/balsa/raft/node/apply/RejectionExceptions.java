@@ -1,6 +1,7 @@
 package io.balsa.raft.node.apply;
 
 import io.balsa.raft.core.ChangeRejection;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.Rejection;
 import io.balsa.raft.node.RaftException;
@@ -155,5 +156,12 @@ public final class RejectionExceptions {
                                     .formatted(member)
                             + " caught up, or choose another member";
         };
+    }
+
+    /// The failure of a command that was forwarded to `leader`.
+    public static RaftException noResponse(MemberId leader) {
+        return new RaftException.OutcomeUnknown(
+                "no response from the leader (member %s), which may have accepted the command"
+                        .formatted(leader));
     }
 }

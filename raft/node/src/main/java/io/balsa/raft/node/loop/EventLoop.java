@@ -272,7 +272,7 @@ final class EventLoop<R> {
             case Inbox.Item.ExpireLater<R>(var request) -> timeouts.add(request);
             case Inbox.Item.Receive<R>(var from, var message, _) -> receive(from, message);
             case Inbox.Item.Unreachable<R>(var member) -> {
-                proposals.onUnreachable(member);
+                proposals.onUnreachable(member, now);
                 step(new Event.Unreachable(member));
             }
             case Inbox.Item.Persisted<R>(var sequence) -> step(new Event.Persisted(sequence));

@@ -80,7 +80,7 @@ public final class Inbox<R> {
         /// A fire-and-forget operator event for the core.
         record OperatorEvent<R>(OperatorRequest request) implements Item<R> {}
 
-        /// An event for the core from this member's own lanes.
+        /// An event for the core from this member's own lanes or its transport.
         record LaneEvent<R>(Event event) implements Item<R> {}
 
         record Start<R>() implements Item<R> {}

@@ -1,5 +1,7 @@
 package io.balsa.raft.node.loop;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.Limits;
@@ -30,7 +32,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /// Proposed commands, until their log position is known: those of local callers, those forwarded to
 /// the leader, and those that other members forwarded here. Runs on the event loop only, unless
@@ -42,6 +43,10 @@ final class PendingProposals<R> {
 
     /// The size of the deduplication window for each member's proposals.
     private static final int REMEMBERED_MAX = 16_384;
+
+    /// How long commands wait for a new leader after the connection to theirs has failed, in
+    /// maximum election timeouts.
+    private static final int FAILOVER_TIMEOUT_ELECTIONS = 2;
 
     private final RaftSetup<R> setup;
     private final Raft raft;
@@ -67,7 +72,10 @@ final class PendingProposals<R> {
 
     private final Map<Long, Own<R>> own = new HashMap<>();
     private final Map<Long, Foreign> foreign = new HashMap<>();
+
+    /// The ids of each sender's latest proposals; empty once they are forgotten after its removal.
     private final Map<MemberId, Set<Long>> seen = new TreeMap<>();
+
     private final Map<Long, Forwarded<R>> forwarded = new LinkedHashMap<>();
     private long lastProposal;
     private long forwardedEntries;
@@ -82,7 +90,16 @@ final class PendingProposals<R> {
     private record Foreign(MemberId sender, long proposal, List<ByteBuffer> commands) {}
 
     /// Commands that were forwarded to `leader`, which has not responded yet.
-    private record Forwarded<R>(MemberId leader, long term, long expiry, Own<R> own) {}
+    ///
+    /// @param afterIndex the commit index at that time, which their entries would follow
+    /// @param brokenAt when the connection to the leader first failed; [#NEVER] if it has not
+    private record Forwarded<R>(
+            MemberId leader, long term, long afterIndex, long expiry, long brokenAt, Own<R> own) {
+        Forwarded<R> broken(long now, long timeoutNanos) {
+            var earlier = Math.min(expiry, now + timeoutNanos);
+            return new Forwarded<>(leader, term, afterIndex, earlier, Math.min(brokenAt, now), own);
+        }
+    }
 
     /// @param link the link to other members
     PendingProposals(
@@ -165,11 +182,13 @@ final class PendingProposals<R> {
 
     /// Handles commands that another member forwarded. The leader knows all members, because only
     /// it changes the membership. A non-member may be a former member, so it is told that its
-    /// commands were rejected.
+    /// commands were rejected, unless they may have been appended before its removal.
     void onForwarded(MemberId sender, PeerMessage.Proposal message) {
         if (!raft.membership().isMember(sender)) {
-            var rejection = new Rejection.NotLeader(null);
-            link.send(sender, new PeerMessage.ProposalRejected(message.proposal(), rejection));
+            if (!mayBeDuplicate(sender, message.proposal())) {
+                var rejection = new Rejection.NotLeader(null);
+                link.send(sender, new PeerMessage.ProposalRejected(message.proposal(), rejection));
+            }
         } else if (isNew(sender, message.proposal())) {
             foreign.put(
                     ++lastProposal, new Foreign(sender, message.proposal(), message.commands()));
@@ -181,13 +200,19 @@ final class PendingProposals<R> {
         }
     }
 
+    private boolean mayBeDuplicate(MemberId sender, long proposal) {
+        var known = seen.get(sender);
+        return known != null && (known.isEmpty() || known.contains(proposal));
+    }
+
     /// A duplicated message must be appended only once. Only each member's latest proposals are
     /// remembered, because an older duplicate has an earlier term and is rejected for that reason.
     private boolean isNew(MemberId sender, long proposal) {
-        if (!seen.containsKey(sender)) {
-            seen.keySet().retainAll(raft.membership().members());
+        if (seen.getOrDefault(sender, Set.of()).isEmpty()) {
+            seen.replaceAll((member, ids) -> raft.membership().isMember(member) ? ids : Set.of());
+            seen.put(sender, new LinkedHashSet<>());
         }
-        var known = seen.computeIfAbsent(sender, _ -> new LinkedHashSet<>());
+        var known = requireNonNull(seen.get(sender));
         if (!known.add(proposal)) {
             return false;
         }
@@ -331,7 +356,9 @@ final class PendingProposals<R> {
             fail(pending.callers(), RejectionExceptions.asException(limit));
             return;
         }
-        forwarded.put(proposal, new Forwarded<>(leader, term, expiry, pending));
+        forwarded.put(
+                proposal,
+                new Forwarded<>(leader, term, raft.commitIndex(), expiry, NEVER, pending));
         forwardedEntries += pending.callers().size();
         forwardedBytes += pending.bytes();
         var commands = pending.callers().stream().map(Command::command).toList();
@@ -380,36 +407,41 @@ final class PendingProposals<R> {
         forwardedBytes -= pending.bytes();
     }
 
-    /// Fails forwarded commands that have timed out, or that were sent to the leader of an earlier
-    /// term.
+    /// Ends the wait for responses that will not arrive. Once a later term has a leader, the log
+    /// will show whether the commands were applied.
     void expire(long now) {
-        if (!forwarded.isEmpty()) {
-            var term = raft.term();
-            failIf(waiting -> waiting.term() < term || waiting.expiry() <= now);
+        if (forwarded.isEmpty()) {
+            return;
+        }
+        for (var each = forwarded.values().iterator(); each.hasNext(); ) {
+            var waiting = each.next();
+            var callers = waiting.own().callers();
+            if (waiting.term() < raft.term()
+                    && raft.leader() != null
+                    && !EventLoop.isRemoved(raft)) {
+                applier.resolve(waiting.term(), waiting.afterIndex(), callers);
+            } else if (waiting.expiry() <= now || hasOutlivedConnection(waiting)) {
+                fail(callers, RejectionExceptions.noResponse(waiting.leader()));
+            } else {
+                continue;
+            }
+            settle(waiting.own());
+            each.remove();
         }
     }
 
-    /// The connection to `member` failed, so commands that were forwarded to it may be lost.
-    void onUnreachable(MemberId member) {
-        failIf(waiting -> waiting.leader().equals(member));
+    /// Whether the leader was still heard from well after the connection to it had failed. Then no
+    /// election will decide the outcome.
+    private boolean hasOutlivedConnection(Forwarded<R> waiting) {
+        return waiting.brokenAt() != NEVER
+                && raft.heardAt() > waiting.brokenAt() + setup.timing().heartbeatNanos();
     }
 
-    private void failIf(Predicate<Forwarded<R>> shouldFail) {
-        forwarded
-                .values()
-                .removeIf(waiting -> {
-                    if (shouldFail.test(waiting)) {
-                        settle(waiting.own());
-                        fail(
-                                waiting.own().callers(),
-                                new RaftException.OutcomeUnknown(
-                                        "no response from the leader (member "
-                                                + waiting.leader()
-                                                + "), which may have accepted the command"));
-                        return true;
-                    }
-                    return false;
-                });
+    /// The connection to `member` failed, so commands that were forwarded to it may be lost.
+    void onUnreachable(MemberId member, long now) {
+        var timeout = FAILOVER_TIMEOUT_ELECTIONS * setup.timing().electionMaxNanos();
+        forwarded.replaceAll((_, waiting) ->
+                waiting.leader().equals(member) ? waiting.broken(now, timeout) : waiting);
     }
 
     void failAll(RaftException.Stopped unproposed, RaftException.Stopped inDoubt) {

@@ -395,5 +395,12 @@ public final class RunningMember<R> {
                 inbox.put(new Inbox.Item.Unreachable<>(member));
             }
         }
+
+        @Override
+        public void onDisconnected(MemberId member) {
+            if (isListening) {
+                inbox.put(new Inbox.Item.LaneEvent<>(new Event.Disconnected(member)));
+            }
+        }
     }
 }

@@ -105,7 +105,7 @@ public final class PropertyChecker {
     public static long commitIn(Message message) {
         return switch (message) {
             case Message.AppendEntries(_, _, var index, _) -> index;
-            case Message.Heartbeat(_, var index, _) -> index;
+            case Message.Heartbeat(_, var index, _, _) -> index;
             case Message.CommitNotice(_, var index) -> index;
             case Message.ReadIndex(_, _, var index) -> index;
             case Message.RequestPreVote _,

@@ -4,6 +4,8 @@ import static io.balsa.raft.testkit.contract.Polling.until;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Collections.frequency;
+
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
@@ -21,6 +23,7 @@ import java.util.stream.LongStream;
 public abstract class NetworkFaultsContract {
     private static final MemberId ONE = MemberId.of(1);
     private static final MemberId TWO = MemberId.of(2);
+    private static final MemberId THREE = MemberId.of(3);
 
     /// A connection with more traffic than this is one for entries.
     private static final long BULK_BYTES = 256 << 10;
@@ -43,6 +46,28 @@ public abstract class NetworkFaultsContract {
             network.proxy(ONE, TWO).heal();
 
             deliver(link, ExampleMessages.appended(2));
+        }
+    }
+
+    @Test
+    void reportsAMemberDisconnectedOnlyOnceBothDirectionsAreCut() throws Exception {
+        try (var network = network(250, 8)) {
+            connect(network);
+            var back = network.open(THREE).join(GroupId.FIRST, new Mailbox());
+            until(
+                    "a connection from member 3",
+                    () -> {
+                        back.send(ONE, ExampleMessages.heartbeat(3));
+                        return mailboxOfOne.hasMessage(ExampleMessages.heartbeat(3));
+                    });
+            mailboxOfOne.clear();
+
+            network.cut(ONE, THREE);
+            network.cut(ONE, TWO);
+            network.cut(TWO, ONE);
+
+            until("repeated reports", () -> frequency(mailboxOfOne.disconnected(), TWO) > 9);
+            assertThat(mailboxOfOne.disconnected()).doesNotContain(THREE);
         }
     }
 

@@ -15,6 +15,7 @@ public final class Mailbox implements Receiver {
 
     private final Collection<Mail> mail = new ConcurrentLinkedQueue<>();
     private final Collection<MemberId> unreachable = new ConcurrentLinkedQueue<>();
+    private final Collection<MemberId> disconnected = new ConcurrentLinkedQueue<>();
 
     @Override
     public void onMessage(MemberId from, PeerMessage message) {
@@ -24,6 +25,11 @@ public final class Mailbox implements Receiver {
     @Override
     public void onUnreachable(MemberId member) {
         unreachable.add(member);
+    }
+
+    @Override
+    public void onDisconnected(MemberId member) {
+        disconnected.add(member);
     }
 
     /// The messages so far, in order.
@@ -36,6 +42,11 @@ public final class Mailbox implements Receiver {
         return List.copyOf(unreachable);
     }
 
+    /// The members that were reported as disconnected, once for each report.
+    public List<MemberId> disconnected() {
+        return List.copyOf(disconnected);
+    }
+
     /// Whether `message` has arrived, from any member.
     public boolean hasMessage(PeerMessage message) {
         return mail.stream().anyMatch(each -> each.message().equals(message));
@@ -45,5 +56,6 @@ public final class Mailbox implements Receiver {
     public void clear() {
         mail.clear();
         unreachable.clear();
+        disconnected.clear();
     }
 }

@@ -28,5 +28,10 @@ public enum Fault {
     /// The clock runs much too slow or too fast, and the member is usually cut off from the others
     /// as well. Safety must not depend on clocks. Only this fault exposes a leader that relies on
     /// its clock instead of a quorum.
-    BAD_CLOCK
+    BAD_CLOCK,
+    /// The member's process is killed, so that the others lose their connections at once.
+    KILL,
+    /// One other member, or all, lose their connections to a member that keeps running, as behind a
+    /// firewall or a proxy. Its clients still reach it.
+    REFUSED_CONNECTIONS
 }

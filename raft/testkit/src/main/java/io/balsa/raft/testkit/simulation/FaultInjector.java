@@ -79,6 +79,8 @@ final class FaultInjector {
             case UNREADABLE_DISK -> failReads(victim());
             case LOST_DISK -> loseDisk(victim());
             case BAD_CLOCK -> skewClock(victim());
+            case KILL -> kill(victim());
+            case REFUSED_CONNECTIONS -> refuseConnections(victim().id());
         }
     }
 
@@ -89,6 +91,28 @@ final class FaultInjector {
             member.crashInOperation(random.nextInt(6));
         }
         later(this::scheduleStart, member);
+    }
+
+    private void kill(SimulatedMember<?> member) {
+        member.crash();
+        group.network().resetConnectionsOf(member.id());
+        later(this::scheduleStart, member);
+    }
+
+    private void refuseConnections(MemberId victim) {
+        var others = new ArrayList<>(group.ids());
+        others.remove(victim);
+        var refused =
+                others.isEmpty() || random.nextBoolean()
+                        ? others
+                        : List.of(others.get(random.nextInt(others.size())));
+        var nanos = outage(1);
+        refused.forEach(member -> group.network().refuse(member, victim, nanos));
+        if (random.nextInt(4) > 0) {
+            cut(refused, List.of(victim));
+            cut(List.of(victim), refused);
+            time.after(nanos, group.network()::heal);
+        }
     }
 
     /// A member may fail again while it recovers.

@@ -9,8 +9,8 @@ import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.history.Register.Action;
 import io.balsa.raft.testkit.world.SimulatedTime;
 
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
@@ -81,13 +81,8 @@ final class LivenessCheck<R> {
     /// majority until a leader has caught it up and notified it.
     void runWithFaultyDisks(SimulatedClient<R> client, RandomGenerator random) {
         await("all voters to be proven", this::allVotersProven);
-        var voters =
-                new ArrayList<>(
-                        group.currentMembers().stream()
-                                .filter(member -> group.membership().isVoter(member.id()))
-                                .toList());
-        var leader = group.leader();
-        voters.sort(comparing(member -> member != leader));
+        var voters = votersFromLeader();
+        var leader = voters.getFirst();
         var faulty = voters.subList(0, (voters.size() - 1) / 2);
         for (var member : faulty) {
             if (random.nextInt(3) == 0) {
@@ -110,6 +105,56 @@ final class LivenessCheck<R> {
             member.start(); // A state machine with files may have stopped it.
         }
         await("equal state once all disks are healthy", () -> isAgreed() && isEqual());
+    }
+
+    /// The voters, beginning with the leader.
+    private List<SimulatedMember<R>> votersFromLeader() {
+        var leader = group.leader();
+        return group.currentMembers().stream()
+                .filter(member -> group.membership().isVoter(member.id()))
+                .sorted(comparing(member -> member != leader))
+                .toList();
+    }
+
+    /// One follower that loses its connections to the leader does not depose it. If all do, because
+    /// its process is killed, they elect another before any election timeout could have expired;
+    /// with lease reads, as soon after the lease.
+    void runWithLostConnections() {
+        await("a stable leader", () -> isAgreed() && isEqual() && allVotersProven());
+        var voters = votersFromLeader();
+        if (voters.size() >= 3) {
+            breakLink(voters.getFirst(), voters.get(1));
+            await("equal state once the link is back", () -> isAgreed() && isEqual());
+            killLeader(voters.getFirst());
+            await("equal state after a failover", () -> isAgreed() && isEqual());
+        }
+    }
+
+    private void breakLink(SimulatedMember<R> leader, SimulatedMember<R> follower) {
+        var term = leader.state().term();
+        var nanos = 2 * scenario.timing().electionMaxNanos();
+        group.network().cut(leader.id(), follower.id());
+        group.network().cut(follower.id(), leader.id());
+        group.network().refuse(follower.id(), leader.id(), nanos);
+        time.runUntil(time.now() + nanos);
+        group.network().heal();
+        time.runUntil(time.now() + 2 * scenario.timing().heartbeatNanos());
+        if (group.leader() != leader || leader.state().term() != term) {
+            throw new Violation("OneLinkDeposesNoLeader", "the leader has changed: " + states());
+        }
+    }
+
+    private void killLeader(SimulatedMember<R> leader) {
+        var timing = scenario.timing();
+        var lease = scenario.options().hasLease() ? timing.electionMinNanos() : 0;
+        leader.crash();
+        group.network().resetConnectionsOf(leader.id());
+        time.runUntil(time.now() + lease + timing.electionMinNanos() - timing.heartbeatNanos());
+        if (group.leader() == null) {
+            throw new Violation("FailoverNeedsNoTimeout", "there is no leader yet: " + states());
+        }
+        group.coverage().count("failovers without a timeout");
+        leader.start();
     }
 
     /// Corrupts the logs of all voters but one, which has everything. The others remember where

@@ -168,6 +168,7 @@ public final class Simulation<R> {
         var livenessCheck = new LivenessCheck<>(group, time, scenario);
         livenessCheck.run(clients.getFirst());
         livenessCheck.runWithFaultyDisks(clients.getFirst(), random);
+        livenessCheck.runWithLostConnections();
         durability.checkEveryoneHasAll();
         checkLinearizability();
         if (livenessCheck.recoverCorruptLogs()) {

@@ -55,6 +55,10 @@ final class SimulatedLink implements Transport.Link {
         reach(() -> receiver.onUnreachable(to));
     }
 
+    void reportDisconnected(MemberId peer) {
+        reach(() -> receiver.onDisconnected(peer));
+    }
+
     private void reach(Runnable arrival) {
         process.reach(() -> {
             if (isOpen) {

@@ -7,10 +7,14 @@ import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.Transport;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /// The network between simulated members. It loses, duplicates, delays and reorders messages
@@ -19,11 +23,14 @@ public final class SimulatedNetwork {
     /// Larger messages, as measured by [PeerMessage#bytes], are dropped.
     public static final int MESSAGE_BYTES_MAX = 16 << 20;
 
+    private static final long REDIAL_NANOS_MIN = 20_000_000;
+    private static final long REDIAL_NANOS_MAX = 2_000_000_000;
+
     private final SimulatedTime time;
     private final RandomGenerator random;
     private final Trace trace;
     private final Traffic traffic;
-    private final Map<Place, SimulatedLink> links = new HashMap<>();
+    private final Map<Place, SimulatedLink> links = new LinkedHashMap<>();
     private final Set<Route> cuts = new HashSet<>();
     private final Map<Route, Long> latestArrival = new HashMap<>();
     private NetworkConditions conditions;
@@ -71,10 +78,51 @@ public final class SimulatedNetwork {
         cuts.clear();
     }
 
+    /// The process of `member` has ended on a machine that keeps running. The others lose their
+    /// connections to it, and fail to reconnect until it is back.
+    public void resetConnectionsOf(MemberId member) {
+        for (var link : links.values()) {
+            var place = new Place(link.group(), member);
+            if (!link.member().equals(member)) {
+                disconnect(link, member, () -> !isUp(links.get(place)));
+            }
+        }
+    }
+
+    /// `from` loses its connections to `to`, and fails to reconnect for `nanos`, although `to` may
+    /// be running. Messages still pass unless there is a cut, as if they had been delayed.
+    public void refuse(MemberId from, MemberId to, long nanos) {
+        var until = time.now() + nanos;
+        for (var link : links.values()) {
+            if (link.member().equals(from)) {
+                disconnect(link, to, () -> time.now() < until);
+            }
+        }
+    }
+
+    private void disconnect(SimulatedLink link, MemberId peer, BooleanSupplier lasts) {
+        var resetAt = time.now() + conditions.delay().draw(random);
+        time.at(resetAt, () -> link.reportUnreachable(peer));
+        var redialledAt = resetAt + conditions.delay().draw(random);
+        for (var backoff = REDIAL_NANOS_MIN; backoff < REDIAL_NANOS_MAX; backoff *= 2) {
+            time.at(
+                    redialledAt + backoff - REDIAL_NANOS_MIN,
+                    () -> {
+                        if (lasts.getAsBoolean()) {
+                            link.reportDisconnected(peer);
+                        }
+                    });
+        }
+    }
+
+    private static boolean isUp(@Nullable SimulatedLink link) {
+        return link != null && link.isUp();
+    }
+
     void join(SimulatedLink link) {
         var place = new Place(link.group(), link.member());
         var before = links.get(place);
-        if (before != null && before.isUp()) {
+        if (isUp(before)) {
             throw new IllegalStateException(
                     "member %s has already joined group %d: close its link first"
                             .formatted(link.member(), link.group().value()));

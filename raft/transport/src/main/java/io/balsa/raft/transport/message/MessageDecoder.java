@@ -209,7 +209,8 @@ public final class MessageDecoder {
         return new Message.Heartbeat(
                 term(heartbeat.getTerm()),
                 nonNegative(heartbeat.getCommit(), "commit"),
-                heartbeat.getStamp());
+                heartbeat.getStamp(),
+                heartbeat.getLease());
     }
 
     private PeerMessage proposal(Wire.Proposal proposal) throws MalformedFrame {

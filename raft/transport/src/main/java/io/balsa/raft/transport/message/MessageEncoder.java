@@ -104,8 +104,7 @@ public final class MessageEncoder {
             case Message.Appended(var term, var matched, var stamp, var unprovenId) ->
                     envelope.setAppended(appended(term, matched, stamp).setUnprovenId(unprovenId));
             case Message.Conflict conflict -> envelope.setConflict(wire(conflict));
-            case Message.Heartbeat(var term, var commit, var stamp) ->
-                    envelope.getHeartbeatBuilder().setTerm(term).setCommit(commit).setStamp(stamp);
+            case Message.Heartbeat heartbeat -> envelope.setHeartbeat(wire(heartbeat));
             case Message.HeartbeatResponse response ->
                     envelope.setHeartbeatResponse(wire(response));
             case Message.CommitNotice(var term, var commit) ->
@@ -198,6 +197,14 @@ public final class MessageEncoder {
         return vote(vote.term(), vote.granted(), vote.lastEntry())
                 .setUnproven(vote.unproven())
                 .setUnprovenId(vote.unprovenId());
+    }
+
+    private static Wire.Heartbeat.Builder wire(Message.Heartbeat heartbeat) {
+        return Wire.Heartbeat.newBuilder()
+                .setTerm(heartbeat.term())
+                .setCommit(heartbeat.commit())
+                .setStamp(heartbeat.stamp())
+                .setLease(heartbeat.lease());
     }
 
     private static Wire.Appended.Builder wire(Message.HeartbeatResponse response) {

@@ -85,12 +85,15 @@ final class InboundConnections implements InboundStreams {
             before.close(
                     CloseReason.REPLACED, "replaced by a newer connection from the same member");
         }
+        receivers.onStreamOpened(caller);
         routes.onAdvertised(caller.member(), address);
         routes.reconnectNow(caller.member());
     }
 
     void onClosed(InboundConnection.Caller caller, InboundConnection stream) {
-        streams.remove(caller, stream);
+        if (streams.remove(caller, stream)) {
+            receivers.onStreamClosed(caller);
+        }
     }
 
     /// Notifies the other members that this one is shutting down. Can be called on any thread.

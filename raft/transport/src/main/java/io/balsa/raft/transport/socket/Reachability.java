@@ -112,6 +112,13 @@ final class Reachability {
         }
     }
 
+    /// An attempt to connect has failed. One broken connection says little about the member.
+    void onConnectFailed() {
+        if (!isConnected()) {
+            receivers.notifyDisconnected(member);
+        }
+    }
+
     /// Whether any connection to the member is open.
     boolean isConnected() {
         return !connected.isEmpty();

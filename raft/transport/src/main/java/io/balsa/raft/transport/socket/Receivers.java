@@ -8,6 +8,7 @@ import io.balsa.raft.transport.message.MessageDecoder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +18,9 @@ final class Receivers {
     private static final Logger log = LoggerFactory.getLogger(SocketTransport.class);
 
     private final Map<GroupId, Receiver> receivers = new ConcurrentHashMap<>();
+
+    /// The senders of the open inbound streams. Used on the event loop only.
+    private final Set<InboundConnection.Caller> callers = new HashSet<>();
 
     private volatile Set<MemberId> separated = Set.of();
 
@@ -58,6 +62,22 @@ final class Receivers {
         var receiver = receivers.get(group);
         if (receiver != null) {
             guarded(() -> receiver.onUnreachable(member));
+        }
+    }
+
+    void onStreamOpened(InboundConnection.Caller caller) {
+        callers.add(caller);
+    }
+
+    void onStreamClosed(InboundConnection.Caller caller) {
+        callers.remove(caller);
+    }
+
+    /// Reports that `member` cannot be connected to, unless a stream from it is still open: then it
+    /// is alive, or its last messages have not been delivered yet.
+    void notifyDisconnected(MemberId member) {
+        if (callers.stream().noneMatch(caller -> caller.member().equals(member))) {
+            receivers.values().forEach(receiver -> guarded(() -> receiver.onDisconnected(member)));
         }
     }
 

@@ -98,7 +98,7 @@ final class TrafficSender implements OutboundConnection.Owner {
             return;
         }
         if (resolved == null) {
-            onBroken("cannot resolve the host name " + address.host());
+            onConnectFailed("cannot resolve the host name " + address.host());
             return;
         }
         connection =
@@ -158,18 +158,33 @@ final class TrafficSender implements OutboundConnection.Owner {
     public void onClosed(String reason) {
         connection = null;
         if (isOpen) {
-            isOpen = false;
-            context.counters().connectionsLost.increment();
-            if (System.nanoTime() - openedAt > context.timing().backoffMaxNanos()) {
-                backoff.reset();
-            }
+            onLost(reason);
+        } else {
+            onConnectFailed(reason);
         }
-        onBroken(reason);
     }
 
-    private void onBroken(String reason) {
+    /// A steady connection is redialled at once, which shows whether the member's process has
+    /// ended.
+    private void onLost(String reason) {
+        isOpen = false;
+        context.counters().connectionsLost.increment();
+        if (System.nanoTime() - openedAt > context.timing().backoffMaxNanos()) {
+            backoff.reset();
+            onBroken(reason, 0);
+        } else {
+            onBroken(reason, backoff.next());
+        }
+    }
+
+    private void onConnectFailed(String reason) {
+        onBroken(reason, backoff.next());
+        reachability.onConnectFailed();
+    }
+
+    private void onBroken(String reason, long redialDelayNanos) {
         counters.messagesDropped.add(queue.shut());
-        redial = loop.schedule(this::dial, backoff.next(), TimeUnit.NANOSECONDS);
+        redial = loop.schedule(this::dial, redialDelayNanos, TimeUnit.NANOSECONDS);
         reachability.onBroken(traffic, reason);
         counters.setConnected(reachability.isConnected());
     }

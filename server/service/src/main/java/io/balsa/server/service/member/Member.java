@@ -83,6 +83,7 @@ public final class Member implements AutoCloseable {
     private final MembershipRequests membership;
     private final WatchHub watches;
     private final Subscription removal;
+    private final Subscription leaderChanges;
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
     private final Leases leases;
     private final Locks locks;
@@ -132,6 +133,7 @@ public final class Member implements AutoCloseable {
         this.membership = membership(electionNanos);
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
         this.removal = node.watchGroup(this::checkRemoval);
+        this.leaderChanges = node.onLeaderChange(this::resumeRequestsIfLed);
         var leaseLimits = Leases.Limits.of(electionNanos, settings.leasesMax());
         this.leases = Leases.start(requests, core.leaseClock, leaseLimits, runtime);
         this.locks = Locks.start(requests, watches, leases, scheduler);
@@ -235,6 +237,12 @@ public final class Member implements AutoCloseable {
     /// must not be blocked.
     public CompletableFuture<Void> removed() {
         return removed.copy();
+    }
+
+    private void resumeRequestsIfLed(RaftState state) {
+        if (state.leader() != null) {
+            deadlines.retryAll();
+        }
     }
 
     private BackupFactory backupFactory(KvStore replica) {
@@ -365,6 +373,7 @@ public final class Member implements AutoCloseable {
     public void close() {
         endStreams();
         removal.close();
+        leaderChanges.close();
         upkeep.close();
         node.close();
     }

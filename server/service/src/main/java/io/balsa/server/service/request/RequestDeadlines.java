@@ -88,6 +88,15 @@ public final class RequestDeadlines {
         return inFlight.remove(request);
     }
 
+    /// Ends the backoff of all requests, in the order of their arrival, because there is a leader
+    /// again.
+    public void retryAll() {
+        inFlight.stream()
+                .sorted(Comparator.comparingLong(Waiting::number))
+                .toList()
+                .forEach(Waiting::retryNow);
+    }
+
     /// Runs a short task after a delay.
     public void later(Runnable task, long delayNanos) {
         clock.schedule(task, delayNanos);
@@ -121,6 +130,9 @@ public final class RequestDeadlines {
 
         /// Whether it proposes a command. Otherwise it reads.
         boolean isWrite();
+
+        /// Starts its next attempt, if it is waiting for one.
+        void retryNow();
 
         /// Called on every sweep after the deadline, until the request is removed.
         void expire();

@@ -17,8 +17,7 @@ import java.util.function.UnaryOperator;
 /// @param <R> the result of an attempt
 /// @param <A> the response to the client
 public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
-    /// Shorter than any election, yet long enough not to overload the member when many requests
-    /// wait.
+    /// Long enough not to overload the member when many requests wait. A new leader ends the delay.
     private static final long FIRST_DELAY_NANOS = 5_000_000;
 
     private static final long DELAY_NANOS_MAX = 200_000_000;
@@ -38,9 +37,9 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
     private final BiConsumer<R, CompletableFuture<A>> delivery;
     private final Kind kind;
     private final UnaryOperator<RequestFailure> explanation;
-    private long delay;
 
     // Guarded by this, so that no attempt starts after the client was told that none is in flight.
+    private long delay;
     private boolean isFinished;
     private boolean mayHaveBeenApplied;
     private @Nullable RequestFailure lastFailure;
@@ -94,9 +93,18 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
         return response;
     }
 
+    @Override
+    public void retryNow() {
+        synchronized (this) {
+            delay = FIRST_DELAY_NANOS;
+        }
+        retry();
+    }
+
+    /// Starts the next attempt, unless one is in flight.
     private void retry() {
         synchronized (this) {
-            if (isFinished) {
+            if (isFinished || lastFailure == null) {
                 return;
             }
             lastFailure = null;
@@ -179,13 +187,18 @@ public final class RetryingRequest<R, A> implements RequestDeadlines.Waiting {
             retry = !isFinished;
         }
         if (retry) {
-            deadlines.later(this::retry, delay);
-            if (!kind.isChange()) {
-                delay = Math.min(2 * delay, DELAY_NANOS_MAX);
-            }
+            deadlines.later(this::retry, nextDelay());
         } else {
             end(combined);
         }
+    }
+
+    private synchronized long nextDelay() {
+        var next = delay;
+        if (!kind.isChange()) {
+            delay = Math.min(2 * delay, DELAY_NANOS_MAX);
+        }
+        return next;
     }
 
     private boolean isRetryable(RequestFailure failure) {

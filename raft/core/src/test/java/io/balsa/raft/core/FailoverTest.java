@@ -1,0 +1,86 @@
+package io.balsa.raft.core;
+
+import static io.balsa.raft.core.LoneMember.THREE;
+import static io.balsa.raft.core.LoneMember.TIMING;
+import static io.balsa.raft.core.LoneMember.TWO;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/// Traces 90 to 96 show whole failovers. This member has no lease reads, and member 2 leads.
+class FailoverTest {
+    private static final EntryId LAST = new EntryId(2, 2);
+
+    private final LoneMember member = new LoneMember(new Ballot(2, null), 1, 2);
+
+    @Test
+    void grantsAPreVoteOnceItHasLostALeaderWithoutALease() {
+        member.receive(TWO, new Message.Heartbeat(2, 2, 1, false));
+        member.step(new Event.Disconnected(TWO));
+
+        assertThat(grantsAPreVote()).isTrue();
+    }
+
+    /// As while lease reads are enabled on one member after the other.
+    @Test
+    void respectsTheLeaseOfALeaderWithOtherOptions() {
+        member.receive(TWO, new Message.Heartbeat(2, 2, 1, true));
+        member.step(new Event.Disconnected(TWO));
+
+        member.pass(TIMING.electionMinNanos() - 1);
+        assertThat(member.sentTo(THREE)).isEmpty();
+        assertThat(grantsAPreVote()).isFalse();
+        member.pass(1);
+        assertThat(grantsAPreVote()).isTrue();
+    }
+
+    @Test
+    void assumesALeaseUntilTheFirstHeartbeat() {
+        member.receive(TWO, new Message.AppendEntries(2, LoneMember.slice(LAST), 2, 1));
+        member.step(new Event.Disconnected(TWO));
+
+        assertThat(grantsAPreVote()).isFalse();
+    }
+
+    @Test
+    void ignoresTheLossOfAnotherFollower() {
+        member.receive(TWO, new Message.Heartbeat(2, 2, 1));
+        member.step(new Event.Disconnected(THREE));
+
+        assertThat(member.raft().leader()).isEqualTo(TWO);
+        assertThat(grantsAPreVote()).isFalse();
+    }
+
+    /// A slow disk may take longer than a turn to persist the votes.
+    @Test
+    void givesAnElectionAFullTimeout() {
+        member.receive(TWO, new Message.Heartbeat(2, 2, 1));
+        member.step(new Event.Disconnected(TWO));
+        member.campaign();
+        member.receive(THREE, new Message.PreVote(3, true, false, LAST));
+
+        assertThat(member.raft().role()).isEqualTo(new Role.Candidate());
+        assertThat(member.raft().deadline() - member.now())
+                .isGreaterThanOrEqualTo(TIMING.electionMinNanos());
+    }
+
+    @Test
+    void fallsBackToElectionTimeoutsWithoutAQuorum() {
+        member.receive(TWO, new Message.Heartbeat(2, 2, 1));
+        member.step(new Event.Disconnected(TWO));
+        var endsAt = member.now() + TIMING.electionMaxNanos();
+        while (member.now() < endsAt) {
+            member.campaign();
+        }
+        member.campaign();
+
+        assertThat(member.raft().deadline() - member.now())
+                .isGreaterThanOrEqualTo(TIMING.electionMinNanos());
+    }
+
+    private boolean grantsAPreVote() {
+        member.receive(THREE, new Message.RequestPreVote(3, LAST));
+        return member.sent(THREE, Message.PreVote.class).granted();
+    }
+}
