@@ -16,9 +16,10 @@
 /// - States that differ only in the names of the members are one state ([CanonicalState]).
 /// - The search controls time. Leader stickiness never applies, because it only forbids steps.
 ///   Timeouts expire, and a leader loses its quorum, whenever the search chooses. So the core's
-///   clock is not part of a state. Only one property of stamps is modeled (see
-///   [MessageNormalizer]): whether the leader is waiting for responses to them. With at most one
-///   read, this determines whether a quorum has confirmed it.
+///   clock is not part of a state, and a lost connection needs no step: it is an early timeout.
+///   Only one property of stamps is modeled (see [MessageNormalizer]): whether the leader is
+///   waiting for responses to them. With at most one read, this determines whether a quorum has
+///   confirmed it.
 /// - A member that loses its disk restarts with an empty one. Votes that it grants while it is
 ///   unproven count towards no majority, so the rules ignore them.
 ///
