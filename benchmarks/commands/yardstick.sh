@@ -1,15 +1,16 @@
 # CPU time, latency, memory and failover compared with etcd, through etcd's Go client
 #
-# Three members of each, with the same flags and default settings. All loads take about eleven minutes:
+# Three members of each, with the same flags and default settings. All loads take about thirteen minutes:
 #
 #   cold       startup, idle memory and CPU, then puts of 64 clients in spans of 4 s
 #   light      CPU time of a new single member for 150 puts a second, and for renewing 5,000 leases
 #   small      puts of 256 bytes and gets, with 1 and 256 clients, warm
 #   k8s        guarded updates of node leases and pods under three watchers with prev_kv, and paginated lists
 #   failover   kill -9 of the leader with that data: the gap in writes, and the time until the member serves again
+#   restart    a rolling restart under 500 puts/s: the p99 latency before and during it, and failed puts
 #   big        puts of 100 KiB
 
-option loads cold,light,small,k8s,failover,big 'loads to run'
+option loads cold,light,small,k8s,failover,restart,big 'loads to run'
 option rounds 5 'rounds of each load'
 etcd_option
 
@@ -18,7 +19,7 @@ main() {
   local -a loads
   mapfile -t loads < <(items loads)
   for load in "${loads[@]}"; do
-    [[ $load =~ ^(cold|light|small|k8s|failover|big)$ ]] || usage_error "unknown load '$load'"
+    [[ $load =~ ^(cold|light|small|k8s|failover|restart|big)$ ]] || usage_error "unknown load '$load'"
   done
   require go
   build_balsa
