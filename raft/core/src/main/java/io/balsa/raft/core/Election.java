@@ -37,8 +37,10 @@ final class Election {
                     followerState.mayLeaderHoldLease()
                             ? followerState.stickyUntil()
                             : FollowerState.NOT_STICKY;
-            state.become(FollowerState.leaderless(followerState.campaignAt(), stickyUntil));
-            failover.begin(stickyUntil);
+            var start = Math.max(state.now(), stickyUntil);
+            var timeoutAt = start + state.campaignPolicy().electionTimeout();
+            state.become(FollowerState.leaderless(timeoutAt, stickyUntil));
+            failover.begin(start);
         }
     }
 

@@ -4,8 +4,8 @@ package io.balsa.raft.core;
 /// the group need not wait for an election timeout (docs/decisions/0049).
 ///
 /// A failover only schedules pre-votes. It ends when a leader is heard from, when the term changes,
-/// or after the maximum election timeout. The election timer keeps running, and takes over if the
-/// vote is split.
+/// or after the maximum election timeout. Ordinary election timeouts take over if the vote is
+/// split.
 ///
 /// The followers lose their leader at the same instant, so they take turns: by priority, then by
 /// id. A member with a longer log than a candidate's moves up.
@@ -27,9 +27,8 @@ final class Failover {
     /// Schedules the first pre-vote. Even the first member waits for one turn, in which the others
     /// notice the loss too.
     ///
-    /// @param notBefore the end of this member's leader stickiness
-    void begin(long notBefore) {
-        var start = Math.max(state.now(), notBefore);
+    /// @param start now, or the end of this member's leader stickiness
+    void begin(long start) {
         term = state.term();
         endsAt = start + state.timing().electionMaxNanos();
         campaignAt = start + turnNanos() + delay();

@@ -52,6 +52,19 @@ class FailoverTest {
         assertThat(grantsAPreVote()).isFalse();
     }
 
+    /// With a lease, it could expire just after another member's turn, and split the vote.
+    @Test
+    void theElectionTimeoutDoesNotInterruptAnotherCandidate() {
+        member.receive(TWO, new Message.Heartbeat(2, 2, 1, true));
+        var timeout = member.raft().deadline() - member.now();
+        member.step(new Event.Disconnected(TWO));
+        member.step(timeout - 1, new Event.Received(THREE, new Message.RequestPreVote(3, LAST)));
+
+        member.pass(1);
+
+        assertThat(member.raft().role()).isEqualTo(new Role.Follower(null));
+    }
+
     /// A slow disk may take longer than a turn to persist the votes.
     @Test
     void givesAnElectionAFullTimeout() {
