@@ -1,5 +1,6 @@
 package io.balsa.server.net;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.raft.transport.protocol.SocketFamily;
@@ -96,6 +97,21 @@ public final class ClientPort implements AutoCloseable {
     ///
     /// @throws IOException if the address cannot be bound, for example because it is in use
     public void listen(Listener listener) throws IOException {
+        listen(listener, completedFuture(true));
+    }
+
+    /// Binds one more socket, but accepts connections only once `ready` has completed. Until then
+    /// they wait in the backlog: a gRPC client uses other members meanwhile, and, unlike after a
+    /// refusal, has no backoff to wait for afterwards.
+    ///
+    /// @throws IOException if the address cannot be bound
+    public void listen(Listener listener, CompletableFuture<?> ready) throws IOException {
+        var socket = bind(listener);
+        listeners.add(socket);
+        var _ = ready.thenRun(() -> socket.config().setAutoRead(true));
+    }
+
+    private Channel bind(Listener listener) throws IOException {
         var family = SocketFamily.of(listener.address());
         var services =
                 new GrpcServices(
@@ -108,6 +124,7 @@ public final class ClientPort implements AutoCloseable {
                         .group(loops)
                         .channelFactory(family::newServerChannel)
                         .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG_MAX)
+                        .option(ChannelOption.AUTO_READ, false)
                         .option(
                                 ChannelOption.RECVBUF_ALLOCATOR,
                                 new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(1))
@@ -128,7 +145,7 @@ public final class ClientPort implements AutoCloseable {
         if (!bound.isSuccess()) {
             throw new IOException("cannot bind " + listener.address(), bound.cause());
         }
-        listeners.add(bound.channel());
+        return bound.channel();
     }
 
     /// The bound addresses, in the order of the calls to [#listen].

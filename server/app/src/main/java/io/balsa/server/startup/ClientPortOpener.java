@@ -33,8 +33,13 @@ import java.util.concurrent.CompletableFuture;
 /// Opens the listeners for clients and metrics.
 ///
 /// @param failure completed when the port can no longer serve
+/// @param ready completes when the listeners for clients should accept connections. Those for
+///   metrics do at once, because they serve the liveness probes
 record ClientPortOpener(
-        ServerConfig config, OpenResources parts, CompletableFuture<Throwable> failure) {
+        ServerConfig config,
+        OpenResources parts,
+        CompletableFuture<Throwable> failure,
+        CompletableFuture<?> ready) {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPortOpener.class);
 
     /// Preloads client-only classes while the rest of the member starts. Wait for it before
@@ -77,7 +82,7 @@ record ClientPortOpener(
     }
 
     /// Returns the URL with the bound port.
-    private static ListenUrl listen(
+    private ListenUrl listen(
             ClientPort port, Listener listener, Handlers handlers, @Nullable NettyTls tls)
             throws StartException {
         var url = listener.url();
@@ -85,10 +90,15 @@ record ClientPortOpener(
                 url.isUnix()
                         ? SocketFamily.socketFile(url.location())
                         : url.address().socketAddress();
+        var socket =
+                new ClientPort.Listener(
+                        address, handlers, url.isTls() ? tls : null, listener.isTlsOptional());
         try {
-            port.listen(
-                    new ClientPort.Listener(
-                            address, handlers, url.isTls() ? tls : null, listener.isTlsOptional()));
+            if (listener.purpose() == Purpose.METRICS) {
+                port.listen(socket);
+            } else {
+                port.listen(socket, ready);
+            }
         } catch (IOException problem) {
             throw StartExceptions.port(listener, problem);
         }

@@ -170,7 +170,8 @@ public final class StartupSequence {
                     Purpose.CLIENTS,
                     new Handlers(grpc, httpOnly.isEmpty() ? http : ClientApis.referTo(httpOnly)));
         }
-        var opener = new ClientPortOpener(config, clientPorts, failure);
+        var opener =
+                new ClientPortOpener(config, clientPorts, failure, member.readyForConnections());
         var port = opener.open(handlers, member.pipeline().access(), metrics);
         clientAddress.set(listen.withPort(port));
         if (port != 0) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.net.http.HttpRequest.BodyPublishers.noBody;
 import static java.net.http.HttpRequest.BodyPublishers.ofString;
 import static java.net.http.HttpResponse.BodyHandlers;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.server.net.http.HttpHandler;
 import io.balsa.server.net.http.HttpResponse;
@@ -19,11 +20,41 @@ import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 class ClientPortIT {
     @RegisterExtension final PortFixture fixture = new PortFixture();
+
+    @Test
+    void connectionsWaitUntilTheListenerIsReady() throws Exception {
+        var ready = new CompletableFuture<Boolean>();
+        var port =
+                fixture.keep(
+                        new ClientPort(
+                                ClientPortLimits.defaults(),
+                                PortFixture.BY_ADDRESS,
+                                fixture.calls));
+        var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var handlers = new ClientPort.Handlers(List.of(), PortFixture.echo());
+        port.listen(new ClientPort.Listener(any, handlers, null, false), ready);
+        var socket = fixture.socket(port);
+        var timeout = socket.getSoTimeout();
+        socket.getOutputStream().write("GET /a HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(ISO_8859_1));
+
+        socket.setSoTimeout(200);
+        assertThatThrownBy(socket.getInputStream()::read)
+                .isInstanceOf(SocketTimeoutException.class);
+
+        ready.complete(true);
+        socket.setSoTimeout(timeout);
+        assertThat(socket.getInputStream().readNBytes(12))
+                .asString(ISO_8859_1)
+                .isEqualTo("HTTP/1.1 200");
+    }
 
     @Test
     void servesGrpcAndHttpOnOnePort() throws Exception {

@@ -164,7 +164,7 @@ final class PortFixture implements AfterEachCallback {
         }
     }
 
-    private <T extends AutoCloseable> T keep(T resource) {
+    <T extends AutoCloseable> T keep(T resource) {
         open.push(resource);
         return resource;
     }

@@ -2,12 +2,14 @@ package io.balsa.server.service.member;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RequestValidation;
 import io.balsa.kv.store.lease.LeaseClock;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.Consistency;
@@ -49,6 +51,7 @@ import io.balsa.server.service.request.RequestDeadlines;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.upkeep.DiskSpace;
+import io.balsa.server.service.upkeep.EarlySnapshots;
 import io.balsa.server.service.upkeep.UpkeepTask;
 import io.balsa.server.service.watch.WatchEvent;
 import io.balsa.server.service.watch.WatchHub;
@@ -68,6 +71,9 @@ import java.util.concurrent.CompletableFuture;
 /// **Life cycle.** [#start] it, open its ports, then call [#onListening]. End it with [#shutDown].
 public final class Member implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
+
+    /// A leader reconnects to a member that has started, and sends a heartbeat, within this time.
+    private static final long LEADER_CONTACT_NANOS = SECONDS.toNanos(1);
 
     private final MemberSettings settings;
     private final MemberEnvironment environment;
@@ -175,6 +181,7 @@ public final class Member implements AutoCloseable {
                             settings,
                             environment);
             AutomaticCompaction.start(member.store, settings.history(), clock);
+            EarlySnapshots.start(member.store, node.trigger(), raft.snapshots().policy(), clock);
             new QuotaReplication(member.store, settings.quota(), member.upkeep.space(), clock)
                     .start();
             return member;
@@ -277,6 +284,26 @@ public final class Member implements AutoCloseable {
         if (state.membership().voters().equals(Set.of(state.member()))) {
             node.trigger().elect(false);
         }
+    }
+
+    /// Completes when the member should accept connections of clients. After a restart, it first
+    /// catches up, for at most a request timeout, so that clients keep using the other members
+    /// instead of waiting here. It does not wait if there seems to be no other member that serves.
+    public CompletableFuture<?> readyForConnections() {
+        var state = node.state();
+        if (state.logTrust() != LogTrust.PROVEN || state.membership().voters().size() < 2) {
+            return completedFuture(true);
+        }
+        var isTime = new CompletableFuture<Boolean>();
+        var _ = store.catchUp().whenComplete((_, _) -> isTime.complete(true));
+        scheduler.schedule(
+                () -> {
+                    if (leaderPresence.isStarting()) {
+                        isTime.complete(true);
+                    }
+                },
+                LEADER_CONTACT_NANOS);
+        return isTime;
     }
 
     /// Tells the cluster this member's name and URLs. Call it once, when they are known. Completes

@@ -1,0 +1,55 @@
+package io.balsa.server.service.upkeep;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.SnapshotPolicy;
+import io.balsa.raft.node.Trigger;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.server.service.store.ReplicatedStore;
+
+/// Takes snapshots before the policy's thresholds are reached, where that shortens a restart.
+///
+/// The thresholds suit a large index, or the highest write rates. Otherwise, replaying that much of
+/// the log would take far longer than loading the snapshot.
+public final class EarlySnapshots {
+    private static final long INTERVAL_NANOS = SECONDS.toNanos(20);
+
+    /// How many times as often as by the policy, at most.
+    private static final int FREQUENCY_MAX = 10;
+
+    /// Loading this much of the index takes about as long as replaying an entry.
+    private static final long INDEX_BYTES_PER_ENTRY = 1_024;
+
+    private final ReplicatedStore store;
+    private final Trigger trigger;
+    private final long entriesMin;
+
+    private EarlySnapshots(ReplicatedStore store, Trigger trigger, SnapshotPolicy policy) {
+        this.store = store;
+        this.trigger = trigger;
+        this.entriesMin = policy.entriesMax() / FREQUENCY_MAX;
+    }
+
+    /// Starts the task, which runs until the member stops.
+    public static void start(
+            ReplicatedStore store, Trigger trigger, SnapshotPolicy policy, Scheduler scheduler) {
+        scheduler.repeat(new EarlySnapshots(store, trigger, policy)::poll, INTERVAL_NANOS);
+    }
+
+    private void poll() {
+        var log = store.state().log();
+        var entries = log.appliedIndex() - log.snapshot().index();
+        if (entries > entriesMin) {
+            var _ =
+                    store.queryAsCluster(replica -> replica.space().indexBytes(), Consistency.LOCAL)
+                            .thenAccept(indexBytes -> snapshotIfWorthwhile(entries, indexBytes));
+        }
+    }
+
+    private void snapshotIfWorthwhile(long entries, long indexBytes) {
+        if (entries >= indexBytes / INDEX_BYTES_PER_ENTRY) {
+            var _ = trigger.snapshot();
+        }
+    }
+}
