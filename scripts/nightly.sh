@@ -16,6 +16,7 @@ static-analysis |                  | maven compile -pl tests/static-analysis -Da
 slow-tests      |                  | maven verify --fail-at-end -Dgroups=nightly -DexcludedGroups=soak
 documents       |                  | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
 chaos           | root ip nft go   | chaos -Dchaos.seconds=300 -Dchaos.members=5 -Dchaos.seed=$RANDOM
+applications    | root ip nft      | tests tests/scenarios HostileApplicationsIT -Dapplications.seconds=300 -Dapplications.seed=$RANDOM
 simulation      |                  | tests tests/simulation SoakTest -Psoak -Dsim.seeds=10000
 server-seeds    |                  | ./balsa simulate --seeds 20000
 exhaustive      |                  | tests tests/simulation ExhaustiveSoakTest -Psoak -Dcheck.bounds=3,3,1,1,0,false,false,PROPOSALS_ONLY

@@ -4,6 +4,8 @@
 ///
 /// Start with [FaultPlan], which derives the faults from a seed, and [Nemesis], which injects them
 /// into a [ChaosCluster]. [ClientHistory] records the clients' results, and checks them at the end.
+///
+/// [HostileApplicationsIT] uses the same networks to test the Java client inside applications.
 @NullMarked
 package io.balsa.scenarios.chaos;
 
