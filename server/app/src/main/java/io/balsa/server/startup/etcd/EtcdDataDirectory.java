@@ -174,8 +174,8 @@ public final class EtcdDataDirectory {
         var byClock = RevisionBump.at(Instant.now()).revision();
         var revision = Math.max(byClock, snapshot.revision() + 1);
         log().info(
-                        "unlike etcd, revisions continue at about {} and the history is dropped, so that no"
-                                + " revision is used twice",
+                        "unlike etcd, revisions continue at about {} and the history is dropped, so"
+                                + " that no revision is used twice",
                         revision);
         return new RevisionBump(revision);
     }
