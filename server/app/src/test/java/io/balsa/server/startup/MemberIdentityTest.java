@@ -82,7 +82,7 @@ class MemberIdentityTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"cluster.initial_members=a=http://127.0.0.1:1", "cluster.bootstrap=true"})
-    void aSoleFounderThatLostItsDataFoundsAnotherCluster(String more) throws Exception {
+    void aSoleMemberThatLostItsDataFoundsAnotherCluster(String more) throws Exception {
         var config = config("a", more + " node.advertise_urls=http://127.0.0.1:1");
 
         var first = ClusterId.of(MemberIdentity.resolve(config));

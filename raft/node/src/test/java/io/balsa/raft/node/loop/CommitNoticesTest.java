@@ -76,7 +76,7 @@ class CommitNoticesTest {
     }
 
     @Test
-    void isSentAtOnceAfterOneHasWaitedInVain() {
+    void isSentAtOnceAfterOneHasTimedOut() {
         write(10 * STREAK, 1);
         write(1, HOLD_NANOS);
         notices.send(TWO, committed(5));

@@ -140,8 +140,7 @@ public final class Member implements AutoCloseable {
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
         this.removal = node.watchGroup(this::checkRemoval);
         this.leaderChanges = node.onLeaderChange(this::resumeRequestsIfLed);
-        var leaseLimits = Leases.Limits.of(electionNanos, settings.leasesMax());
-        this.leases = Leases.start(requests, core.leaseClock, leaseLimits, runtime);
+        this.leases = Leases.start(requests, core.leaseClock, leaseLimits(electionNanos), runtime);
         this.locks = Locks.start(requests, watches, leases, scheduler);
         this.readiness = new Readiness(store, runtime);
         this.leaderPresence = new LeaderPresence(node::state, electionNanos, scheduler);
@@ -151,6 +150,10 @@ public final class Member implements AutoCloseable {
         this.backups = startBackups(replica);
         this.compactions = core.compactions;
         this.upkeep = startUpkeep(replica);
+    }
+
+    private Leases.Limits leaseLimits(long electionNanos) {
+        return Leases.Limits.of(electionNanos, settings.leasesMax());
     }
 
     /// Starts a member, which restores its store from its snapshot and its log.
