@@ -25,6 +25,8 @@ public record CallContext(
         EndpointSelector endpointSelector,
         CallQueue<Boolean> calls,
         AtomicBoolean isEtcd) {
+    /// The context of a new client.
+    ///
     /// @param inProcess null to use sockets
     public static CallContext of(
             ClientOptions options, ClientRuntime runtime, @Nullable InProcessTransport inProcess) {
