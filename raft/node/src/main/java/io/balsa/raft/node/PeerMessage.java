@@ -36,6 +36,7 @@ public sealed interface PeerMessage {
                     NodeLimits.ENTRY_BYTES * proposal.count() + proposal.commandBytes();
             case SnapshotChunk chunk -> chunk.contentBytes();
             case FileChunk chunk -> chunk.content.remaining();
+            case Application message -> message.content.remaining();
             case ProposalAccepted _,
                     ProposalRejected _,
                     ChangeRequest _,
@@ -155,6 +156,23 @@ public sealed interface PeerMessage {
 
         /// The change was rejected, or its outcome is unknown; the reason says which.
         record Rejected(ChangeRejection reason) implements ChangeOutcome {}
+    }
+
+    /// A small message of the application that shares the members' connections, such as a health
+    /// report. A member ignores it; the application sends and receives it by wrapping the
+    /// [Transport].
+    ///
+    /// @param content must not be modified afterwards
+    record Application(ByteBuffer content) implements PeerMessage {
+        public Application {
+            content = content.slice().asReadOnlyBuffer();
+        }
+
+        /// An independent read-only view.
+        @Override
+        public ByteBuffer content() {
+            return content.duplicate();
+        }
     }
 
     /// A message of a transfer of a snapshot or of files. These bypass the event loop.

@@ -131,6 +131,19 @@ public record RaftSetup<R>(
         return with(nodeLimits, options, snapshots, environment, machine);
     }
 
+    /// Returns a copy with a different transport.
+    public RaftSetup<R> withTransport(Transport transport) {
+        var changed =
+                new Environment(
+                        environment.runtime,
+                        environment.store,
+                        environment.snapshots,
+                        transport,
+                        environment.random,
+                        environment.observer);
+        return with(nodeLimits, options, snapshots, changed, machine);
+    }
+
     /// Returns a copy that checks the contracts of the log, the snapshot store and the state
     /// machine at run time, for both caller and implementation. A violation stops the member with a
     /// [io.balsa.raft.log.ContractViolation] that names the rule. Use this for your own

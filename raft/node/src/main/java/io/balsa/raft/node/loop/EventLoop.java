@@ -335,6 +335,7 @@ final class EventLoop<R> {
             case PeerMessage.ChangeResponse response ->
                     forwardedChanges.onResponse(from, response, now);
             case PeerMessage.Transfer _, PeerMessage.AppliedDigest _ -> {} // Routed to other lanes.
+            case PeerMessage.Application _ -> {}
         }
     }
 

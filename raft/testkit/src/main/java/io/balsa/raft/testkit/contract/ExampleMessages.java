@@ -139,6 +139,7 @@ public final class ExampleMessages {
                 deltas(),
                 new PeerMessage.AppliedDigest(1_025, 2_048, -7, new StateDigest(1, -8), false),
                 new PeerMessage.AppliedDigest(8, 7, 0, StateDigest.NONE, true),
+                new PeerMessage.Application(ByteBuffer.wrap(new byte[] {1, -2, 3})),
                 new PeerMessage.SnapshotAck(6, snapshot(), 1_013, Outcome.RECEIVED, 0),
                 new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.MISSING, 1L << 40),
                 new PeerMessage.SnapshotAck(6, snapshot(), 1L << 40, Outcome.COMPLETE, 70),

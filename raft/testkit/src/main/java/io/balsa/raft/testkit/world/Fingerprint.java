@@ -61,6 +61,7 @@ public final class Fingerprint {
                     PeerMessage.FileChunk _,
                     PeerMessage.FileRequest _,
                     PeerMessage.FilesUnavailable _,
+                    PeerMessage.Application _,
                     PeerMessage.AppliedDigest _ ->
                     of((Record) message);
             case PeerMessage.FileAck(var offer, var received, var outcome, var lacking) ->

@@ -79,6 +79,8 @@ public final class MessageDecoder {
             case FILE_REQUEST -> new PeerMessage.FileRequest();
             case FILES_UNAVAILABLE -> new PeerMessage.FilesUnavailable();
             case APPLIED_DIGEST -> digest(envelope.getAppliedDigest());
+            case APPLICATION ->
+                    new PeerMessage.Application(envelope.getApplication().asReadOnlyByteBuffer());
             default -> new PeerMessage.Protocol(protocolMessage(envelope), List.of());
         };
     }

@@ -58,6 +58,8 @@ public final class MessageEncoder {
                     envelope.setChangeResponse(ChangeEncoder.wire(response));
             case PeerMessage.Transfer transfer -> add(envelope, transfer);
             case PeerMessage.AppliedDigest digest -> envelope.setAppliedDigest(wire(digest));
+            case PeerMessage.Application own ->
+                    envelope.setApplication(ByteString.copyFrom(own.content()));
         }
         frame.addEnvelopes(envelope);
     }

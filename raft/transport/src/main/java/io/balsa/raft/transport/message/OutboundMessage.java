@@ -31,6 +31,7 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
             case PeerMessage.Proposal proposal ->
                     bytes += PAYLOAD_BYTES * proposal.count() + proposal.commandBytes();
             case PeerMessage.Transfer transfer -> bytes += PAYLOAD_BYTES + transfer.bytes();
+            case PeerMessage.Application own -> bytes += own.bytes();
             case PeerMessage.ProposalAccepted _,
                     PeerMessage.ProposalRejected _,
                     PeerMessage.ChangeRequest _,

@@ -46,6 +46,7 @@ public enum TrafficKind {
                     PeerMessage.AppliedDigest _ ->
                     REPLICATION;
             case PeerMessage.Transfer _ -> SNAPSHOT;
+            case PeerMessage.Application _ -> LEADERSHIP;
         };
     }
 
