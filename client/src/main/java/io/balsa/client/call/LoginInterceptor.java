@@ -22,6 +22,7 @@ import io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -38,6 +39,13 @@ final class LoginInterceptor implements ClientInterceptor {
     private static final long TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
 
     private static final String LOGIN_EXPIRED = "etcdserver: " + EtcdFailure.INVALID_TOKEN;
+
+    /// They need no login, and must work without a quorum, which a login needs.
+    private static final Set<String> PUBLIC_METHODS =
+            Set.of(
+                    "balsa.v1.AdminService/Status",
+                    "balsa.v1.AdminService/Health",
+                    "balsa.v1.AdminService/Watch");
 
     private final AuthenticateRequest request;
     private final ClientRuntime runtime;
@@ -65,6 +73,9 @@ final class LoginInterceptor implements ClientInterceptor {
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(
             MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+        if (PUBLIC_METHODS.contains(method.getFullMethodName())) {
+            return next.newCall(method, options);
+        }
         var credentials = new TokenCredentials(next);
         var call = next.newCall(method, options.withCallCredentials(credentials));
         return new SimpleForwardingClientCall<>(call) {
