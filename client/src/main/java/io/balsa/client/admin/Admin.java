@@ -32,6 +32,11 @@ public final class Admin {
         return BlockingCalls.read(admin.status(member));
     }
 
+    /// See [AsyncAdmin#health].
+    public ClusterHealth health(Endpoint member) {
+        return BlockingCalls.read(admin.health(member));
+    }
+
     /// See [AsyncAdmin#init].
     public Membership init(Endpoint member, List<MemberAddress> initialVoters) {
         return BlockingCalls.change(admin.init(member, initialVoters));

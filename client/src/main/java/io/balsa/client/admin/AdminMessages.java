@@ -55,6 +55,36 @@ final class AdminMessages {
                 disk(status.getDisk()));
     }
 
+    static ClusterHealth health(io.balsa.wire.v1.ClusterHealth health) {
+        var status =
+                switch (health.getStatus()) {
+                    case HEALTHY -> ClusterHealth.Status.HEALTHY;
+                    case DEGRADED -> ClusterHealth.Status.DEGRADED;
+                    case UNAVAILABLE -> ClusterHealth.Status.UNAVAILABLE;
+                    case STATUS_UNSPECIFIED, UNRECOGNIZED -> ClusterHealth.Status.UNKNOWN;
+                };
+        return new ClusterHealth(
+                status,
+                health.getFailuresTolerated(),
+                health.getProblemsList().stream().map(AdminMessages::problem).toList(),
+                health.getComputedBy(),
+                health.getLeader(),
+                health.getTerm(),
+                health.getQuotaUsedBytes(),
+                health.getQuotaBytes(),
+                health.hasBackupAgeSeconds()
+                        ? Optional.of(Duration.ofSeconds(health.getBackupAgeSeconds()))
+                        : Optional.empty());
+    }
+
+    private static ClusterHealth.Problem problem(io.balsa.wire.v1.ClusterHealth.Problem problem) {
+        return new ClusterHealth.Problem(
+                problem.getKind().name(),
+                problem.getMember(),
+                problem.getDescription(),
+                problem.getRemedy());
+    }
+
     static Membership membership(io.balsa.wire.v1.Membership membership) {
         return new Membership(
                 entry(membership.getEntry()),

@@ -9,6 +9,7 @@ import io.balsa.client.call.CallRequest.Target;
 import io.balsa.wire.v1.AddLearnerRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.ChangeMembershipRequest;
+import io.balsa.wire.v1.ClusterHealthRequest;
 import io.balsa.wire.v1.InitRequest;
 import io.balsa.wire.v1.MembershipResponse;
 import io.balsa.wire.v1.MoveRequest;
@@ -71,6 +72,17 @@ public final class AsyncAdmin {
                         member,
                         RetryPolicy.NEVER)
                 .thenApply(AdminMessages::status);
+    }
+
+    /// The health of the cluster, which any member knows. One without a leader responds with its
+    /// own view. Not retried: if the member is down, this fails immediately.
+    public CompletableFuture<ClusterHealth> health(Endpoint member) {
+        return one(
+                        AdminServiceGrpc.getHealthMethod(),
+                        ClusterHealthRequest.getDefaultInstance(),
+                        member,
+                        RetryPolicy.NEVER)
+                .thenApply(AdminMessages::health);
     }
 
     /// Delivers the member's status to `listener`, now and after every change, until either side

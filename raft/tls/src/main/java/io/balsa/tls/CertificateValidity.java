@@ -46,6 +46,12 @@ record CertificateValidity(Part part, Path file, String name, Duration period, I
         }
     }
 
+    /// Whether it has expired, or will within two weeks and a quarter of its period.
+    boolean expiresSoon(Instant now) {
+        var left = Duration.between(now, last);
+        return left.toDays() < 14 && left.compareTo(period.dividedBy(4)) < 0;
+    }
+
     /// When the first of them expires; empty if there are none.
     static Optional<Instant> expiry(List<CertificateValidity> certificates) {
         return certificates.stream().map(CertificateValidity::last).min(Instant::compareTo);

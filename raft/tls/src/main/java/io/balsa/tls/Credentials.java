@@ -7,6 +7,7 @@ import org.slf4j.LoggerFactory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -116,6 +117,22 @@ public final class Credentials implements AutoCloseable {
     /// The earliest expiry among the trusted CAs; empty if they are the JDK's defaults.
     public Optional<Instant> authorityExpiry() {
         return CertificateValidity.expiry(loaded.trusted());
+    }
+
+    /// Like [#expiry], but empty unless it is within two weeks, and within the last quarter of the
+    /// certificate's validity period. Automatic renewal takes place before that.
+    public Optional<Instant> imminentExpiry() {
+        var now = clock.instant();
+        return CertificateValidity.expiry(
+                loaded.presented().stream().filter(each -> each.expiresSoon(now)).toList());
+    }
+
+    /// The same for the trusted CA that expires last, because the others may be its predecessors.
+    public Optional<Instant> imminentAuthorityExpiry() {
+        return loaded.trusted().stream()
+                .max(Comparator.comparing(CertificateValidity::last))
+                .filter(latest -> latest.expiresSoon(clock.instant()))
+                .map(CertificateValidity::last);
     }
 
     /// Checks the files for changes and the certificates for expiry.

@@ -9,6 +9,7 @@ import io.balsa.client.BalsaClient.ConnectionState;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Login;
+import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyRange;
@@ -28,6 +29,7 @@ class ClientLoginTest {
     private static final Login ROOT = new Login("root", "secret");
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
+    @RegisterExtension final VirtualMembers other = new VirtualMembers(2);
 
     private ClientOptions options;
     private BalsaClient client;
@@ -39,6 +41,19 @@ class ClientLoginTest {
         client = members.client().javaClient(options.withAdminToken(new AdminToken(ADMIN_TOKEN)));
         members.await(client.asyncUsers().add(ROOT));
         members.await(client.asyncUsers().grantRole("root", "root"));
+    }
+
+    @Test
+    void theStatusAndTheHealthNeedNoLoginWhichNeedsAQuorum() {
+        var survivor = Endpoint.parse(other.withoutAQuorum().address());
+        var admin =
+                other.client()
+                        .javaClient(ClientOptions.of(survivor.toString()).withLogin(ROOT))
+                        .asyncAdmin();
+
+        assertThat(other.await(admin.status(survivor)).hasLeader()).isFalse();
+        assertThat(other.await(admin.health(survivor)).problems())
+                .anyMatch(problem -> problem.kind().equals("NO_LEADER"));
     }
 
     @Test

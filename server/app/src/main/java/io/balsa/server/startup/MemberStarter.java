@@ -1,5 +1,7 @@
 package io.balsa.server.startup;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.raft.core.Membership;
@@ -8,9 +10,12 @@ import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.transport.TransportTiming;
 import io.balsa.server.api.etcd.WatchResponses;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.process.Build;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.MemberSettings;
+
+import java.util.Map;
 
 /// Starts a [Member] as its configuration says, on real or simulated hardware.
 public record MemberStarter(ServerConfig config) {
@@ -19,8 +24,34 @@ public record MemberStarter(ServerConfig config) {
     /// @param replica an empty store
     /// @throws java.io.UncheckedIOException if the log or the snapshot cannot be used
     public Member start(KvStore replica, RaftSetup.Environment raft, MemberEnvironment services) {
-        return Member.start(
-                raftSetup(replica, raft), replica, WatchResponses::encode, settings(), services);
+        var setup = raftSetup(replica, raft);
+        var member = Member.start(setup, replica, WatchResponses::encode, settings(), services);
+        member.health().describe(Build.VERSION, sharedSettings());
+        return member;
+    }
+
+    /// The settings that make a cluster unsafe or unpredictable if its members disagree on them.
+    /// Anyone may read their values.
+    Map<String, Object> sharedSettings() {
+        var requests = config.limits().requests();
+        var history = config.history();
+        return Map.of(
+                "raft.election_timeout_ms",
+                NANOSECONDS.toMillis(config.timing().electionMinNanos()),
+                "raft.lease_reads",
+                config.raft().options().hasLease(),
+                "history.retention_secs",
+                history.nanos() == Long.MAX_VALUE ? 0 : NANOSECONDS.toSeconds(history.nanos()),
+                "history.retention_revisions",
+                history.revisions() == Long.MAX_VALUE ? 0 : history.revisions(),
+                "auth.token",
+                config.security().tokens().keys() == null ? "simple" : "jwt",
+                "limits.request_bytes_max",
+                requests.requestBytesMax(),
+                "limits.txn_operations_max",
+                requests.operationsMax(),
+                "limits.leases_max",
+                config.limits().store().leasesMax());
     }
 
     /// The setup of the member's Raft node.

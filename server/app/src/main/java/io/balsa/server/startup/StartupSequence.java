@@ -91,6 +91,7 @@ public final class StartupSequence {
         var _ = transport.failure().thenAccept(failure::complete);
         PeerCalls.serve(transport, member.joinRequests());
         metrics.bind(member, transport::statistics);
+        member.health().watchCertificates(metrics::expiringCertificates);
         metrics.bindSnapshots(disks.snapshots()::chain);
         loading.join();
         return openForClients(member, transport, metrics);

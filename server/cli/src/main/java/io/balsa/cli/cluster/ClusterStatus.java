@@ -10,6 +10,7 @@ import io.balsa.client.admin.MemberStatus;
 import io.balsa.client.admin.MemberStatus.Role;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -97,6 +98,17 @@ record ClusterStatus(List<Report> reports) {
                 .filter(Report.Known.class::isInstance)
                 .map(report -> ((Report.Known) report).status())
                 .toList();
+    }
+
+    /// The endpoints that have responded, the leader's first.
+    List<Endpoint> responsiveEndpoints() {
+        var endpoints = new ArrayList<Endpoint>();
+        for (var report : reports) {
+            if (report instanceof Report.Known(var endpoint, var status)) {
+                endpoints.add(status.role() == Role.LEADER ? 0 : endpoints.size(), endpoint);
+            }
+        }
+        return endpoints;
     }
 
     /// The leader's status. If two members claim leadership, the higher term wins.

@@ -1,12 +1,12 @@
 package io.balsa.cli.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.cluster.ClusterStatus.Report;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.member.FailureAdvice;
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
@@ -20,14 +20,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /// `balsa status`, and the same under `balsa cluster`.
 @Command(
         name = "status",
         description = {
-            "Shows the status of each member, and the leader's view of the cluster.",
-            "Exits with 1 if a member is unreachable or there is no leader, with 3 if all are."
+            "Shows the health of the cluster, its problems, and the status of each member.",
+            "Exits with 0 if the cluster is healthy, 1 if it is degraded, 4 if it does not accept"
+                    + " writes, and 3 if no member responds."
         })
 public final class StatusCommand implements Callable<Integer> {
 
@@ -39,21 +41,39 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
-
             var clusterStatus =
                     client.await(
                             () -> ProgressBar.Step.of("querying all members"),
                             ClusterStatus.of(client, options.timeout()));
+            var health =
+                    client.await(
+                            () -> ProgressBar.Step.of("querying the cluster's health"),
+                            HealthSummary.of(client, clusterStatus.responsiveEndpoints()));
             command.getOut()
                     .print(
                             switch (options.output(OutputFormat.TABLE)) {
-                                case SIMPLE, TABLE -> table(clusterStatus) + members(clusterStatus);
-                                case JSON -> Json.text(json(clusterStatus)) + "\n";
+                                case SIMPLE, TABLE -> text(clusterStatus, health);
+                                case JSON -> Json.text(json(clusterStatus, health)) + "\n";
                             });
             command.getOut().flush();
-            requireHealthy(clusterStatus);
-            return ExitCode.OK;
+            return health.orElseThrow(() -> noResponse(clusterStatus)).exitCode();
         }
+    }
+
+    private static CommandLineFailure noResponse(ClusterStatus clusterStatus) {
+        return FailureAdvice.noResponse(
+                clusterStatus.reports().stream().map(ClusterStatus::describe).toList());
+    }
+
+    private static String text(ClusterStatus clusterStatus, Optional<HealthSummary> health) {
+        return health.map(known -> known.text() + "\n").orElse("")
+                + table(clusterStatus)
+                + members(clusterStatus);
+    }
+
+    private static ObjectNode json(ClusterStatus clusterStatus, Optional<HealthSummary> health) {
+        var json = health.map(HealthSummary::json).orElseGet(Json::object);
+        return json.set("endpoints", endpoints(clusterStatus));
     }
 
     static String table(ClusterStatus clusterStatus) {
@@ -110,7 +130,7 @@ public final class StatusCommand implements Callable<Integer> {
                 .orElse("");
     }
 
-    static ArrayNode json(ClusterStatus clusterStatus) {
+    private static ArrayNode endpoints(ClusterStatus clusterStatus) {
         var all = Json.array();
         for (var report : clusterStatus.reports()) {
             var member = all.addObject().put("endpoint", report.endpoint().toString());
@@ -135,24 +155,5 @@ public final class StatusCommand implements Callable<Integer> {
             }
         }
         return all;
-    }
-
-    /// @throws CommandLineFailure unless all members respond and one is the leader
-    private static void requireHealthy(ClusterStatus clusterStatus) {
-        if (clusterStatus.statuses().isEmpty()) {
-            throw FailureAdvice.noResponse(
-                    clusterStatus.reports().stream().map(ClusterStatus::describe).toList());
-        }
-        for (var report : clusterStatus.reports()) {
-            if (report instanceof Report.Unreachable(var endpoint, var reason)) {
-                throw CommandLineFailure.failed("%s is unreachable: %s".formatted(endpoint, reason))
-                        .at(endpoint.toString())
-                        .hint("Is it running, and is that its client port?");
-            }
-        }
-        if (clusterStatus.leader().isEmpty()) {
-            throw CommandLineFailure.failed("no leader: " + clusterStatus.describe())
-                    .hint("A majority of the voters must be up and able to reach each other.");
-        }
     }
 }

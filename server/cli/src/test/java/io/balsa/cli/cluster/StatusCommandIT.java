@@ -22,14 +22,9 @@ class StatusCommandIT {
 
         var outcome = CliRunner.run("cluster", "status", "-e", up + "," + down);
 
-        assertThat(outcome.exitCode()).isOne();
-        assertThat(outcome.err())
-                .isEqualTo(
-                        """
-                        balsa: %s is unreachable: connection refused
-                        Is it running, and is that its client port?
-                        """
-                                .formatted(down));
+        assertThat(outcome.exitCode()).isZero();
+        assertThat(outcome.out())
+                .startsWith("The cluster is healthy. It tolerates no member failure.\n");
         assertThat(outcome.out().lines().map(line -> String.join("|", line.split(" {2,}", -1))))
                 .anyMatch(line -> line.startsWith("ENDPOINT|MEMBER|ROLE|LEADER|TERM|COMMIT|"))
                 .anyMatch(line -> line.matches(up + "\\|1\\|Leader\\|1(\\|\\d+){4}\\|(yes|no)"))
@@ -47,8 +42,7 @@ class StatusCommandIT {
 
             var outcome = CliRunner.run("status", "--timeout", "60s", "-e", endpoints);
 
-            assertThat(outcome.exitCode()).isOne();
-            assertThat(outcome.err()).contains("no response within 2 s of the first member's");
+            assertThat(outcome.out()).contains("no response within 2 s of the first member's");
         }
     }
 
@@ -59,25 +53,34 @@ class StatusCommandIT {
 
         var json = Json.parse(CliRunner.run("status", "-o", "json", "-e", up + "," + down).out());
 
-        assertThat(json.get(0).get("endpoint").asText()).isEqualTo(up);
-        assertThat(json.get(0).get("role").asText()).isEqualTo("Leader");
-        assertThat(json.get(0).get("leader").asLong()).isOne();
-        assertThat(json.at("/0/membership/members/0/voter").asBoolean()).isTrue();
-        assertThat(json.get(1).get("unreachable").asText()).isEqualTo("connection refused");
+        assertThat(json.get("status").asText()).isEqualTo("HEALTHY");
+        assertThat(json.get("problems")).isEmpty();
+        assertThat(json.at("/endpoints/0/endpoint").asText()).isEqualTo(up);
+        assertThat(json.at("/endpoints/0/role").asText()).isEqualTo("Leader");
+        assertThat(json.at("/endpoints/0/leader").asLong()).isOne();
+        assertThat(json.at("/endpoints/0/membership/members/0/voter").asBoolean()).isTrue();
+        assertThat(json.at("/endpoints/1/unreachable").asText()).isEqualTo("connection refused");
     }
 
     @Test
-    void exitsWithZeroWhenAllAreUpAndThereIsALeader() throws Exception {
+    void exitsWithTheVerdictOfTheCluster() throws Exception {
         var servers = cluster.three();
-        TestCluster.leader(servers);
-        var all = TestCluster.endpoints(servers);
-        TestCluster.await(
-                () -> CliRunner.run("cluster", "status", "-e", all).out().contains("replicating"));
+        var leader = TestCluster.leader(servers);
+        var followers = servers.stream().filter(server -> !server.equals(leader)).toList();
+        var one = TestCluster.endpoint(followers.getFirst());
+        TestCluster.await(() -> CliRunner.run("cluster", "status", "-e", one).exitCode() == 0);
 
-        var outcome = CliRunner.run("cluster", "status", "-e", all);
+        followers.getLast().close();
+        TestCluster.await(() -> {
+            var outcome = CliRunner.run("status", "-e", one);
+            return outcome.exitCode() == 1 && outcome.out().contains("is unreachable at");
+        });
 
-        assertThat(outcome.exitCode()).isZero();
-        assertThat(outcome.out()).contains("replicating", "voter");
+        leader.closeWithoutTransfer();
+        TestCluster.await(() -> {
+            var outcome = CliRunner.run("status", "--user", "root:secret", "-e", one);
+            return outcome.exitCode() == 4 && outcome.out().contains("reaches 1 of 3 voters");
+        });
     }
 
     @Test

@@ -79,7 +79,7 @@ class ServeIT {
                 assertThat(CliRunner.run("put", "-e", client, "key", "value").exitCode()).isZero();
                 assertThat(CliRunner.run("get", "-e", client, "key").out()).contains("value");
                 assertThat(CliRunner.run("status", "-e", other).exitCode())
-                        .isEqualTo(ExitCode.FAILED);
+                        .isEqualTo(ExitCode.UNAVAILABLE);
                 assertThat(two.terminate()).noneMatch(line -> line.contains("follows member"));
                 assertThat(one.terminate()).noneMatch(line -> line.contains("follows member"));
             }

@@ -8,6 +8,7 @@ import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.RaftState.FollowerStatus;
+import io.balsa.server.process.Build;
 import io.balsa.wire.v1.DiskState;
 import io.balsa.wire.v1.EntryId;
 import io.balsa.wire.v1.Follower;
@@ -19,13 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts the state of a member into messages.
 record AdminResponses(MemberAddressLookup addresses) {
-    private static final String VERSION = version();
-
-    private static String version() {
-        var version = AdminResponses.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
-    }
-
     MemberStatus of(RaftState state, boolean isReady) {
         var status =
                 MemberStatus.newBuilder()
@@ -38,7 +32,7 @@ record AdminResponses(MemberAddressLookup addresses) {
                         .setCommitIndex(state.commitIndex())
                         .setAppliedIndex(state.appliedIndex())
                         .setMembership(membership(state.effective(), state))
-                        .setVersion(VERSION)
+                        .setVersion(Build.VERSION)
                         .setDisk(disk(state));
         var leader = state.leader();
         if (leader != null) {

@@ -9,6 +9,7 @@ import io.balsa.raft.core.MembershipEntry;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.ServerStream;
 import io.balsa.server.service.auth.Login;
+import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.health.Readiness;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.ClusterAdmin;
@@ -45,6 +46,7 @@ public final class AdminService implements AutoCloseable {
     private final MembershipRequests changes;
     private final StoreRequests requests;
     private final Readiness readiness;
+    private final HealthMonitor health;
     private final Login login;
     private final String peerAddress;
     private final V1Errors errors;
@@ -60,6 +62,7 @@ public final class AdminService implements AutoCloseable {
         this.changes = member.membership();
         this.requests = member.requests();
         this.readiness = member.readiness();
+        this.health = member.health();
         this.login = member.login();
         this.peerAddress = peerAddress;
         this.errors = errors;
@@ -69,6 +72,7 @@ public final class AdminService implements AutoCloseable {
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(pipeline, AdminServiceGrpc.getServiceDescriptor(), errors::of)
                 .unary(AdminServiceGrpc.getStatusMethod(), _ -> Request.immediate(this::status))
+                .unary(AdminServiceGrpc.getHealthMethod(), _ -> Request.immediate(health::verdict))
                 .serverStreaming(AdminServiceGrpc.getWatchMethod(), (_, client) -> watch(client))
                 .unary(AdminServiceGrpc.getInitMethod(), this::init)
                 .unary(

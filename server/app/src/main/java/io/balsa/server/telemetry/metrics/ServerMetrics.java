@@ -33,9 +33,12 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -48,7 +51,9 @@ public final class ServerMetrics implements AutoCloseable {
     private final ProtocolMeters observer;
     private final StoreMeters storeMeters;
     private final HttpMeters httpMeters;
+    private final HealthMeters healthMeters;
     private final boolean isExtensive;
+    private final Map<String, Credentials> certificates = new ConcurrentHashMap<>();
     private final CallCounts calls = new CallCounts();
     private final SnapshotMetrics etcdSnapshots = new SnapshotMetrics();
     private final RecentMetrics recent = new RecentMetrics();
@@ -71,6 +76,7 @@ public final class ServerMetrics implements AutoCloseable {
         observer = new ProtocolMeters(registry, member, snapshotMeters, etcdSnapshots);
         storeMeters = new StoreMeters(registry);
         httpMeters = new HttpMeters(registry);
+        healthMeters = new HealthMeters(registry);
         FunctionCounter.builder("grpc_calls_cancelled", calls, CallCounts::cancelled)
                 .description("gRPC calls cancelled by clients")
                 .register(registry);
@@ -107,6 +113,7 @@ public final class ServerMetrics implements AutoCloseable {
         raftMeters.set(meters);
         MemberGauges.bind(registry, node, () -> usage.get().keys());
         new StorageMeters(registry).bind(member, usage::get);
+        healthMeters.bind(member.health()::verdict);
         var sources =
                 new EtcdMetrics.Sources(
                         peers, calls, httpMeters::responses, etcdSnapshots, isExtensive);
@@ -201,6 +208,7 @@ public final class ServerMetrics implements AutoCloseable {
     ///
     /// @param port `client` or `peer`
     public void bindExpiry(String port, Credentials credentials) {
+        certificates.put(port, credentials);
         bindExpiry(
                 "tls_certificate_expiry_seconds",
                 "Unix time at which the current certificate expires",
@@ -222,6 +230,20 @@ public final class ServerMetrics implements AutoCloseable {
                 .register(registry);
     }
 
+    /// When the certificates and CAs of the ports expire, if that is soon.
+    public Map<String, Instant> expiringCertificates() {
+        var expiring = new TreeMap<String, Instant>();
+        certificates.forEach((port, credentials) -> {
+            credentials
+                    .imminentExpiry()
+                    .ifPresent(at -> expiring.put("certificate of the " + port + " port", at));
+            credentials
+                    .imminentAuthorityExpiry()
+                    .ifPresent(at -> expiring.put("trusted CA of the " + port + " port", at));
+        });
+        return expiring;
+    }
+
     private static double seconds(Optional<Instant> time) {
         return time.map(instant -> (double) instant.getEpochSecond()).orElse(Double.NaN);
     }
@@ -239,6 +261,7 @@ public final class ServerMetrics implements AutoCloseable {
 
     /// All metrics in Prometheus' format. Takes milliseconds. Call [#refresh] first.
     public String scrape() {
+        healthMeters.refresh();
         var own = ReservedMeterNames.restored(registry.scrape());
         var etcd = etcdMetrics.get();
         return etcd == null ? own : own + etcd.scrape(usage.get());

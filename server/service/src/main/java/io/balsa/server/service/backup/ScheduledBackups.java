@@ -73,6 +73,10 @@ public final class ScheduledBackups {
         return newest;
     }
 
+    public Duration interval() {
+        return schedule.interval;
+    }
+
     private void poll() {
         if (isBusy || !isDue(runtime.wallClock().instant())) {
             return;

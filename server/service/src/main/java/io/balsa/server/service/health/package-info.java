@@ -1,6 +1,7 @@
-/// Health checks: readiness, and the liveness of the apply thread and the disk.
+/// The health of the cluster, and the health checks of one member.
 ///
-/// Start with [Readiness], [ApplyProbe] and [DiskProbe].
+/// Start with [HealthMonitor] for the cluster, and with [Readiness], [ApplyProbe] and [DiskProbe]
+/// for the member.
 @NullMarked
 package io.balsa.server.service.health;
 

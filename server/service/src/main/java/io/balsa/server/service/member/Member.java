@@ -31,8 +31,10 @@ import io.balsa.server.service.compaction.CompactionLog;
 import io.balsa.server.service.health.ApplyProbe;
 import io.balsa.server.service.health.CheckResults;
 import io.balsa.server.service.health.DiskProbe;
+import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.health.LeaderPresence;
 import io.balsa.server.service.health.Readiness;
+import io.balsa.server.service.health.ReportTransport;
 import io.balsa.server.service.join.JoinAudit;
 import io.balsa.server.service.join.JoinRequests;
 import io.balsa.server.service.lease.Leases;
@@ -102,6 +104,7 @@ public final class Member implements AutoCloseable {
     private final @Nullable ScheduledBackups backups;
     private final CompactionLog compactions;
     private final UpkeepTask upkeep;
+    private final HealthMonitor health;
 
     /// The Raft node that the services are built on.
     private record Core(
@@ -109,7 +112,8 @@ public final class Member implements AutoCloseable {
             RaftNode<LazyResult> node,
             KvStore replica,
             LeaseClock leaseClock,
-            CompactionLog compactions) {}
+            CompactionLog compactions,
+            ReportTransport reports) {}
 
     private Member(
             Core core,
@@ -120,20 +124,18 @@ public final class Member implements AutoCloseable {
         var replica = core.replica;
         var runtime = environment.runtime();
         var electionNanos = raft.timing().electionMinNanos();
-        var tuning = environment.tuning();
         this.settings = settings;
         this.environment = environment;
         this.scheduler = runtime.scheduler();
         this.node = core.node;
-        this.deadlines =
-                new RequestDeadlines(scheduler, tuning.baseTimeoutNanos() + 2 * electionNanos);
+        this.deadlines = deadlines(electionNanos);
         this.store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, replica));
         this.publication = new MemberPublication(store, scheduler);
         var validation = new RequestValidation(settings.requests());
         this.requests = new StoreRequests(store, validation, environment.listener());
         this.admission = new AdmissionController(runtime, deadlines.timeoutNanos());
         var tokens = UserTokens.start(settings.access().tokens(), store, runtime);
-        this.login = new Login(store, passwords(tuning), tokens, runtime.random());
+        this.login = new Login(store, passwords(environment.tuning()), tokens, runtime.random());
         this.pipeline =
                 new Pipeline(accessControl(tokens), admission, environment.audit(), runtime);
         this.membership = membership(electionNanos);
@@ -150,6 +152,7 @@ public final class Member implements AutoCloseable {
         this.backups = startBackups(replica);
         this.compactions = core.compactions;
         this.upkeep = startUpkeep(replica);
+        this.health = startHealth(core);
     }
 
     private Leases.Limits leaseLimits(long electionNanos) {
@@ -175,11 +178,12 @@ public final class Member implements AutoCloseable {
                         Leases.outageMillisMin(raft.timing().electionMinNanos()));
         var compactions = new CompactionLog();
         replica.listenToCompactions(compactions);
-        var node = RaftNode.start(raft);
+        var reports = new ReportTransport(raft.environment().transport());
+        var node = RaftNode.start(raft.withTransport(reports));
         try {
             var member =
                     new Member(
-                            new Core(raft, node, replica, leaseClock, compactions),
+                            new Core(raft, node, replica, leaseClock, compactions, reports),
                             events,
                             settings,
                             environment);
@@ -200,6 +204,11 @@ public final class Member implements AutoCloseable {
                 raft.options().hasLease() ? Consistency.LEASE : Consistency.LINEARIZABLE,
                 environment.tracer(),
                 QuotaSizing.fit(settings.quota(), DiskSpace.measureCapacity(replica.upkeep())));
+    }
+
+    private RequestDeadlines deadlines(long electionNanos) {
+        var timeoutNanos = environment.tuning().baseTimeoutNanos() + 2 * electionNanos;
+        return new RequestDeadlines(scheduler, timeoutNanos);
     }
 
     private AccessControl accessControl(UserTokens tokens) {
@@ -275,6 +284,14 @@ public final class Member implements AutoCloseable {
         return UpkeepTask.start(
                 new UpkeepTask.Parts(replica.upkeep(), store, node.trigger(), compactions),
                 settings.scrubIntervalNanos(),
+                environment.runtime());
+    }
+
+    private HealthMonitor startHealth(Core core) {
+        return HealthMonitor.start(
+                new HealthMonitor.Parts(store, leaderPresence, upkeep, backups),
+                core.reports,
+                core.setup.timing(),
                 environment.runtime());
     }
 
@@ -468,6 +485,10 @@ public final class Member implements AutoCloseable {
 
     public Readiness readiness() {
         return readiness;
+    }
+
+    public HealthMonitor health() {
+        return health;
     }
 
     public LeaderPresence leaderPresence() {

@@ -69,6 +69,7 @@ public final class Endpoints {
             balsa.v1.LeaseService/Grant                 USER       LOCAL   WRITE           CHANGE
             balsa.v1.LeaseService/Status                USER       LOCAL   READ            READ
             balsa.v1.AdminService/Status                PUBLIC     LOCAL   MONITORING      NONE
+            balsa.v1.AdminService/Health                PUBLIC     LOCAL   MONITORING      NONE
             balsa.v1.AdminService/Watch                 PUBLIC     LOCAL   MONITORING      NONE
             balsa.v1.AdminService/Init                  BOOTSTRAP  LOCAL   ADMINISTRATION  CHANGE
             balsa.v1.AdminService/AddLearner            ADMIN      LATEST  ADMINISTRATION  CHANGE
@@ -92,6 +93,7 @@ public final class Endpoints {
             GET /readyz                                 PUBLIC     LOCAL   PROBE           NONE
             GET /readyz/{check}                         PUBLIC     LOCAL   PROBE           NONE
             GET /status                                 PUBLIC     LOCAL   MONITORING      NONE
+            GET /cluster/health                         PUBLIC     LOCAL   MONITORING      NONE
             GET /version                                PUBLIC     LOCAL   MONITORING      NONE
             GET /metrics                                PUBLIC     LOCAL   MONITORING      NONE
             GET /metrics/recent                         PUBLIC     LOCAL   MONITORING      NONE

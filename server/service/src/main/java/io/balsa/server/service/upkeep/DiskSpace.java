@@ -41,7 +41,7 @@ public final class DiskSpace {
         var free = files.freeBytes();
         freeBytes = free;
         capacityBytes = Math.max(capacityBytes, sum(free, statistics.bytes()));
-        var reserve = Math.min(RESERVED_FILES * files.fileBytes(), capacityBytes / RESERVE_DIVISOR);
+        var reserve = reserveBytes();
         if (!isFull && free <= reserve) {
             isFull = true;
             LOG.warn(
@@ -52,6 +52,15 @@ public final class DiskSpace {
             isFull = false;
             LOG.info("the disk has space again: {} MiB are free", free >> 20);
         }
+    }
+
+    private long reserveBytes() {
+        return Math.min(RESERVED_FILES * files.fileBytes(), capacityBytes / RESERVE_DIVISOR);
+    }
+
+    /// Whether at most twice the reserve is left. Thread-safe.
+    public boolean isNearlyFull() {
+        return freeBytes <= 2 * reserveBytes();
     }
 
     /// The most space that the revision files could have had since the start. Thread-safe.

@@ -62,6 +62,7 @@ public record Requirement(Predicate<Rights> permits, boolean isLinearizable) {
     private static final Set<String> PUBLIC =
             Set.of(
                     "balsa.v1.AdminService/Status",
+                    "balsa.v1.AdminService/Health",
                     "balsa.v1.AdminService/Watch",
                     "grpc.health.v1.Health/Check",
                     "grpc.health.v1.Health/Watch");

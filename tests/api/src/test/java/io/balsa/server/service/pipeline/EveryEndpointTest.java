@@ -31,6 +31,7 @@ class EveryEndpointTest {
             names(
                     """
                     balsa.v1.AdminService/Status, balsa.v1.AdminService/Watch,
+                    balsa.v1.AdminService/Health, GET /cluster/health,
                     grpc.health.v1.Health/Check, grpc.health.v1.Health/Watch,
                     grpc.reflection.v1.ServerReflection/ServerReflectionInfo, GET /health,
                     GET /healthz, GET /ready, GET /livez, GET /livez/{check}, GET /readyz,

@@ -45,6 +45,7 @@ public final class HealthRoutes {
         routes.onHandler(GET, "/health", health)
                 .onHandler(GET, "/healthz", _ -> apply.problem().thenApply(HealthRoutes::healthz))
                 .onHandler(GET, "/ready", new ReadyRoute(self, readiness))
+                .onHandler(GET, "/cluster/health", new ClusterHealthRoute(member.health()))
                 .onHandler(GET, "/livez", isAlive)
                 .onHandler(GET, "/livez/{check}", isAlive)
                 .onHandler(GET, "/readyz", isReady)

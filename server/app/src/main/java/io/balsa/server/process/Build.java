@@ -1,0 +1,12 @@
+package io.balsa.server.process;
+
+import static java.util.Objects.requireNonNullElse;
+
+/// The build of Balsa that this process runs.
+public final class Build {
+    /// The release, or `development` for classes that are not in a jar.
+    public static final String VERSION =
+            requireNonNullElse(Build.class.getPackage().getImplementationVersion(), "development");
+
+    private Build() {}
+}

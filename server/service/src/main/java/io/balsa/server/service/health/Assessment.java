@@ -1,0 +1,395 @@
+package io.balsa.server.service.health;
+
+import static java.util.Comparator.comparing;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.stream.Collectors.joining;
+
+import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.MembershipStatus;
+import io.balsa.raft.node.RaftState;
+import io.balsa.server.service.health.PeerReports.Known;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.StoreUsage;
+import io.balsa.wire.v1.ClusterHealth;
+import io.balsa.wire.v1.ClusterHealth.Member.State;
+import io.balsa.wire.v1.ClusterHealth.Problem;
+import io.balsa.wire.v1.ClusterHealth.Problem.Kind;
+import io.balsa.wire.v1.ClusterHealth.Status;
+import io.balsa.wire.v1.HealthReport;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/// Computes one verdict from what a member knows: the rule and the remedy for every kind of
+/// problem.
+final class Assessment {
+    private static final int QUOTA_PERCENT_MAX = 85;
+    private static final long CLOCK_SKEW_MILLIS_MAX = 1_000;
+
+    /// A failed backup is retried after this time.
+    private static final long BACKUP_RETRY_SECONDS = 60;
+
+    private static final String REPLACE =
+            "Stop it, run 'balsa cluster remove %s', and let it join again with an empty data"
+                    + " directory.";
+
+    private final ClusterView view;
+    private final RaftState state;
+    private final ReplicatedStore store;
+    private final StoreUsage usage;
+    private final Instant now;
+
+    private final List<ClusterHealth.Member> members;
+    private final List<Problem> problems = new ArrayList<>();
+    private final ClusterHealth.Builder verdict = ClusterHealth.newBuilder();
+
+    Assessment(ClusterView view, ReplicatedStore store, StoreUsage usage, Instant now) {
+        this.view = view;
+        this.state = view.state();
+        this.store = store;
+        this.usage = usage;
+        this.now = now;
+        this.members = view.members();
+    }
+
+    /// Call it once.
+    ClusterHealth verdict() {
+        verdict.setComputedBy(state.member().value()).setTerm(state.term());
+        if (state.logTrust() == LogTrust.ISOLATED) {
+            addIsolated(state.member());
+        } else if (!ClusterView.isMember(state)) {
+            addNonMember();
+        } else {
+            return verdictOfCluster();
+        }
+        return verdict.setStatus(Status.UNAVAILABLE).addAllProblems(problems).build();
+    }
+
+    private ClusterHealth verdictOfCluster() {
+        var leader = view.hasLeader() ? state.leader() : null;
+        if (leader == null) {
+            addNoLeader();
+        } else {
+            verdict.setLeader(leader.value())
+                    .setFailuresTolerated(Math.max(0, spareVoters(State.UP::equals)));
+        }
+        members.forEach(this::checkState);
+        view.reports().forEach(this::checkReport);
+        checkQuota();
+        checkBackups();
+        checkClocks();
+        checkUniformity();
+        problems.sort(comparing(Problem::getKind));
+        var status = problems.isEmpty() ? Status.HEALTHY : Status.DEGRADED;
+        if (leader == null || store.isFull() || spareVoters(Assessment::canAppend) < 0) {
+            status = Status.UNAVAILABLE;
+        }
+        return verdict.setStatus(status).addAllProblems(problems).addAllMembers(members).build();
+    }
+
+    /// A follower that is unreachable counts, because the leader steps down if it has no quorum.
+    private static boolean canAppend(State member) {
+        return member != State.DISK_FULL && member != State.DISK_STALLED;
+    }
+
+    /// How many more voters are in a state than a quorum needs; negative if they are too few.
+    private int spareVoters(Predicate<State> counts) {
+        var spare = Integer.MAX_VALUE;
+        for (var voters : state.membership().voterSets()) {
+            var found =
+                    members.stream()
+                            .filter(member -> voters.contains(MemberId.of(member.getId())))
+                            .filter(member -> counts.test(member.getState()))
+                            .count();
+            spare = Math.min(spare, (int) found - (voters.size() / 2 + 1));
+        }
+        return spare;
+    }
+
+    // ---- The cluster ----
+
+    private void addNonMember() {
+        if (state.membershipStatus() == MembershipStatus.REMOVED) {
+            add(
+                    Kind.NOT_A_MEMBER,
+                    state.member(),
+                    "was removed from its cluster",
+                    "Stop it, and use another member.");
+        } else {
+            add(
+                    Kind.NOT_A_MEMBER,
+                    state.member(),
+                    "does not belong to a cluster yet",
+                    "Add it to one, or create one with 'balsa cluster init'.");
+        }
+    }
+
+    private void addNoLeader() {
+        var voters = members.stream().filter(ClusterHealth.Member::getVoter).toList();
+        var reached = voters.stream().filter(voter -> voter.getState() != State.UNREACHABLE);
+        add(
+                Kind.NO_LEADER,
+                null,
+                "%s has no leader, and reaches %d of %d voters"
+                        .formatted(view.label(state.member()), reached.count(), voters.size()),
+                spareVoters(member -> member != State.UNREACHABLE) < 0
+                        ? "Restart or reconnect members until a majority of the voters is up."
+                        : "An election takes seconds. If it takes longer, check the members' logs"
+                                + " and the network between them.");
+    }
+
+    private void checkQuota() {
+        var quota = store.effectiveQuota();
+        verdict.setQuotaUsedBytes(usage.sizeBytes()).setQuotaBytes(quota.bytes());
+        var reason = store.noSpace();
+        if (reason != null) {
+            // Such as "mvcc: database space exceeded: the cause. The remedy".
+            var text = reason.message().substring(reason.message().lastIndexOf(": ") + 2);
+            var remedy = text.indexOf(". ") + 2;
+            addProblem(
+                    Kind.NO_SPACE,
+                    store.fullMember(),
+                    "Puts are rejected (NOSPACE): " + text.substring(0, remedy - 2),
+                    text.substring(remedy) + ".");
+        } else {
+            checkLimit("limits.store_bytes_max", usage.sizeBytes(), quota.bytes());
+            checkLimit("limits.index_bytes_max", usage.indexBytes(), quota.indexBytes());
+        }
+    }
+
+    private void checkLimit(String key, long usedBytes, long limitBytes) {
+        var percent = limitBytes == 0 ? 0 : 100 * usedBytes / limitBytes;
+        if (percent >= QUOTA_PERCENT_MAX) {
+            add(
+                    Kind.QUOTA_NEARLY_REACHED,
+                    null,
+                    "the store has reached %d%% of %s".formatted(percent, key),
+                    "Compact the history, delete keys, or raise the limit on all members.");
+        }
+    }
+
+    /// One recent backup is enough, whichever member has made it.
+    private void checkBackups() {
+        var isScheduled = false;
+        var isOnTime = false;
+        var newestSeconds = Long.MAX_VALUE;
+        for (var known : view.reports().values()) {
+            if (known.report().hasBackups()) {
+                var backups = known.report().getBackups();
+                var seconds = backups.getAgeSeconds() + NANOSECONDS.toSeconds(known.ageNanos());
+                isScheduled = true;
+                isOnTime |= seconds <= 2 * backups.getIntervalSeconds() + BACKUP_RETRY_SECONDS;
+                newestSeconds =
+                        Math.min(newestSeconds, backups.getExists() ? seconds : newestSeconds);
+            }
+        }
+        if (newestSeconds != Long.MAX_VALUE) {
+            verdict.setBackupAgeSeconds(newestSeconds);
+        }
+        if (isScheduled && !isOnTime) {
+            add(
+                    Kind.BACKUP_OVERDUE,
+                    null,
+                    verdict.hasBackupAgeSeconds()
+                            ? "the latest backup is %s old".formatted(duration(newestSeconds))
+                            : "no scheduled backup has succeeded",
+                    "Check the logs of the members that make backups, and their backup.dir.");
+        }
+    }
+
+    /// Compares with the median, because the wrong clock may be this member's own.
+    private void checkClocks() {
+        var offsets = new TreeMap<MemberId, Long>();
+        view.reports()
+                .forEach((member, known) -> {
+                    if (known.isFresh()) {
+                        known.clockOffsetMillis().ifPresent(millis -> offsets.put(member, millis));
+                    }
+                });
+        var sorted = offsets.values().stream().sorted().toList();
+        offsets.forEach((member, offset) -> {
+            var millis = offset - sorted.get(sorted.size() / 2);
+            if (Math.abs(millis) > CLOCK_SKEW_MILLIS_MAX) {
+                add(
+                        Kind.CLOCK_SKEW,
+                        member,
+                        "has a clock that is %s %s the others"
+                                .formatted(
+                                        duration((Math.abs(millis) + 500) / 1_000),
+                                        millis > 0 ? "ahead of" : "behind"),
+                        "Synchronize the clocks with NTP: tokens and certificates depend on them.");
+            }
+        });
+    }
+
+    private void checkUniformity() {
+        var versions = differences(HealthReport::getVersion);
+        if (versions != null) {
+            add(
+                    Kind.MIXED_VERSIONS,
+                    null,
+                    "members run different versions: " + versions,
+                    "Finish the rolling upgrade.");
+        }
+        var own = view.reports().get(state.member());
+        if (own == null) {
+            return;
+        }
+        for (var key : own.report().getSettingsMap().keySet()) {
+            var values = differences(report -> report.getSettingsOrDefault(key, ""));
+            if (values != null) {
+                add(
+                        Kind.MIXED_SETTINGS,
+                        null,
+                        "members differ in %s: %s".formatted(key, values),
+                        "Use the same value on all members.");
+            }
+        }
+    }
+
+    /// Which members have which value; null if they agree. An empty value is unknown.
+    private @Nullable String differences(Function<HealthReport, String> property) {
+        var byValue = new TreeMap<String, List<String>>();
+        view.reports()
+                .forEach((member, known) -> {
+                    var value = property.apply(known.report());
+                    if (known.isFresh() && !value.isEmpty()) {
+                        byValue.computeIfAbsent(value, _ -> new ArrayList<>())
+                                .add(view.label(member));
+                    }
+                });
+        return byValue.size() < 2
+                ? null
+                : byValue.entrySet().stream()
+                        .map(each -> each.getKey() + " on " + String.join(", ", each.getValue()))
+                        .collect(joining("; "));
+    }
+
+    // ---- Each member ----
+
+    private void checkState(ClusterHealth.Member member) {
+        var id = MemberId.of(member.getId());
+        switch (member.getState()) {
+            case UP, STATE_UNSPECIFIED, UNRECOGNIZED -> {}
+            case ISOLATED -> addIsolated(id);
+            case UNREACHABLE ->
+                    add(
+                            Kind.MEMBER_UNREACHABLE,
+                            id,
+                            "is unreachable at " + state.membership().addresses().get(id),
+                            "Restart it, or check the network. If it is lost, replace it.");
+            case LAGGING ->
+                    add(
+                            Kind.MEMBER_LAGGING,
+                            id,
+                            member.getLagEntries() > 1
+                                    ? "is %d entries behind".formatted(member.getLagEntries())
+                                    : "has not caught up",
+                            "Wait for it to catch up. If it does not, check its disk, CPU and"
+                                    + " network.");
+            case DISK_FULL ->
+                    add(
+                            Kind.DISK_NOT_WRITABLE,
+                            id,
+                            "has a full disk",
+                            "Free disk space. The member then recovers automatically.");
+            case DISK_STALLED ->
+                    add(
+                            Kind.DISK_NOT_WRITABLE,
+                            id,
+                            "has a stalled disk",
+                            "Check the disk, and other processes that use it.");
+        }
+    }
+
+    private void addIsolated(MemberId member) {
+        add(
+                Kind.MEMBER_ISOLATED,
+                member,
+                "is isolated, because it lost entries that it had acknowledged",
+                REPLACE.formatted(member));
+    }
+
+    private void checkReport(MemberId member, Known known) {
+        if (!known.isFresh()) {
+            return;
+        }
+        var report = known.report();
+        for (var other : report.getDivergedFromList()) {
+            if (view.reports().keySet().stream().anyMatch(each -> each.value() == other)) {
+                add(
+                        Kind.MEMBERS_DIVERGED,
+                        member,
+                        "has diverged from member " + other,
+                        "Compare their data, and replace the member that is wrong.");
+            }
+        }
+        if (report.getDamagedFiles() > 0) {
+            add(
+                    Kind.FILES_DAMAGED,
+                    member,
+                    "has damaged revision files",
+                    "It repairs them from another member. If it cannot, check its log and disk.");
+        }
+        if (report.hasDiskFreeBytes()) {
+            add(
+                    Kind.DISK_NEARLY_FULL,
+                    member,
+                    "has only %d MiB of free disk space".formatted(report.getDiskFreeBytes() >> 20),
+                    "Free disk space, or compact the history.");
+        }
+        report.getExpiringCertificatesList().forEach(each -> addCertificate(member, each));
+    }
+
+    private void addCertificate(MemberId member, HealthReport.Certificate certificate) {
+        var left = certificate.getExpiryUnixSeconds() - now.getEpochSecond();
+        addProblem(
+                Kind.CERTIFICATE_EXPIRING,
+                member,
+                "The %s of %s %s"
+                        .formatted(
+                                certificate.getName(),
+                                view.label(member),
+                                left < 0 ? "has expired" : "expires in " + duration(left)),
+                "Renew it. The member reloads its files without a restart.");
+    }
+
+    // ---- Text ----
+
+    /// @param member the subject of `what`; null if `what` is a whole sentence
+    private void add(Kind kind, @Nullable MemberId member, String what, String remedy) {
+        var sentence = member == null ? what : view.label(member) + " " + what;
+        var first = sentence.substring(0, 1).toUpperCase(Locale.ROOT);
+        addProblem(kind, member, first + sentence.substring(1), remedy);
+    }
+
+    private void addProblem(Kind kind, @Nullable MemberId member, String sentence, String remedy) {
+        problems.add(
+                Problem.newBuilder()
+                        .setKind(kind)
+                        .setMember(member == null ? 0 : member.value())
+                        .setDescription(sentence + ".")
+                        .setRemedy(remedy)
+                        .build());
+    }
+
+    private static String duration(long seconds) {
+        var time = Duration.ofSeconds(seconds);
+        if (time.toDays() >= 2) {
+            return time.toDays() + " days";
+        }
+        if (time.toHours() >= 2) {
+            return time.toHours() + " hours";
+        }
+        return time.toMinutes() >= 2 ? time.toMinutes() + " minutes" : seconds + " s";
+    }
+}

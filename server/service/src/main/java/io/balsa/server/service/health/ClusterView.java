@@ -1,0 +1,130 @@
+package io.balsa.server.service.health;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.raft.core.DiskState;
+import io.balsa.raft.core.FollowerProgress.Phase;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.MembershipStatus;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.RaftState.FollowerStatus;
+import io.balsa.server.service.health.PeerReports.Known;
+import io.balsa.wire.v1.ClusterHealth;
+import io.balsa.wire.v1.ClusterHealth.Member.State;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/// What one member knows about all members at one time. The leader judges them by their responses
+/// to Raft's messages, and any other member by their reports.
+///
+/// @param reports one for each member, including this one
+/// @param overdueIndex a member lags if it has not applied this entry
+/// @param silenceNanosMax how long a follower may take to respond to the leader
+record ClusterView(
+        RaftState state,
+        boolean hasLeader,
+        SortedMap<MemberId, Known> reports,
+        Map<MemberId, MemberAttributes> attributes,
+        long overdueIndex,
+        long silenceNanosMax) {
+
+    static boolean isMember(RaftState state) {
+        return state.membershipStatus() == MembershipStatus.VOTER
+                || state.membershipStatus() == MembershipStatus.LEARNER;
+    }
+
+    static State stateOf(DiskState disk, boolean isCaughtUp) {
+        return switch (disk) {
+            case FULL -> State.DISK_FULL;
+            case STALLED -> State.DISK_STALLED;
+            case WRITABLE -> isCaughtUp ? State.UP : State.LAGGING;
+        };
+    }
+
+    /// The member in a sentence, such as `member 2 (west)`.
+    String label(MemberId member) {
+        var name = name(member);
+        return name.isEmpty() || name.equals("member-" + member)
+                ? "member " + member
+                : "member %s (%s)".formatted(member, name);
+    }
+
+    private String name(MemberId member) {
+        return attributes.getOrDefault(member, MemberAttributes.NONE).name();
+    }
+
+    List<ClusterHealth.Member> members() {
+        return reports.keySet().stream().map(this::member).toList();
+    }
+
+    private ClusterHealth.Member member(MemberId id) {
+        var known = requireNonNull(reports.get(id));
+        var follower = state.followers().get(id);
+        var contactNanos = follower == null ? reportAge(id, known) : follower.contactAgeNanos();
+        var member =
+                ClusterHealth.Member.newBuilder()
+                        .setId(id.value())
+                        .setName(name(id))
+                        .setVoter(state.membership().isVoter(id))
+                        .setVersion(known.report().getVersion())
+                        .setState(
+                                follower == null
+                                        ? reportedState(known, contactNanos)
+                                        : followerState(id, follower, known));
+        if (contactNanos != Long.MAX_VALUE) {
+            member.setLastContactMsAgo(NANOSECONDS.toMillis(contactNanos));
+        }
+        if (id.equals(state.member())) {
+            member.setLagEntries(state.commitIndex() - state.appliedIndex());
+        } else if (follower != null && contactNanos != Long.MAX_VALUE) {
+            // A report is up to a second old, so it shows a lag only if that is large.
+            var reached =
+                    appliesSlowly(known)
+                            ? known.report().getAppliedIndex()
+                            : follower.matchedIndex();
+            member.setLagEntries(Math.max(0, state.commitIndex() - reached));
+        }
+        return member.build();
+    }
+
+    /// The leader's heartbeats show that it is up before its first report arrives.
+    private long reportAge(MemberId id, Known known) {
+        return id.equals(state.leader())
+                ? Math.min(known.ageNanos(), state.leaderContactAgeNanos())
+                : known.ageNanos();
+    }
+
+    private State reportedState(Known known, long contactNanos) {
+        if (contactNanos > Math.min(PeerReports.FRESH_NANOS, known.disconnectedNanosAgo())) {
+            return State.UNREACHABLE;
+        }
+        if (known.isFresh() && known.report().getState() != State.UP) {
+            return known.report().getState();
+        }
+        return appliesSlowly(known) ? State.LAGGING : State.UP;
+    }
+
+    private State followerState(MemberId id, FollowerStatus follower, Known known) {
+        var progress = follower.progress();
+        if (progress.phase() == Phase.ISOLATED) {
+            return State.ISOLATED;
+        }
+        if (follower.contactAgeNanos() > Math.min(silenceNanosMax, known.disconnectedNanosAgo())) {
+            return State.UNREACHABLE;
+        }
+        var isCaughtUp =
+                (progress.counts() || !state.membership().isVoter(id))
+                        && progress.phase() != Phase.SNAPSHOT
+                        && progress.matchedIndex() >= overdueIndex
+                        && !appliesSlowly(known);
+        return stateOf(progress.disk(), isCaughtUp);
+    }
+
+    private boolean appliesSlowly(Known known) {
+        return known.isFresh() && known.report().getAppliedIndex() < overdueIndex;
+    }
+}

@@ -1,0 +1,230 @@
+package io.balsa.server.service.health;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Timing;
+import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.RaftState;
+import io.balsa.server.service.backup.ScheduledBackups;
+import io.balsa.server.service.health.PeerReports.Known;
+import io.balsa.server.service.runtime.ServiceRuntime;
+import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.server.service.store.StoreUsage;
+import io.balsa.server.service.upkeep.UpkeepTask;
+import io.balsa.wire.v1.ClusterHealth;
+import io.balsa.wire.v1.ClusterHealth.Member.State;
+import io.balsa.wire.v1.HealthReport;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/// The health of the cluster: one verdict that the command line, the console, the metrics and the
+/// alerts all show. Thread-safe.
+///
+/// Every member sends a report about itself to all others each second, outside the Raft log, so
+/// that it works without a quorum. The leader combines the reports with its replication progress
+/// ([Assessment]), and includes the verdict in its own report, at once if it has changed. The other
+/// members serve that verdict for as long as they follow that leader. A member without one assesses
+/// the reports that reach it, and names itself as the source.
+///
+/// Nothing here is persisted, and nothing is decided by it: a wrong verdict misleads an operator,
+/// but endangers no data.
+public final class HealthMonitor {
+    private static final long POLL_NANOS = MILLISECONDS.toNanos(250);
+    private static final int POLLS_PER_REPORT = 4;
+
+    /// A member lags if it lacks what was committed this long ago. It exceeds the age of a report.
+    static final long LAG_NANOS = SECONDS.toNanos(10);
+
+    private final Parts parts;
+    private final ReportTransport transport;
+    private final Timing timing;
+    private final ServiceRuntime runtime;
+    private final PeerReports peers;
+    private final long startedAt;
+    private final long incarnation;
+
+    private volatile HealthReport description = HealthReport.getDefaultInstance();
+    private volatile Supplier<Map<String, Instant>> certificates = Map::of;
+    private volatile StoreUsage usage = StoreUsage.EMPTY;
+    private volatile int damagedFiles;
+    private volatile boolean isMeasuring;
+
+    /// The commit index of [#LAG_NANOS] ago.
+    private volatile long overdueIndex;
+
+    // Confined to the scheduler thread.
+    private final ArrayDeque<Commit> commits = new ArrayDeque<>();
+    private final VerdictLog log = new VerdictLog();
+    private List<?> sentSummary = List.of();
+    private long polls;
+
+    /// The services of the member that it reports on.
+    ///
+    /// @param backups null without scheduled backups
+    public record Parts(
+            ReplicatedStore store,
+            LeaderPresence leader,
+            UpkeepTask upkeep,
+            @Nullable ScheduledBackups backups) {}
+
+    private record Commit(long nanos, long index) {}
+
+    private HealthMonitor(
+            Parts parts, ReportTransport transport, Timing timing, ServiceRuntime runtime) {
+        this.parts = parts;
+        this.transport = transport;
+        this.timing = timing;
+        this.runtime = runtime;
+        this.peers = new PeerReports(runtime);
+        this.startedAt = runtime.scheduler().nanoTime();
+        this.incarnation = runtime.random().nextLong();
+    }
+
+    /// Starts to exchange reports, until the scheduler shuts down.
+    public static HealthMonitor start(
+            Parts parts, ReportTransport transport, Timing timing, ServiceRuntime runtime) {
+        var monitor = new HealthMonitor(parts, transport, timing, runtime);
+        transport.deliverTo(monitor.peers);
+        runtime.scheduler().repeat(monitor::poll, POLL_NANOS);
+        return monitor;
+    }
+
+    /// Sets what should be the same on all members.
+    ///
+    /// @param settings their values by key. Anyone may read them
+    public void describe(String version, Map<String, ?> settings) {
+        var report = HealthReport.newBuilder().setVersion(version);
+        new TreeMap<>(settings).forEach((key, value) -> report.putSettings(key, value.toString()));
+        description = report.build();
+    }
+
+    /// Sets the source of the certificates that expire soon: their expiry by name, such as
+    /// `certificate of the peer port`. It must not block.
+    public void watchCertificates(Supplier<Map<String, Instant>> expiring) {
+        certificates = expiring;
+    }
+
+    /// The leader's verdict or, without one, this member's own. Never blocks.
+    public ClusterHealth verdict() {
+        var state = parts.store.state();
+        var leader = state.leader();
+        if (leader != null && !leader.equals(state.member()) && parts.leader.hasLeader()) {
+            var known = peers.of(leader);
+            var verdict = known.report().getVerdict();
+            if (known.isFresh() && verdict.getTerm() == state.term()) {
+                return verdict;
+            }
+        }
+        return assess(state);
+    }
+
+    private ClusterHealth assess(RaftState state) {
+        var known = new TreeMap<MemberId, Known>();
+        state.membership().members().forEach(member -> known.put(member, peers.of(member)));
+        known.replace(state.member(), Known.ofSelf(report(state).build()));
+        var view =
+                new ClusterView(
+                        state,
+                        parts.leader.hasLeader(),
+                        known,
+                        parts.store.members(),
+                        overdueIndex,
+                        timing.electionMaxNanos());
+        return new Assessment(view, parts.store, usage, runtime.wallClock().instant()).verdict();
+    }
+
+    private void poll() {
+        var state = parts.store.state();
+        var isDue = polls++ % POLLS_PER_REPORT == 0;
+        if (isDue) {
+            peers.retain(state.membership().members());
+            recordCommit(state.commitIndex());
+            measureStore();
+        }
+        var verdict = state.member().equals(state.leader()) ? assess(state) : null;
+        log.update(verdict, runtime.scheduler().nanoTime());
+        var summary = verdict == null ? List.of() : VerdictLog.summary(verdict);
+        if ((isDue || !summary.equals(sentSummary)) && ClusterView.isMember(state)) {
+            sentSummary = summary;
+            var report = report(state).setIncarnation(incarnation).setSequence(polls);
+            if (verdict != null) {
+                report.setVerdict(verdict);
+            }
+            transport.broadcast(state.member(), report.build());
+        }
+    }
+
+    private void recordCommit(long index) {
+        var now = runtime.scheduler().nanoTime();
+        commits.addLast(new Commit(now, index));
+        while (now - commits.getFirst().nanos >= LAG_NANOS) {
+            overdueIndex = commits.removeFirst().index;
+        }
+    }
+
+    private void measureStore() {
+        damagedFiles = parts.upkeep.statistics().damaged().size();
+        if (!isMeasuring) {
+            isMeasuring = true;
+            var _ =
+                    parts.store
+                            .queryAsCluster(StoreUsage::of, Consistency.LOCAL)
+                            .thenAccept(measured -> usage = measured)
+                            .whenComplete((_, _) -> isMeasuring = false);
+        }
+    }
+
+    private HealthReport.Builder report(RaftState state) {
+        var report =
+                description.toBuilder()
+                        .setSentUnixMs(runtime.wallClock().millis())
+                        .setState(ownState(state))
+                        .setAppliedIndex(state.appliedIndex())
+                        .setDamagedFiles(damagedFiles);
+        parts.store.divergedFrom().forEach(other -> report.addDivergedFrom(other.value()));
+        if (parts.upkeep.space().isNearlyFull()) {
+            report.setDiskFreeBytes(parts.upkeep.space().freeBytes());
+        }
+        if (parts.backups != null) {
+            report.setBackups(backups(parts.backups));
+        }
+        for (var certificate : certificates.get().entrySet()) {
+            report.addExpiringCertificatesBuilder()
+                    .setName(certificate.getKey())
+                    .setExpiryUnixSeconds(certificate.getValue().getEpochSecond());
+        }
+        return report;
+    }
+
+    private static State ownState(RaftState state) {
+        if (state.logTrust() == LogTrust.ISOLATED) {
+            return State.ISOLATED;
+        }
+        return ClusterView.stateOf(state.disk(), state.logTrust() == LogTrust.PROVEN);
+    }
+
+    private HealthReport.Backups backups(ScheduledBackups backups) {
+        var newest = backups.newest();
+        var ageSeconds =
+                newest == null
+                        ? NANOSECONDS.toSeconds(runtime.scheduler().nanoTime() - startedAt)
+                        : Duration.between(newest, runtime.wallClock().instant()).toSeconds();
+        return HealthReport.Backups.newBuilder()
+                .setIntervalSeconds(backups.interval().toSeconds())
+                .setAgeSeconds(Math.max(0, ageSeconds))
+                .setExists(newest != null)
+                .build();
+    }
+}
