@@ -53,6 +53,7 @@ nav:
       - docs/operate/deploy.md
       - docs/operate/kubernetes.md
       - docs/operate/configuration.md
+      - docs/operate/autopilot.md
       - docs/operate/etcd-flags.md
       - docs/operate/limits.md
       - docs/operate/security.md

@@ -9,6 +9,7 @@ import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
+import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.MemberIdentity;
@@ -17,13 +18,17 @@ import io.balsa.server.startup.StartException;
 import io.balsa.server.startup.StartupSequence;
 import io.balsa.server.startup.StartupSequence.OpenedMember;
 import io.balsa.server.startup.StartupWarnings;
+import io.balsa.server.startup.directory.ObsoleteData;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,12 +47,16 @@ public final class Server implements AutoCloseable {
     private final Address clientAddress;
     private final Address peerAddress;
     private final CompletableFuture<Void> ready;
+    private final @Nullable MembershipWatchdog watchdog;
+    private final Path dataDirectory;
+
+    private volatile boolean isRejoining;
 
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
 
-    private Server(OpenResources parts, OpenedMember opened) {
+    private Server(OpenResources parts, OpenedMember opened, Path dataDirectory) {
         this.parts = parts;
         this.clientPorts = opened.clientPorts();
         this.member = opened.member();
@@ -57,9 +66,12 @@ public final class Server implements AutoCloseable {
         this.clientAddress = opened.clientAddress();
         this.peerAddress = opened.peerAddress();
         this.ready = opened.ready();
+        this.watchdog = opened.watchdog();
+        this.dataDirectory = dataDirectory;
     }
 
-    /// Starts a member. On return it is listening, but may not know a leader yet.
+    /// Starts a member. On return it is listening, but may not know a leader yet. A member with
+    /// join addresses and no data first waits until it can join or found a cluster.
     ///
     /// @throws StartException if it cannot start; everything it opened has been closed
     public static Server start(ServerConfig config) throws StartException {
@@ -81,8 +93,9 @@ public final class Server implements AutoCloseable {
                 parts.add(tracing);
             }
             var startup = new StartupSequence(config, parts, tracing, ports);
-            var server = new Server(parts, startup.open());
+            var server = new Server(parts, startup.open(), config.node().dataDirectory());
             server.watch(startup.failure());
+            server.closeWhenRejoining();
             LOG.info(
                     "member {} of cluster \"{}\" is up: clients at {}, peers at {},"
                             + " data in {}",
@@ -192,7 +205,36 @@ public final class Server implements AutoCloseable {
         var _ = node.termination().whenComplete((_, _) -> terminate());
     }
 
+    private void closeWhenRejoining() {
+        if (watchdog != null) {
+            Runnable close =
+                    () -> {
+                        isRejoining = !isClosing.get();
+                        close();
+                    };
+            var _ =
+                    watchdog.mustRejoin()
+                            .thenRunAsync(close, Thread.ofPlatform().name("rejoin")::start);
+        }
+    }
+
+    /// Whether the member has closed itself in order to join its cluster again, as one with join
+    /// addresses does after its removal. If so, start it again after its [#termination].
+    public boolean isRejoining() {
+        return isRejoining;
+    }
+
     private void terminate() {
+        try {
+            if (watchdog != null && watchdog.isDataObsolete()) {
+                ObsoleteData.discard(dataDirectory);
+            }
+        } catch (IOException problem) {
+            failure.complete(
+                    new IOException(
+                            "cannot delete the data in %s: %s".formatted(dataDirectory, problem),
+                            problem));
+        }
         if (failure.isDone()) {
             termination.completeExceptionally(failure.join());
         } else {

@@ -1,11 +1,11 @@
 package io.balsa.raft.core;
 
+import static io.balsa.raft.core.RaftOptions.PRIORITY_MAX;
+
 import java.util.random.RandomGenerator;
 
 /// Decides whether this member may campaign, and how long it waits before it does.
 final class CampaignPolicy {
-    private static final int PRIORITY_MAX = 100;
-
     private final CoreState state;
     private final RandomGenerator random;
     private boolean isKnownToBeRemoved;

@@ -2,7 +2,10 @@ package io.balsa.raft.core;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// Catches up future voters as learners first. Otherwise commits and elections could stall until
 /// they have the log (Raft thesis §4.2.1).
@@ -18,6 +21,9 @@ final class LearnerCatchUp {
 
     /// The change that waits for learners; null if none does.
     private @Nullable MembershipChange wanted;
+
+    /// Since when each promotable learner has been ready without interruption.
+    private final SortedMap<MemberId, Long> readySince = new TreeMap<>();
 
     private final long firstIndexOfTerm;
     private long committedStamp = NOT_YET;
@@ -75,6 +81,17 @@ final class LearnerCatchUp {
                 && follower.matched() >= firstIndexOfTerm
                 && follower.acknowledgedStamp() >= committedStamp
                 && leaderState.followers().isHealthy(learner);
+    }
+
+    /// The promotable learners that have been ready for the promotion delay. Call it regularly: it
+    /// notices an interruption only while that lasts.
+    SortedSet<MemberId> stable(SortedSet<MemberId> promotable) {
+        var ready = new TreeSet<>(promotable);
+        ready.removeIf(learner -> !isReady(learner));
+        readySince.keySet().retainAll(ready);
+        var since = state.now() - state.config().options().promotionDelayNanos();
+        ready.removeIf(learner -> readySince.computeIfAbsent(learner, _ -> state.now()) > since);
+        return ready;
     }
 
     /// Whether one of these has been unresponsive for too long.

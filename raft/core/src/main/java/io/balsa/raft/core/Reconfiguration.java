@@ -247,8 +247,7 @@ final class Reconfiguration {
 
     /// Promotes the promotable learners that have caught up.
     private void promote(Membership current) {
-        var ready = new TreeSet<>(current.promotable());
-        ready.removeIf(learner -> !catchUp.isReady(learner));
+        var ready = catchUp.stable(current.promotable());
         if (!ready.isEmpty()
                 && new MembershipChange.Promote(ready).appliedTo(current)
                         instanceof MembershipChange.Target(var target)) {

@@ -111,6 +111,7 @@ public final class ConfigReader {
         var console = settings.choice("console.mode", ConsoleMode.ON);
         var raft = new RaftConfigReader(settings).raft();
         var cluster = identity.cluster(node);
+        var autopilot = AutopilotConfigReader.read(settings, cluster.discovery() != null);
         var snapshots = new SnapshotConfigReader(settings);
         var storage = new StorageConfigReader(settings).storage();
         var metrics =
@@ -127,6 +128,7 @@ public final class ConfigReader {
                         console,
                         raft,
                         cluster,
+                        autopilot,
                         snapshots.snapshots(),
                         new HistoryConfigReader(settings).retention(),
                         new BackupConfigReader(settings).schedule(),

@@ -21,9 +21,6 @@ final class IdentityConfigReader {
     private static final String SOURCES =
             "cluster.initial_members, cluster.discovery_srv and " + JOIN_ADDRESSES;
 
-    /// A response to a joining member holds all names, and must be small.
-    private static final int NAME_LENGTH_MAX = 253;
-
     private static final Pattern TCP_URL = Pattern.compile("https?://([^/]+)/?");
 
     private final Settings settings;
@@ -34,11 +31,11 @@ final class IdentityConfigReader {
 
     MemberAttributes advertised() {
         var name = settings.text("node.name", "");
-        if (name.length() > NAME_LENGTH_MAX || name.chars().anyMatch(Character::isISOControl)) {
+        if (!MemberAttributes.isValidName(name)) {
             settings.addError(
                     "node.name",
                     "node.name must have at most %d printable characters"
-                            .formatted(NAME_LENGTH_MAX));
+                            .formatted(MemberAttributes.NAME_LENGTH_MAX));
         }
         return new MemberAttributes(name, clientUrls(), peerUrls());
     }
@@ -89,9 +86,11 @@ final class IdentityConfigReader {
         var name = settings.text("cluster.name", "balsa");
         var bootstrap = settings.flag("cluster.bootstrap", false);
         var isJoining = settings.flag(JOIN, false);
-        var peers = new PeerListReader(settings, node, isJoining).peers();
+        var peerList = new PeerListReader(settings, node, isJoining);
+        var peers = peerList.peers();
         var id = clusterId(isJoining);
         var discovery = discovery(node);
+        peerList.checkCount(discovery);
         var hasIds = settings.has("node.node_id") || !peers.isEmpty();
         var hasSource = discovery.sources() > 0;
         if (hasSource && (hasIds || bootstrap || id != null)) {
@@ -130,7 +129,8 @@ final class IdentityConfigReader {
                         settings.text("cluster.initial_members", ""),
                         settings.text("cluster.discovery_srv", ""),
                         settings.text("cluster.discovery_srv_name", ""),
-                        joinAddresses(node.advertised()));
+                        joinAddresses(node.advertised()),
+                        expectedVoters());
         if (discovery.sources() > 1) {
             settings.addError("cluster.discovery_srv", "set only one of " + SOURCES);
         }
@@ -139,6 +139,13 @@ final class IdentityConfigReader {
                     "cluster.initial_members", "cluster.initial_members requires node.name");
         }
         return discovery;
+    }
+
+    /// 0 if it is not set.
+    private int expectedVoters() {
+        var key = PeerListReader.EXPECTED_VOTERS;
+        var bounds = new Settings.Bounds(1, Integer.MAX_VALUE, key + " must be greater than 0");
+        return settings.numberIfAny(key, bounds).orElse(0L).intValue();
     }
 
     private List<Address> joinAddresses(Address own) {

@@ -18,6 +18,8 @@ final class PeerListReader {
     private static final String KEY = "cluster.peers";
     private static final String NO_ADDRESS = "cluster.peers.addr cannot be empty";
 
+    static final String EXPECTED_VOTERS = "cluster.expected_voters";
+
     /// Placeholder for a missing or invalid address that has already been reported.
     private static final Address UNSET = new Address("nowhere", 0);
 
@@ -38,7 +40,6 @@ final class PeerListReader {
 
     List<Peer> peers() {
         settings.override(KEY).ifPresentOrElse(this::readList, this::readTables);
-        checkExpectedVoters();
         checkSelf();
         return peers;
     }
@@ -105,15 +106,13 @@ final class PeerListReader {
         peers.add(new Peer(id, address, client));
     }
 
-    private void checkExpectedVoters() {
-        var key = "cluster.expected_voters";
-        var zero = "cluster.expected_voters must be greater than 0";
-        var bounds = new Bounds(1, Integer.MAX_VALUE, zero);
+    /// With join addresses, the initial members are not listed.
+    void checkCount(ServerConfig.Discovery discovery) {
+        var expected = discovery.joinAddresses().isEmpty() ? discovery.expectedVoters() : 0;
         var actual = isJoining ? listed : listed + 1;
-        var expected = settings.numberIfAny(key, bounds).orElse(0L);
         if (expected > 0 && expected != actual) {
             settings.addError(
-                    key,
+                    EXPECTED_VOTERS,
                     "cluster.expected_voters mismatch: expected=%d, actual=%d (%s)"
                             .formatted(expected, actual, isJoining ? "peers" : "self + peers"));
         }

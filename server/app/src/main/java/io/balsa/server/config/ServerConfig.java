@@ -14,8 +14,10 @@ import io.balsa.server.console.ConsoleMode;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.process.TokenFile;
 import io.balsa.server.service.auth.TokenSettings;
+import io.balsa.server.service.autopilot.AutopilotSettings;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
+import io.balsa.server.service.join.Applicant;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.watch.WatchLimits;
 import io.balsa.server.telemetry.tracing.TracingOptions;
@@ -42,6 +44,7 @@ public record ServerConfig(
         ConsoleMode console,
         Raft raft,
         Cluster cluster,
+        AutopilotSettings autopilot,
         SnapshotOptions snapshots,
         Retention history,
         @Nullable Schedule backups,
@@ -92,6 +95,21 @@ public record ServerConfig(
                 && (cluster.isJoining || !cluster.peers.isEmpty());
     }
 
+    /// This member as one that finds its cluster through join addresses; null if it has none.
+    ///
+    /// @param adminToken empty for none
+    public @Nullable Applicant applicant(String adminToken) {
+        var discovery = cluster.discovery;
+        return discovery == null || discovery.joinAddresses.isEmpty()
+                ? null
+                : new Applicant(
+                        advertised.name(),
+                        node.advertised,
+                        discovery.joinAddresses,
+                        discovery.expectedVoters,
+                        adminToken);
+    }
+
     /// The member's name.
     public String name() {
         return advertised.name().isEmpty() ? "member-" + node.id : advertised.name();
@@ -107,6 +125,7 @@ public record ServerConfig(
                 console,
                 raft,
                 found,
+                autopilot,
                 snapshots,
                 history,
                 backups,
@@ -260,8 +279,13 @@ public record ServerConfig(
     /// @param srvDomain the DNS domain whose SRV records list the members
     /// @param srvName a suffix of the service in these records
     /// @param joinAddresses peer addresses of members, through which this member adds itself
+    /// @param expectedVoters how many members found a cluster at the join addresses; 0 for never
     public record Discovery(
-            String initialMembers, String srvDomain, String srvName, List<Address> joinAddresses) {
+            String initialMembers,
+            String srvDomain,
+            String srvName,
+            List<Address> joinAddresses,
+            int expectedVoters) {
         public Discovery {
             joinAddresses = List.copyOf(joinAddresses);
         }

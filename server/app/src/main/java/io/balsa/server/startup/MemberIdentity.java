@@ -1,23 +1,29 @@
 package io.balsa.server.startup;
 
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Discovery;
 import io.balsa.server.config.ServerConfig.Peer;
 import io.balsa.server.process.TokenFile;
+import io.balsa.server.service.join.Applicant;
+import io.balsa.server.service.join.ClusterDiscovery;
 import io.balsa.server.service.join.InitialCluster;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.membership.PeerUrls;
+import io.balsa.server.startup.directory.ObsoleteData;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /// Completes a configuration with the member's id and its cluster's, before anything is opened.
@@ -65,8 +71,28 @@ public final class MemberIdentity {
         return identity.initial(identity.listing());
     }
 
+    /// The configuration of a member with join addresses that has just got its identity.
+    public static ServerConfig discovered(ServerConfig config, ClusterDiscovery.Result result) {
+        var identity = result.identity();
+        if (result.initialMembers().isEmpty()) {
+            return restarted(config, identity);
+        }
+        var node = config.node().with(identity.member(), config.node().advertised());
+        var peers = peers(result.initialMembers(), identity.member());
+        return config.with(node, config.cluster().initial(true, peers).withId(identity.cluster()));
+    }
+
+    /// The configuration of a member with join addresses whose data directory has this identity.
+    public static ServerConfig restarted(ServerConfig config, Identity identity) {
+        var discovery = requireNonNull(config.cluster().discovery());
+        return new MemberIdentity(config, discovery)
+                .existing(
+                        identity, discovery.expectedVoters() != 1 || identity.member().value() > 1);
+    }
+
     private static Optional<DataDirectory.Owner> owner(ServerConfig config) throws StartException {
         try {
+            ObsoleteData.finishDiscarding(config.node().dataDirectory());
             return DataDirectory.ownerOf(config.node().dataDirectory());
         } catch (IOException failure) {
             throw StartExceptions.data(config.node().dataDirectory(), failure);
@@ -87,15 +113,14 @@ public final class MemberIdentity {
                 .orElse(config);
     }
 
-    private boolean isJoining() {
-        return config.cluster().isJoining() || !discovery.joinAddresses().isEmpty();
-    }
-
     /// An initial member may have stopped before its cluster was bootstrapped, so it keeps that
     /// role as long as the settings still describe its directory.
     private ServerConfig restarted(DataDirectory.Owner owner) {
         var identity = new Identity(owner.cluster(), owner.member());
-        if (isJoining()) {
+        if (!discovery.joinAddresses().isEmpty()) {
+            return restarted(config, identity);
+        }
+        if (config.cluster().isJoining()) {
             return existing(identity, true);
         }
         try {
@@ -114,13 +139,13 @@ public final class MemberIdentity {
     }
 
     private ServerConfig firstStart() throws StartException {
-        var own = config.node().advertised();
-        if (!discovery.joinAddresses().isEmpty()) {
-            var token = adminToken();
-            var peers = others(discovery.joinAddresses(), own::equals);
+        var applicant = applicant(config);
+        if (applicant != null) {
+            if (applicant.expectedVoters() == 0) {
+                var _ = others(applicant.joinAddresses(), applicant.address()::equals);
+            }
             Preflight.checkBeforeJoining(config);
-            var name = config.advertised().name();
-            return joined(PeerCalls.await(config, peers, join -> join.add(name, own, token)));
+            return discovered(config, PeerCalls.discover(config, applicant));
         }
         var listing = listing();
         if (listing != null && listing.hasTls() && config.security().peers() == null) {
@@ -129,7 +154,7 @@ public final class MemberIdentity {
                             + " certificate: set --peer-cert-file and --peer-key-file, or peer_tls",
                     null);
         }
-        if (listing != null && isJoining()) {
+        if (listing != null && config.cluster().isJoining()) {
             var peers = others(listing.addresses(), listing::isOwn);
             return joined(PeerCalls.await(config, peers, join -> join.asAdded(listing::isOwn)));
         }
@@ -168,8 +193,13 @@ public final class MemberIdentity {
         return others;
     }
 
+    /// Null if the member has no join addresses.
+    static @Nullable Applicant applicant(ServerConfig config) throws StartException {
+        return config.applicant("") == null ? null : config.applicant(adminToken(config));
+    }
+
     /// The token is not sent where it is of no use, or where only the client port is encrypted.
-    private String adminToken() throws StartException {
+    private static String adminToken(ServerConfig config) throws StartException {
         var security = config.security();
         var file = security.admin().token();
         if (file == null || config.authenticatesPeers() || security.clients() != null) {
@@ -200,17 +230,17 @@ public final class MemberIdentity {
             return config;
         }
         var self = listing.cluster.idOf(listing.name);
-        var peers = new ArrayList<Peer>();
-        listing.cluster
-                .addresses()
-                .forEach((id, address) -> {
-                    if (!id.equals(self)) {
-                        peers.add(new Peer(id, address, null));
-                    }
-                });
+        var peers = peers(listing.cluster.addresses(), self);
         return config.with(
                 config.node().with(self, listing.own.address()),
                 config.cluster().initial(self.value() == 1, peers));
+    }
+
+    private static List<Peer> peers(SortedMap<MemberId, Address> members, MemberId self) {
+        return members.entrySet().stream()
+                .filter(member -> !member.getKey().equals(self))
+                .map(member -> new Peer(member.getKey(), member.getValue(), null))
+                .toList();
     }
 
     private static Identity identityOf(ServerConfig initial) {

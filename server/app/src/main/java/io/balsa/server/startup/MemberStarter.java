@@ -57,6 +57,7 @@ public record MemberStarter(ServerConfig config) {
     /// The setup of the member's Raft node.
     public RaftSetup<LazyResult> raftSetup(KvStore replica, RaftSetup.Environment environment) {
         var raft = config.raft();
+        var autopilot = config.autopilot();
         var commandBytesMax = MessageSizeLimits.commandBytesMax(config);
         var setup =
                 new RaftSetup<>(
@@ -65,7 +66,9 @@ public record MemberStarter(ServerConfig config) {
                         raft.timing(),
                         raft.limits(),
                         config.limits().member().withCommandBytesMax(commandBytesMax),
-                        raft.options(),
+                        raft.options()
+                                .withPromotionDelayNanos(
+                                        autopilot.isEnabled() ? autopilot.stabilizationNanos() : 0),
                         config.snapshots(),
                         config.cluster().bootstrap()
                                 ? Membership.ofVoters(ClusterId.initialMembers(config))
@@ -96,6 +99,7 @@ public record MemberStarter(ServerConfig config) {
                         config.authenticatesPeers(),
                         config.cluster().isJoining(),
                         TransportTiming.DEFAULT.backoffMaxNanos()),
+                config.autopilot(),
                 transfer.enabled() ? transfer.timeoutNanos() : 0);
     }
 }

@@ -1,28 +1,58 @@
 package io.balsa.server.startup;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.transport.socket.PeerClient;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.process.ProcessRuntime;
+import io.balsa.server.service.join.Applicant;
+import io.balsa.server.service.join.ClusterDiscovery;
 import io.balsa.server.service.join.ClusterJoin;
 import io.balsa.server.service.join.JoinFailure;
 import io.balsa.server.service.join.JoinRequests;
+import io.balsa.server.service.join.PeerNetwork;
 import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
 
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /// Carries the requests of joining members over the peer port.
-final class PeerCalls {
-    private PeerCalls() {}
+record PeerCalls(PeerClient client) implements PeerNetwork {
+    @Override
+    public CompletableFuture<JoinResponse> call(Address peer, JoinRequest request) {
+        return response(client.call(peer.peerAddress(), request.toByteString()));
+    }
+
+    @Override
+    public CompletableFuture<SortedMap<String, CompletableFuture<JoinResponse>>> callEach(
+            Address name, JoinRequest request) {
+        return supplyAsync(
+                () -> {
+                    var responses = new TreeMap<String, CompletableFuture<JoinResponse>>();
+                    client.callEach(name.peerAddress(), request.toByteString())
+                            .forEach((address, call) -> responses.put(address, response(call)));
+                    return responses;
+                },
+                Thread::startVirtualThread);
+    }
+
+    private static CompletableFuture<JoinResponse> response(CompletableFuture<ByteString> call) {
+        return call.thenCompose(bytes -> parse(JoinResponse.parser(), bytes));
+    }
 
     static void serve(SocketTransport transport, JoinRequests requests) {
         transport.serve((bytes, caller) ->
@@ -39,12 +69,36 @@ final class PeerCalls {
             throws StartException {
         try (var parts = new OpenResources()) {
             var clock = parts.add(new ProcessRuntime());
-            var client = PeerPortOpener.openClient(config, parts);
-            ClusterJoin.Network network =
-                    (peer, request) ->
-                            client.call(peer.peerAddress(), request.toByteString())
-                                    .thenCompose(bytes -> parse(JoinResponse.parser(), bytes));
-            return step.apply(new ClusterJoin(clock, network, peers)).join();
+            var network = new PeerCalls(PeerPortOpener.openClient(config, parts));
+            return await(step.apply(new ClusterJoin(clock, network, peers)));
+        }
+    }
+
+    /// Joins or founds a cluster. A possible initial member listens on its peer port meanwhile.
+    static ClusterDiscovery.Result discover(ServerConfig config, Applicant self)
+            throws StartException {
+        try (var parts = new OpenResources()) {
+            var discovery =
+                    new ClusterDiscovery(
+                            parts.add(new ProcessRuntime()),
+                            new PeerCalls(PeerPortOpener.openClient(config, parts)),
+                            self,
+                            config.raft().options().priority(),
+                            ClusterId.unique(ClusterId.of(config)));
+            if (self.expectedVoters() > 0) {
+                PeerPortOpener.openWithoutIdentity(config, parts)
+                        .serve((bytes, _) ->
+                                parse(JoinRequest.parser(), bytes)
+                                        .thenApply(discovery::serve)
+                                        .thenApply(JoinResponse::toByteString));
+            }
+            return await(discovery.start());
+        }
+    }
+
+    private static <T> T await(CompletableFuture<T> result) throws StartException {
+        try {
+            return result.join();
         } catch (CompletionException failure) {
             if (failure.getCause() instanceof JoinFailure known) {
                 throw new StartException("cannot join the cluster: " + known.getMessage(), known);
@@ -55,9 +109,9 @@ final class PeerCalls {
 
     private static <M> CompletableFuture<M> parse(Parser<M> parser, ByteString bytes) {
         try {
-            return CompletableFuture.completedFuture(parser.parseFrom(bytes));
+            return completedFuture(parser.parseFrom(bytes));
         } catch (InvalidProtocolBufferException malformed) {
-            return CompletableFuture.failedFuture(malformed);
+            return failedFuture(malformed);
         }
     }
 }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Opens the peer port.
 public final class PeerPortOpener {
@@ -58,9 +59,27 @@ public final class PeerPortOpener {
             advertise(transport, config, ports);
             return transport;
         } catch (IOException failure) {
-            var hint = " See node.listen_addr and node.listen_urls.";
-            throw new StartException(failure.getMessage() + hint, failure);
+            throw cannotListen(failure);
         }
+    }
+
+    /// Opens the peer port of a process that is not a member yet, only to serve requests.
+    static SocketTransport openWithoutIdentity(ServerConfig config, OpenResources resources)
+            throws StartException {
+        var options = options(config, credentials(config, resources));
+        var protocol = protocol(config, OpenPorts.ALL);
+        try {
+            return resources.add(
+                    SocketTransport.open(
+                            protocol, Identity.NONE, listeners(config), Map.of(), options));
+        } catch (IOException failure) {
+            throw cannotListen(failure);
+        }
+    }
+
+    private static StartException cannotListen(IOException failure) {
+        var hint = " See node.listen_addr and node.listen_urls.";
+        return new StartException(failure.getMessage() + hint, failure);
     }
 
     /// Opens a client of the other members' peer ports.

@@ -2,6 +2,7 @@ package io.balsa.server.startup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.core.RaftOptions;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.OpenResources;
@@ -15,6 +16,7 @@ import io.balsa.server.process.BackupFiles;
 import io.balsa.server.process.ProbeFile;
 import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.process.TokenFile;
+import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.Tuning;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -67,6 +70,7 @@ public final class StartupSequence {
     /// @param clientAddress its client address, with the bound port; 0 for none
     /// @param peerAddress its peer listen address; the port is 0 for none
     /// @param ready completes when it can serve requests, and lists its own name and URLs
+    /// @param watchdog null if it has no join addresses
     public record OpenedMember(
             Member member,
             SocketTransport transport,
@@ -74,7 +78,8 @@ public final class StartupSequence {
             List<BindableService> services,
             Address clientAddress,
             Address peerAddress,
-            CompletableFuture<Void> ready) {
+            CompletableFuture<Void> ready,
+            @Nullable MembershipWatchdog watchdog) {
         public OpenedMember {
             services = List.copyOf(services);
         }
@@ -161,16 +166,7 @@ public final class StartupSequence {
         var clientPorts = parts.add(new OpenResources());
         var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
         var grpc = apis.grpc();
-        var handlers = new EnumMap<Purpose, Handlers>(Purpose.class);
-        handlers.put(Purpose.METRICS, new Handlers(List.of(), apis.monitoring(metrics)));
-        if (ports == OpenPorts.ALL) {
-            var http = apis.http(metrics);
-            var httpOnly = config.listenUrls(Purpose.HTTP_CLIENTS);
-            handlers.put(Purpose.HTTP_CLIENTS, new Handlers(List.of(), http));
-            handlers.put(
-                    Purpose.CLIENTS,
-                    new Handlers(grpc, httpOnly.isEmpty() ? http : ClientApis.referTo(httpOnly)));
-        }
+        var handlers = handlers(apis, grpc, metrics);
         var opener =
                 new ClientPortOpener(config, clientPorts, failure, member.readyForConnections());
         var port = opener.open(handlers, member.pipeline().access(), metrics);
@@ -183,7 +179,42 @@ public final class StartupSequence {
         var published = member.publish(urls.attributes());
         var ready = CompletableFuture.allOf(published, member.readiness().firstReady());
         return new OpenedMember(
-                member, transport, clientPorts, grpc, clientAddress.get(), peerAddress, ready);
+                member,
+                transport,
+                clientPorts,
+                grpc,
+                clientAddress.get(),
+                peerAddress,
+                ready,
+                startAutopilot(member));
+    }
+
+    private Map<Purpose, Handlers> handlers(
+            ClientApis apis, List<BindableService> grpc, ServerMetrics metrics) {
+        var handlers = new EnumMap<Purpose, Handlers>(Purpose.class);
+        handlers.put(Purpose.METRICS, new Handlers(List.of(), apis.monitoring(metrics)));
+        if (ports == OpenPorts.ALL) {
+            var http = apis.http(metrics);
+            var httpOnly = config.listenUrls(Purpose.HTTP_CLIENTS);
+            handlers.put(Purpose.HTTP_CLIENTS, new Handlers(List.of(), http));
+            handlers.put(
+                    Purpose.CLIENTS,
+                    new Handlers(grpc, httpOnly.isEmpty() ? http : ClientApis.referTo(httpOnly)));
+        }
+        return handlers;
+    }
+
+    /// Most members never call another's peer port, and need no client for it.
+    private @Nullable MembershipWatchdog startAutopilot(Member member) throws StartException {
+        var applicant = MemberIdentity.applicant(config);
+        var callsPeers =
+                applicant != null || config.raft().options().priority() < RaftOptions.PRIORITY_MAX;
+        var peers =
+                callsPeers && ports != OpenPorts.NONE
+                        ? new PeerCalls(PeerPortOpener.openClient(config, parts))
+                        : null;
+        member.startAutopilot(peers);
+        return applicant == null || peers == null ? null : member.startWatchdog(peers, applicant);
     }
 
     private Observer observer(ServerMetrics metrics) {

@@ -20,10 +20,19 @@ public final class ConfigOptions {
 
     @Option(
             names = "--join",
-            paramLabel = "HOST:PORT",
+            paramLabel = "HOST:PORT[,...]",
             description =
-                    "cluster.join_addrs: join the cluster of the member with this peer address")
+                    "cluster.join_addrs: join the cluster at these peer"
+                            + " addresses; a host name may stand for several")
     private @Nullable String joinAddresses;
+
+    @Option(
+            names = "--expect",
+            paramLabel = "N",
+            description =
+                    "cluster.expected_voters: with --join, found a"
+                            + " cluster of N members if there is none")
+    private @Nullable String expectedVoters;
 
     @Option(
             names = "--node-id",
@@ -71,6 +80,7 @@ public final class ConfigOptions {
                         .variables(System.getenv())
                         .option("--name", "node.name", name)
                         .option("--join", "cluster.join_addrs", joinAddresses)
+                        .option("--expect", "cluster.expected_voters", expectedVoters)
                         .option("--node-id", "node.node_id", nodeId)
                         .option("--listen-addr", "node.listen_addr", listenAddress)
                         .option("--data-dir", "node.data_dir", dataDirectory)

@@ -166,6 +166,7 @@ final class EtcdSettings {
     private void cluster(String name, String own) {
         settings.put("node.name", name.isEmpty() ? "default" : name);
         settings.put("node.advertise_urls", own);
+        settings.put("autopilot.enabled", "false");
         var list = flags.take("initial-cluster", "");
         var isDefault = list.isEmpty() || list.equals("default=" + PEER_URL);
         if (!isDefault) {

@@ -6,6 +6,7 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.cli.terminal.Terminal;
+import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
@@ -53,8 +54,16 @@ record ForegroundMember(
         // The JDK fails a TLS handshake whose server name has an underscore, or is the path of a
         // Unix socket. A member has one certificate, so it does not need the name.
         System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
-        var server = start(preparation);
-        ProcessShutdown.onSignal(server);
+        var configuration = configure(preparation);
+        while (serve(start(configuration))) {
+            LoggerFactory.getLogger(Server.class).info("starting again");
+        }
+        return ExitCode.OK;
+    }
+
+    /// Waits until the member has stopped, and returns whether it wants to be started again.
+    private boolean serve(Server server) {
+        var hook = ProcessShutdown.onSignal(server);
         ProcessShutdown.onFailure(server);
         announceWhenReady(server);
         if (exitsWhenRemoved) {
@@ -62,7 +71,7 @@ record ForegroundMember(
         }
         try {
             server.termination().join();
-            return ExitCode.OK;
+            return server.isRejoining() && ProcessShutdown.cancel(hook);
         } catch (CompletionException failure) {
             var cause = failure.getCause() == null ? failure : failure.getCause();
             throw CommandLineFailure.failed(
@@ -117,7 +126,7 @@ record ForegroundMember(
         }
     }
 
-    private Server start(Preparation preparation) {
+    private ServerConfig configure(Preparation preparation) {
         try {
             var configuration = ConfigReader.read(config, overrides).config();
             var logging = configuration.logging();
@@ -127,18 +136,30 @@ record ForegroundMember(
             LibraryLogging.install();
             suggestTraining();
             preparation.run(configuration);
-            var isUp = new AtomicBoolean();
-            explain(configuration.node().dataDirectory(), isUp);
-            try {
-                return Server.start(configuration);
-            } finally {
-                isUp.set(true);
-            }
+            return configuration;
         } catch (ConfigException failure) {
             throw CommandLineFailure.usage(String.valueOf(failure.getMessage()));
         } catch (StartException failure) {
-            Logging.flush();
-            throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
+            throw cannotStart(failure);
         }
+    }
+
+    private Server start(ServerConfig configuration) {
+        var isUp = new AtomicBoolean();
+        if (DataDirectory.exists(configuration.node().dataDirectory())) {
+            explain(configuration.node().dataDirectory(), isUp);
+        }
+        try {
+            return Server.start(configuration);
+        } catch (StartException failure) {
+            throw cannotStart(failure);
+        } finally {
+            isUp.set(true);
+        }
+    }
+
+    private static CommandLineFailure cannotStart(StartException failure) {
+        Logging.flush();
+        return CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
     }
 }

@@ -10,6 +10,7 @@ import io.balsa.server.Server;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
@@ -30,8 +31,21 @@ final class ProcessShutdown {
     /// On SIGTERM and Ctrl-C: closes the member, then exits with 0, or with 1 if it had failed.
     /// Otherwise the JVM would exit with the signal's code, which a supervisor would treat as a
     /// crash.
-    static void onSignal(Server server) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(server), "ending"));
+    ///
+    /// @return the hook, for [#cancel]
+    static Thread onSignal(Server server) {
+        var hook = new Thread(() -> end(server), "ending");
+        Runtime.getRuntime().addShutdownHook(hook);
+        return hook;
+    }
+
+    /// Returns false if the process is already exiting.
+    static boolean cancel(Thread hook) {
+        try {
+            return Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException _) {
+            return false;
+        }
     }
 
     private static void end(Server server) {
@@ -65,7 +79,12 @@ final class ProcessShutdown {
     }
 
     private static void endAfterFailure(Server server) {
-        var reason = server.failure().join();
+        var failure = server.failure();
+        CompletableFuture.anyOf(failure, server.termination().exceptionally(_ -> null)).join();
+        if (!server.failure().isDone()) {
+            return;
+        }
+        var reason = failure.join();
         try {
             server.termination().get(CLOSE_SECONDS_MAX, SECONDS);
         } catch (ExecutionException _) {

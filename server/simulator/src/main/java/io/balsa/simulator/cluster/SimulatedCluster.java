@@ -12,6 +12,7 @@ import io.balsa.raft.testkit.world.SimulatedNetwork;
 import io.balsa.raft.testkit.world.Trace;
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.member.Tuning;
+import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.simulator.network.ClientNetwork;
 import io.balsa.simulator.world.Host;
@@ -25,8 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -55,6 +58,8 @@ public final class SimulatedCluster {
     private ToIntFunction<MemberId> recentChangesMax = _ -> StoreOptions.DEFAULT.recentChangesMax();
     private Tuning tuning = Tuning.DEFAULT.withPasswordCost(PASSWORD_COST);
     private Function<SimulatedServer, AuditSink> auditSinks = _ -> AuditSink.logger();
+    private BiPredicate<SimulatedServer, SimulatedServer> isCut = (_, _) -> false;
+    private Predicate<SimulatedServer> isInDns = member -> !member.isSwitchedOff();
     private int clientCount;
     private int versionOfNewMachines = KvStore.VERSION;
 
@@ -121,7 +126,7 @@ public final class SimulatedCluster {
 
     /// Stops a member permanently.
     public void decommission(SimulatedServer member) {
-        member.retire();
+        member.switchOff();
         members.remove(member);
     }
 
@@ -262,6 +267,27 @@ public final class SimulatedCluster {
     /// The network between members.
     public SimulatedNetwork peers() {
         return peers;
+    }
+
+    /// Decides between which machines the requests of [JoinNetwork] cannot pass, in one direction.
+    public void cutJoinRequests(BiPredicate<SimulatedServer, SimulatedServer> between) {
+        isCut = between;
+    }
+
+    boolean isCut(SimulatedServer from, SimulatedServer to) {
+        return isCut.test(from, to);
+    }
+
+    /// Decides which machines [JoinNetwork#DNS_NAME] resolves to. By default, all that are on.
+    public void listInDns(Predicate<SimulatedServer> isListed) {
+        isInDns = isListed;
+    }
+
+    List<Address> addressesInDns() {
+        return members.stream()
+                .filter(isInDns)
+                .map(each -> each.config().node().advertised())
+                .toList();
     }
 
     /// A digest of all messages between members.

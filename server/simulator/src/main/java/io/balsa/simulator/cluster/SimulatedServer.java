@@ -13,17 +13,23 @@ import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
+import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedDisk;
+import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
+import io.balsa.server.service.join.ClusterDiscovery;
+import io.balsa.server.service.join.MembershipWatchdog;
+import io.balsa.server.service.join.PeerNetwork;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.ShutdownSteps;
 import io.balsa.server.service.membership.ForcedMembership;
@@ -34,6 +40,7 @@ import io.balsa.server.startup.ClientApis;
 import io.balsa.server.startup.ClientUrls;
 import io.balsa.server.startup.ClusterId;
 import io.balsa.server.startup.CompositeObserver;
+import io.balsa.server.startup.MemberIdentity;
 import io.balsa.server.startup.MemberStarter;
 import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
@@ -41,6 +48,8 @@ import io.balsa.server.telemetry.tracing.Tracing;
 import io.balsa.simulator.world.Host;
 import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
+import io.balsa.wire.v1.JoinRequest;
+import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +61,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// One member through all its restarts: the real services and APIs on a simulated machine.
@@ -68,6 +78,8 @@ public final class SimulatedServer {
     /// How long a service manager waits before it restarts a member that has failed.
     private static final long RESTART_NANOS = MILLISECONDS.toNanos(100);
 
+    private static final double JOIN_LOSS_RATE = 0.02;
+
     /// The simulated network has no frames or connections to count.
     private static final TransportStatistics NO_TRAFFIC =
             new TransportStatistics(
@@ -82,6 +94,12 @@ public final class SimulatedServer {
     private final SplittableRandom random;
     private final SimulatedBackups backups;
     private ServerConfig config;
+
+    /// With join addresses: what its data directory says; null while that is empty.
+    private @Nullable Identity identity;
+
+    private @Nullable SimulatedDiscovery discovery;
+    private @Nullable MembershipWatchdog watchdog;
     private Supplier<@Nullable ServerMetrics> metrics = () -> null;
     private @Nullable Tracing tracing;
     private @Nullable Incarnation incarnation;
@@ -91,7 +109,7 @@ public final class SimulatedServer {
     private boolean hasBadReads;
     private boolean hadBadReads;
     private boolean hadCorruption;
-    private boolean isRetired;
+    private boolean isSwitchedOff;
 
     SimulatedServer(
             SimulatedCluster cluster,
@@ -138,9 +156,48 @@ public final class SimulatedServer {
 
     /// Starts the member unless it is running. It stays down if its disk is full or unreadable.
     public void start() {
-        if (incarnation != null || isRetired) {
+        if (incarnation != null || discovery != null || isSwitchedOff) {
             return;
         }
+        if (hasJoinAddresses() && identity == null) {
+            narrate("looks for its cluster");
+            discovery = SimulatedDiscovery.start(this, peerNetwork(), this::onDiscovered);
+            return;
+        }
+        if (identity != null) {
+            config = MemberIdentity.restarted(config, identity);
+        }
+        open();
+    }
+
+    private void onDiscovered(ClusterDiscovery.Result result) {
+        endDiscovery();
+        identity = result.identity();
+        config = MemberIdentity.discovered(config, result);
+        narrate(result.initialMembers().isEmpty() ? "is given its id" : "founds a cluster");
+        open();
+    }
+
+    private void endDiscovery() {
+        if (discovery != null) {
+            discovery.process().control().crash();
+            discovery = null;
+        }
+    }
+
+    private boolean hasJoinAddresses() {
+        return config.applicant("") != null;
+    }
+
+    private PeerNetwork peerNetwork() {
+        return new JoinNetwork(
+                cluster,
+                new SplittableRandom(world.now()),
+                hasJoinAddresses() ? JOIN_LOSS_RATE : 0,
+                this);
+    }
+
+    private void open() {
         var process = host.boot();
         backups.disk().powerOn();
         try {
@@ -219,7 +276,7 @@ public final class SimulatedServer {
                         process.control(),
                         stores.log(),
                         stores.snapshots(),
-                        cluster.peers().transport(id(), process.control()),
+                        transport(process),
                         random.split(),
                         observer(meters, replica));
         var listener = meters == null ? (RequestListener) (_, _) -> {} : meters.storeListener();
@@ -237,8 +294,65 @@ public final class SimulatedServer {
         incarnation = started;
         cluster.clientNetwork().listen(address(), process, services);
         member.onListening();
+        startAutopilot(started);
         world.whenDone(member.failure(), (cause, _) -> onFailure(started, cause));
         cluster.onStarted(this);
+    }
+
+    /// Members that find their cluster by themselves may found several, which must not mix.
+    private Transport transport(SimulatedProcess process) {
+        var transport = cluster.peers().transport(id(), process.control());
+        if (identity == null) {
+            return transport;
+        }
+        var ofCluster = new GroupId(1 + (identity.cluster() >>> 2));
+        return new Transport() {
+            @Override
+            public Link join(GroupId group, Receiver receiver) {
+                return transport.join(ofCluster, receiver);
+            }
+
+            @Override
+            public void close() {
+                transport.close();
+            }
+        };
+    }
+
+    private void startAutopilot(Incarnation started) {
+        var network = peerNetwork();
+        started.member().startAutopilot(network);
+        var self = config.applicant("");
+        watchdog = self == null ? null : started.member().startWatchdog(network, self);
+        if (watchdog != null) {
+            world.whenDone(watchdog.mustRejoin(), (_, _) -> stop(true));
+        }
+    }
+
+    private void rejoinIfWanted() {
+        if (watchdog != null && watchdog.mustRejoin().isDone()) {
+            if (watchdog.isDataObsolete()) {
+                narrate("discards its data");
+                wipe();
+            }
+            start();
+        }
+    }
+
+    /// Serves a request on its peer port, unless nothing listens there.
+    void serve(JoinRequest request, Consumer<JoinResponse> respond) {
+        var running = incarnation;
+        if (discovery != null) {
+            discovery.serve(request, respond);
+        } else if (running != null) {
+            running.process()
+                    .execute(() -> {
+                        var _ =
+                                running.joins()
+                                        .serve(request, "anonymous at a joining process")
+                                        .thenAccept(respond);
+                    });
+        }
     }
 
     private Observer observer(@Nullable ServerMetrics meters, KvStore replica) {
@@ -354,12 +468,14 @@ public final class SimulatedServer {
         public void releaseResources() {
             if (stopping.equals(incarnation)) {
                 kill();
+                rejoinIfWanted();
             }
         }
     }
 
     /// Ends the process like a power failure, which may tear a write.
     public void crash() {
+        endDiscovery();
         if (incarnation != null) {
             narrate("crashes");
             kill();
@@ -375,9 +491,47 @@ public final class SimulatedServer {
         cluster.clientNetwork().close(address());
     }
 
-    void retire() {
+    /// Ends the process. It cannot be started until [#switchOn].
+    public void switchOff() {
         crash();
-        isRetired = true;
+        isSwitchedOff = true;
+    }
+
+    public void switchOn() {
+        isSwitchedOff = false;
+        start();
+    }
+
+    public boolean isSwitchedOff() {
+        return isSwitchedOff;
+    }
+
+    /// Empties its data directory. It must be down.
+    public void wipe() {
+        disk().wipe();
+        identity = null;
+    }
+
+    /// Copies its data directory, like a snapshot of a volume.
+    ///
+    /// @return puts the copy in the place of the directory, while the member is down
+    public Runnable copyData() {
+        var owner = identity;
+        var files = disk().copy();
+        return () -> {
+            files.run();
+            identity = owner;
+        };
+    }
+
+    /// The cluster and the id in the data directory of a member with join addresses; null while it
+    /// is empty.
+    public @Nullable Identity identity() {
+        return identity;
+    }
+
+    World world() {
+        return world;
     }
 
     /// Lets this share of disk reads fail, which may stop the member. 0 ends that.
@@ -419,7 +573,11 @@ public final class SimulatedServer {
 
     // ---- State ----
 
+    /// While a member with join addresses has no data, an id that no member has.
     public MemberId id() {
+        if (hasJoinAddresses()) {
+            return identity == null ? Identity.NONE.member() : identity.member();
+        }
         return config.node().id();
     }
 
@@ -491,6 +649,10 @@ public final class SimulatedServer {
 
     @Override
     public String toString() {
+        if (hasJoinAddresses()) {
+            var machine = config.name() + " at " + config.node().advertised().host();
+            return identity == null ? machine : "member %s (%s)".formatted(id(), machine);
+        }
         return "member " + id();
     }
 }

@@ -39,6 +39,7 @@ public final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "LOCK";
     private static final String FORMAT = "FORMAT";
     private static final String UNFINISHED_FORMAT = "FORMAT.new";
+    private static final String DISCARDED = "FORMAT.discarded";
     private static final String UNFINISHED = "balsa-unfinished";
     private static final long FIRST_GROUP = 1;
 
@@ -85,6 +86,7 @@ public final class DataDirectory implements AutoCloseable {
             if (isNew) {
                 rejectUnknownFiles(path);
                 write(path, expected);
+                Files.deleteIfExists(path.resolve(DISCARDED));
             } else {
                 checkIdentity(path, expected);
             }
@@ -136,7 +138,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static void rejectUnknownFiles(Path path) throws IOException {
-        if (Files.exists(path.resolve(FORMAT))) {
+        if (Files.exists(path.resolve(FORMAT)) || isDiscarded(path)) {
             return;
         }
         var unknown = content(path);
@@ -146,6 +148,29 @@ public final class DataDirectory implements AutoCloseable {
                                     + " directory, or restore the right one")
                             .formatted(path, unknown.getFirst().getFileName(), FORMAT));
         }
+    }
+
+    /// Takes a directory from its owner, and deletes the files and subdirectories `names`. Others
+    /// stay, and do not keep the next owner from opening it.
+    ///
+    /// If [#isDiscarded], this must be repeated before [#open]: a crash may have interrupted it.
+    ///
+    /// @throws IOException when it is in use
+    public static void discard(Path root, List<String> names) throws IOException {
+        try (var _ = lock(root)) {
+            if (exists(root)) {
+                FileDisk.rename(root.resolve(FORMAT), root.resolve(DISCARDED));
+            }
+            for (var name : names) {
+                FileDisk.deleteDirectory(root.resolve(name));
+            }
+            FileDisk.sync(root);
+        }
+    }
+
+    /// Whether a directory has had no owner since [#discard] began.
+    public static boolean isDiscarded(Path root) {
+        return !exists(root) && Files.exists(root.resolve(DISCARDED));
     }
 
     /// The files in a directory that keep it from counting as empty, sorted by name.

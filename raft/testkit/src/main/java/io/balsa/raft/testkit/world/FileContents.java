@@ -21,6 +21,15 @@ final class FileContents {
         durable = size;
     }
 
+    FileContents copy() {
+        var copy = new FileContents(0);
+        copy.bytes = bytes.clone();
+        copy.size = size;
+        copy.durable = durable;
+        copy.firstFlipped = firstFlipped;
+        return copy;
+    }
+
     int size() {
         return size;
     }

@@ -243,6 +243,18 @@ public final class SimulatedDisk implements Disk {
         files.clear();
     }
 
+    /// Copies all files, like a snapshot of a volume.
+    ///
+    /// @return replaces the content of this disk by the copy. No process may be using it
+    public Runnable copy() {
+        var copies = new TreeMap<>(files);
+        copies.replaceAll((_, contents) -> contents.copy());
+        return () -> {
+            files.clear();
+            copies.forEach((name, contents) -> files.put(name, contents.copy()));
+        };
+    }
+
     /// Flips one random bit of all files, and returns the name of its file. There must be at least
     /// one file with content.
     public String flipAnyBit() throws IOException {

@@ -106,9 +106,19 @@ final class AddressBook {
             configured.forEach(
                     (member, address) -> all.putIfAbsent(member, PossibleAddresses.of(address)));
         }
-        callers.forEach(
-                (member, address) -> all.putIfAbsent(member, PossibleAddresses.of(address)));
+        callers.forEach((member, address) -> {
+            if (!isReplaced(member, address, logged)) {
+                all.putIfAbsent(member, PossibleAddresses.of(address));
+            }
+        });
         return all;
+    }
+
+    /// Whether the log has a newer member at the address of a caller. A caller with a higher id may
+    /// be a successor that this log does not have yet.
+    private static boolean isReplaced(
+            MemberId caller, PeerAddress address, SortedMap<MemberId, PeerAddress> logged) {
+        return !logged.containsKey(caller) && logged.tailMap(caller).containsValue(address);
     }
 
     /// Whether the log has another member at `place` that the configuration does not move

@@ -5,6 +5,7 @@ import static io.balsa.raft.transport.protocol.MalformedFrame.require;
 import com.google.protobuf.ByteString;
 
 import io.balsa.raft.core.MemberId;
+import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.message.Frames;
 import io.balsa.raft.transport.message.MessageDecoder;
 import io.balsa.raft.transport.protocol.CloseReason;
@@ -138,6 +139,10 @@ final class InboundConnection implements InboundStream {
     private boolean admits(Hello hello) {
         if (hello.equals(admitted)) {
             return true;
+        }
+        if (inboundConnections.context().handshake().self().equals(Identity.NONE)) {
+            close(CloseReason.DONE, "this process is not a member yet");
+            return false;
         }
         if (!isAuthentic(
                 hello, inboundConnections.context().handshake().rejectionReason(hello, null))) {

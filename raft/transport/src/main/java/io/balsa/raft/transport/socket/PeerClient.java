@@ -24,8 +24,13 @@ import io.balsa.raft.transport.v1.Wire.Hello;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Sends requests to the peer ports of members ([SocketTransport#serve]), for a process that does
 /// not know its id or its cluster yet. Thread-safe.
@@ -56,6 +61,44 @@ public final class PeerClient implements AutoCloseable {
     /// Sends one request on a connection of its own. Fails with an [IOException] that says why, at
     /// the latest after the connect timeout. The request may have been executed even then.
     public CompletableFuture<ByteString> call(PeerAddress address, ByteString request) {
+        return call(() -> new InetSocketAddress(address.host(), address.port()), request);
+    }
+
+    /// Sends a request to each IP address of a host name, like [#call]. Of a name with both IPv4
+    /// and IPv6 addresses, only the preferred family counts. Certificates must be valid for the
+    /// name.
+    ///
+    /// Blocks while it resolves the name.
+    ///
+    /// @return the responses by IP address and port; one failure if the name cannot be resolved
+    public SortedMap<String, CompletableFuture<ByteString>> callEach(
+            PeerAddress name, ByteString request) {
+        var responses = new TreeMap<String, CompletableFuture<ByteString>>();
+        var hosts =
+                sockets.family() == SocketFamily.TCP
+                        ? resolve(name.host())
+                        : List.<InetAddress>of();
+        if (hosts.size() < 2) {
+            responses.put(name.toString(), call(name, request));
+            return responses;
+        }
+        for (var host : hosts) {
+            responses.put(
+                    new PeerAddress(host.getHostAddress(), name.port()).toString(),
+                    call(() -> new InetSocketAddress(host, name.port()), request));
+        }
+        return responses;
+    }
+
+    private static List<InetAddress> resolve(String host) {
+        var all = SourceAddressCheck.Resolver.SYSTEM.addressesOf(host);
+        return all.stream()
+                .filter(each -> each.getAddress().length == all.getFirst().getAddress().length)
+                .toList();
+    }
+
+    private CompletableFuture<ByteString> call(
+            Supplier<InetSocketAddress> resolver, ByteString request) {
         var response = new CompletableFuture<ByteString>();
         var loop = sockets.eventLoop().loop();
         var _ =
@@ -64,7 +107,7 @@ public final class PeerClient implements AutoCloseable {
                         sockets.timing().connectNanos(),
                         NANOSECONDS);
         Thread.startVirtualThread(() -> {
-            var resolved = new InetSocketAddress(address.host(), address.port());
+            var resolved = resolver.get();
             if (resolved.isUnresolved() && sockets.family() == SocketFamily.TCP) {
                 fail(response, "its host name cannot be resolved");
             } else if (!loop.isShuttingDown()) {

@@ -25,13 +25,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Finds out from running members who a member without data is.
+/// Finds out from running members who a member without data is, if an operator has added it or it
+/// is in a list of initial members. A member with join addresses runs [ClusterDiscovery] instead.
 ///
 /// ## Invariants
 ///
-/// - A member is recognized by its peer address, which no two members share. So the request to add
-///   it is idempotent, and a process that crashes before it has stored its id gets the same one
-///   again.
+/// - A member is recognized by its peer address, which no two members share. So a process that
+///   crashes before it has stored its id gets the same one again.
 /// - An id is taken only from a linearizable read. A stale member could name the id of a removed
 ///   member that had the same address.
 /// - An id under which a member has started is never taken again: that member has acknowledged
@@ -44,9 +44,6 @@ public final class ClusterJoin {
     /// Long enough for an election, and for tools that start a member just before they add it.
     private static final long ADDED_TIMEOUT_NANOS = SECONDS.toNanos(10);
 
-    /// Members that are started together may have to wait for the first one.
-    private static final long ADD_TIMEOUT_NANOS = SECONDS.toNanos(60);
-
     /// While no member responds. On a busy machine, a new JVM needs several attempts to complete a
     /// TLS handshake in time.
     private static final long NO_RESPONSE_TIMEOUT_NANOS = SECONDS.toNanos(60);
@@ -56,15 +53,8 @@ public final class ClusterJoin {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
 
     private final Scheduler clock;
-    private final Network network;
+    private final PeerNetwork network;
     private final List<Address> peers;
-
-    /// Carries requests to [JoinRequests].
-    @FunctionalInterface
-    public interface Network {
-        /// Completes or fails within a few seconds. A request that fails may have been executed.
-        CompletableFuture<JoinResponse> call(Address peer, JoinRequest request);
-    }
 
     /// Makes a result of a response.
     @FunctionalInterface
@@ -73,7 +63,7 @@ public final class ClusterJoin {
     }
 
     /// @param peers the peer addresses of other members, at least one
-    public ClusterJoin(Scheduler clock, Network network, List<Address> peers) {
+    public ClusterJoin(Scheduler clock, PeerNetwork network, List<Address> peers) {
         this.clock = clock;
         this.network = network;
         this.peers = List.copyOf(peers);
@@ -87,18 +77,24 @@ public final class ClusterJoin {
         return retry(request, response -> identity(response, isOwn), ADDED_TIMEOUT_NANOS);
     }
 
-    /// Adds this member to the cluster, unless that has been done, and returns its identity.
+    /// Asks once to be added, and returns the new identity. If all rejections are retryable, so is
+    /// the failure.
     ///
-    /// @param adminToken empty for none
-    public CompletableFuture<Identity> add(String name, Address own, String adminToken) {
-        var request =
-                JoinRequest.newBuilder()
-                        .setAction(Action.ADD)
-                        .setName(name)
-                        .setPeerAddress(own.toString())
-                        .setAdminToken(adminToken)
-                        .build();
-        return retry(request, response -> identity(response, own::equals), ADD_TIMEOUT_NANOS);
+    /// @param leaders the members that may be the leader, at least one
+    static CompletableFuture<Identity> add(
+            Scheduler clock, PeerNetwork network, List<Address> leaders, JoinRequest request) {
+        var search =
+                new ClusterJoin(clock, network, leaders)
+                .new Search<>(
+                        request,
+                        response ->
+                                new Identity(
+                                        response.getCluster(),
+                                        MemberId.of(response.getMemberId())));
+        clock.execute(() ->
+                search.callAll(() ->
+                        search.result.completeExceptionally(new JoinFailure(search.why(), true))));
+        return search.result;
     }
 
     /// Fails if an initial member finds that its cluster, or another, is already running without
@@ -201,12 +197,15 @@ public final class ClusterJoin {
             this.reader = reader;
         }
 
+        String why() {
+            return problems.entrySet().stream()
+                    .map(problem -> problem.getKey() + ": " + problem.getValue())
+                    .collect(Collectors.joining("; "));
+        }
+
         void repeat(long timeoutNanos) {
             callAll(() -> {
-                var why =
-                        problems.entrySet().stream()
-                                .map(problem -> problem.getKey() + ": " + problem.getValue())
-                                .collect(Collectors.joining("; "));
+                var why = why();
                 var nanosMax = hasResponse ? timeoutNanos : NO_RESPONSE_TIMEOUT_NANOS;
                 if (clock.nanoTime() - startNanos >= nanosMax) {
                     result.completeExceptionally(new JoinFailure(why, false));
@@ -259,6 +258,9 @@ public final class ClusterJoin {
                 var advice = "check that it is running, and that its cluster has a quorum";
                 throw new JoinFailure(
                         "no response from this peer address (%s): %s".formatted(why, advice), true);
+            }
+            if (response.hasNewcomer()) {
+                throw new JoinFailure("it is not a member of a cluster yet", true);
             }
             if (!response.getError().isEmpty()) {
                 throw new JoinFailure(response.getError(), response.getIsRetryable());

@@ -3,17 +3,23 @@ package io.balsa.server.service.join;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
-import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.core.Role;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
+import io.balsa.server.service.autopilot.Autopilot;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.AddNewMember;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
@@ -22,26 +28,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
-/// Serves the requests of [ClusterJoin], which arrive on the peer port. Thread-safe; never blocks.
+/// Serves the requests of [ClusterJoin] and [ClusterDiscovery], which arrive on the peer port.
+/// Thread-safe; never blocks.
 public final class JoinRequests {
     /// The peer port may be open to everyone.
     private static final int IN_FLIGHT_MAX = 16;
-
-    /// Members that have added themselves may never start, and each must be removed by hand.
-    private static final int AWAITING_PROMOTION_MAX = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinRequests.class);
 
     private final long cluster;
     private final ReplicatedStore store;
     private final ClusterAdmin admin;
+    private final Autopilot autopilot;
+    private final Scheduler clock;
     private final Policy policy;
     private final JoinAudit audit;
     private final Semaphore capacity = new Semaphore(IN_FLIGHT_MAX);
+    private final Semaphore adding = new Semaphore(1);
 
     /// Who may add itself to the cluster.
     ///
@@ -64,16 +72,17 @@ public final class JoinRequests {
         }
     }
 
-    public JoinRequests(
-            long cluster,
-            ReplicatedStore store,
-            ClusterAdmin admin,
-            Policy policy,
-            JoinAudit audit) {
+    /// The services of the member that serves the requests.
+    public record Services(
+            ReplicatedStore store, ClusterAdmin admin, Autopilot autopilot, Scheduler clock) {}
+
+    public JoinRequests(long cluster, Services services, Policy policy, JoinAudit audit) {
         this.audit = audit;
         this.cluster = cluster;
-        this.store = store;
-        this.admin = admin;
+        this.store = services.store;
+        this.admin = services.admin;
+        this.autopilot = services.autopilot;
+        this.clock = services.clock;
         this.policy = policy;
     }
 
@@ -88,9 +97,9 @@ public final class JoinRequests {
         }
         CompletableFuture<JoinResponse> response =
                 switch (request.getAction()) {
-                    case DESCRIBE -> completedFuture(list(store.state().membership()));
+                    case DESCRIBE -> completedFuture(describe(request));
                     case LIST -> current().thenApply(state -> list(state.membership()));
-                    case ADD -> current().thenCompose(state -> add(request, state, caller));
+                    case ADD -> addExclusively(request, caller);
                     case UNRECOGNIZED ->
                             failedFuture(RequestFailure.invalid("unknown request: upgrade Balsa"));
                 };
@@ -105,46 +114,105 @@ public final class JoinRequests {
                         state.committed().equals(state.effective())
                                         && state.lastEntry().index() >= state.appliedIndex()
                                 ? completedFuture(state)
-                                : failedFuture(
-                                        RequestFailure.rejected(
-                                                FailureCategory.CHANGE_REJECTED,
-                                                "the membership is changing")));
+                                : failedFuture(retryable("the membership is changing")));
     }
 
-    private CompletableFuture<JoinResponse> add(
-            JoinRequest request, RaftState state, String caller) {
-        var address = request.getPeerAddress();
-        if (state.membership().addresses().containsValue(address)) {
-            return completedFuture(list(state.membership()));
+    private JoinResponse describe(JoinRequest request) {
+        var state = store.state();
+        var leader = NotAMember.isRemoved(state) ? null : state.leader();
+        var retired = state.committed().membership().retired();
+        return list(state.membership()).toBuilder()
+                .setMemberId(state.member().value())
+                .setLeaderId(leader == null ? 0 : leader.value())
+                .setIsForming(
+                        state.logTrust() == LogTrust.UNPROVEN && state.effective().index() == 1)
+                .setIsCallerRemoved(
+                        retired.stream().anyMatch(id -> id.value() == request.getMemberId()))
+                .setPriority(autopilot.priority())
+                .build();
+    }
+
+    /// Requests are served one at a time, so that each sees the name of the one before.
+    private CompletableFuture<JoinResponse> addExclusively(JoinRequest request, String caller) {
+        if (request.getCluster() != cluster) {
+            return failedFuture(retryable("it is a member of another cluster"));
         }
-        return submit(request, state)
-                .whenComplete((_, failure) -> audit.record(caller, address, failure))
-                .thenApply(entry -> {
-                    LOG.info("added the member at {}, at its own request", address);
-                    return list(entry.membership());
-                });
+        if (!MemberAttributes.isValidName(request.getName())) {
+            return failedFuture(RequestFailure.invalid("invalid member name"));
+        }
+        if (!adding.tryAcquire()) {
+            return failedFuture(retryable("another member is joining"));
+        }
+        return add(request, caller)
+                .thenApply(id ->
+                        JoinResponse.newBuilder()
+                                .setCluster(cluster)
+                                .setMemberId(id.value())
+                                .build())
+                .whenComplete((_, _) -> adding.release());
+    }
+
+    private CompletableFuture<MemberId> add(JoinRequest request, String caller) {
+        return current().thenComposeAsync(state -> add(request, state, caller), clock);
+    }
+
+    private CompletableFuture<MemberId> add(JoinRequest request, RaftState state, String caller) {
+        var isEnabled = autopilot.settings().isEnabled();
+        if (isEnabled && !(state.role() instanceof Role.Leader)) {
+            return failedFuture(retryable("it is not the leader"));
+        }
+        var admission = new JoinCheck(request, state.membership(), store.members(), autopilot);
+        var own = admission.unusedId();
+        var isPermitted = policy.permits(request, store.auth().isEnabled());
+        if (own != null && (!isPermitted || !isEnabled) && admission.isUnnamed(own)) {
+            return completedFuture(own); // An operator has added it.
+        }
+        if (!isPermitted) {
+            return audited(failedFuture(denied()), request, caller);
+        }
+        var obstacles = admission.obstacles();
+        if (!obstacles.isEmpty()) {
+            return isEnabled
+                    ? autopilot.removeFirst(obstacles, state).thenCompose(_ -> add(request, caller))
+                    : audited(failedFuture(admission.rejection()), request, caller);
+        }
+        var added =
+                own != null
+                        ? completedFuture(own)
+                        : audited(submit(request, state), request, caller);
+        return isEnabled ? added.thenCompose(id -> reserveName(id, request.getName())) : added;
+    }
+
+    private <T> CompletableFuture<T> audited(
+            CompletableFuture<T> addition, JoinRequest request, String caller) {
+        return addition.whenComplete(
+                (_, failure) -> audit.record(caller, request.getPeerAddress(), failure));
     }
 
     /// The change is conditional, so that concurrent requests cannot all pass the checks.
-    private CompletableFuture<MembershipEntry> submit(JoinRequest request, RaftState state) {
-        if (!policy.permits(request, store.auth().isEnabled())) {
-            return failedFuture(denied());
-        }
-        for (var member : list(state.membership()).getMembersList()) {
-            if (!member.getName().isEmpty() && member.getName().equals(request.getName())) {
-                return failedFuture(nameTaken(member));
-            }
-        }
-        var waiting = state.membership().promotable();
-        if (waiting.size() >= AWAITING_PROMOTION_MAX) {
-            return failedFuture(
-                    RequestFailure.rejected(
-                            FailureCategory.CHANGE_REJECTED,
-                            "the members %s have not caught up yet: start or remove them first"
-                                    .formatted(waiting)));
-        }
+    private CompletableFuture<MemberId> submit(JoinRequest request, RaftState state) {
         var change = new AddNewMember(request.getPeerAddress(), true);
-        return admin.submit(new Conditional(change, state.effective().id()), () -> false);
+        return admin.submit(new Conditional(change, state.effective().id()), () -> false)
+                .thenApply(entry -> {
+                    var id = entry.membership().members().last();
+                    LOG.info(
+                            "added member {} at {} as a learner, at its own request",
+                            id,
+                            request.getPeerAddress());
+                    return id;
+                });
+    }
+
+    /// A member publishes its name only once it is a voter. Until then, another could take it.
+    private CompletableFuture<MemberId> reserveName(MemberId id, String name) {
+        var isNamed = store.members().getOrDefault(id, MemberAttributes.NONE).hasStarted();
+        return isNamed || name.isEmpty()
+                ? completedFuture(id)
+                : store.executeAsCluster(new PublishMember(id, name, List.of())).thenApply(_ -> id);
+    }
+
+    private static RequestFailure retryable(String why) {
+        return RequestFailure.rejected(FailureCategory.CHANGE_REJECTED, why);
     }
 
     private static RequestFailure denied() {
@@ -154,12 +222,6 @@ public final class JoinRequests {
                         + " URL with 'etcdctl member add', and start it again; or give all members"
                         + " peer certificates (peer_tls) or cluster.secret_file. If only"
                         + " admin.token_file protects the cluster, the same token is sufficient");
-    }
-
-    private static RequestFailure nameTaken(JoinResponse.Member member) {
-        return RequestFailure.invalid(
-                "member %d at %s is already named \"%s\": remove it, or choose another name"
-                        .formatted(member.getId(), member.getPeerAddress(), member.getName()));
     }
 
     private JoinResponse list(Membership membership) {

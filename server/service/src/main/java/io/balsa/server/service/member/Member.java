@@ -17,12 +17,14 @@ import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Subscription;
+import io.balsa.raft.transport.Identity;
 import io.balsa.server.service.admission.AdmissionController;
 import io.balsa.server.service.auth.AdminPolicy;
 import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.auth.Passwords;
 import io.balsa.server.service.auth.UserTokens;
+import io.balsa.server.service.autopilot.Autopilot;
 import io.balsa.server.service.backup.BackupFactory;
 import io.balsa.server.service.backup.BackupRequests;
 import io.balsa.server.service.backup.ScheduledBackups;
@@ -35,10 +37,14 @@ import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.health.LeaderPresence;
 import io.balsa.server.service.health.Readiness;
 import io.balsa.server.service.health.ReportTransport;
+import io.balsa.server.service.join.Applicant;
 import io.balsa.server.service.join.JoinAudit;
 import io.balsa.server.service.join.JoinRequests;
+import io.balsa.server.service.join.MembershipWatchdog;
+import io.balsa.server.service.join.PeerNetwork;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.lock.Locks;
+import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.MemberPublication;
 import io.balsa.server.service.pipeline.AccessControl;
@@ -89,6 +95,7 @@ public final class Member implements AutoCloseable {
     private final Login login;
     private final Pipeline pipeline;
     private final MembershipRequests membership;
+    private final Autopilot autopilot;
     private final WatchHub watches;
     private final Subscription removal;
     private final Subscription leaderChanges;
@@ -139,6 +146,7 @@ public final class Member implements AutoCloseable {
         this.pipeline =
                 new Pipeline(accessControl(tokens), admission, environment.audit(), runtime);
         this.membership = membership(electionNanos);
+        this.autopilot = autopilot(raft);
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
         this.removal = node.watchGroup(this::checkRemoval);
         this.leaderChanges = node.onLeaderChange(this::resumeRequestsIfLed);
@@ -244,6 +252,17 @@ public final class Member implements AutoCloseable {
                 new ClusterAdmin(node, deadlines), settings.access().isJoining(), hasListened);
     }
 
+    private Autopilot autopilot(RaftSetup<LazyResult> raft) {
+        var subject =
+                new Autopilot.Subject(
+                        node,
+                        store,
+                        membership.admin(),
+                        raft.options().priority(),
+                        raft.timing().electionMinNanos());
+        return new Autopilot(settings.autopilot(), subject, scheduler);
+    }
+
     /// A removed member receives no more changes, so clients must watch at another member.
     private void checkRemoval(RaftState state) {
         if (NotAMember.isRemoved(state)) {
@@ -347,10 +366,31 @@ public final class Member implements AutoCloseable {
                         environment.adminToken());
         return new JoinRequests(
                 environment.cluster(),
-                store,
-                membership.admin(),
+                new JoinRequests.Services(store, membership.admin(), autopilot, scheduler),
                 policy,
                 new JoinAudit(environment.audit(), scheduler));
+    }
+
+    /// Starts what this member does by itself while it is the leader. Call it once.
+    ///
+    /// @param peers null if it need not know the priorities of the others
+    public void startAutopilot(@Nullable PeerNetwork peers) {
+        autopilot.start((id, address) ->
+                peers == null
+                        ? completedFuture(-1)
+                        : peers.priorityOf(
+                                new Identity(environment.cluster(), id), Address.parse(address)));
+    }
+
+    /// Starts to watch whether this member, which has join addresses, must join again.
+    public MembershipWatchdog startWatchdog(PeerNetwork peers, Applicant self) {
+        var subject =
+                new MembershipWatchdog.Subject(
+                        environment.cluster(),
+                        node::state,
+                        autopilot.electionNanos(),
+                        settings.autopilot().removesDeadMembers());
+        return MembershipWatchdog.start(scheduler, peers, self, subject);
     }
 
     /// Completes with the cause as soon as the member can no longer serve. It must then be shut

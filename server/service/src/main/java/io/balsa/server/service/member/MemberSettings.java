@@ -3,6 +3,7 @@ package io.balsa.server.service.member;
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.server.service.auth.TokenSettings;
+import io.balsa.server.service.autopilot.AutopilotSettings;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.watch.WatchLimits;
@@ -25,6 +26,7 @@ public record MemberSettings(
         int leasesMax,
         @Nullable Schedule backups,
         Access access,
+        AutopilotSettings autopilot,
         long transferNanos) {
     /// How clients are authenticated, and who may do what before there are users.
     ///

@@ -14,6 +14,7 @@ import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Replicates this member's name and URLs, so that every member can list them. The leader also
@@ -51,15 +52,18 @@ public final class MemberPublication {
     public MemberAttributes attributesOf(MemberId member) {
         var known = store.members().getOrDefault(member, MemberAttributes.NONE);
         var state = store.state();
-        return member.equals(state.member()) && !own.name().isEmpty() && !awaitsPromotion(state)
+        if (awaitsPromotion(member, state)) {
+            return new MemberAttributes("", List.of(), known.peerUrls());
+        }
+        return member.equals(state.member()) && !own.name().isEmpty()
                 ? new MemberAttributes(own.name(), own.clientUrls(), known.peerUrls())
                 : known;
     }
 
     /// A member that was added as a voter waits until it is one. Operators take a name as the sign
     /// that it has joined, and may then remove the member that it replaces.
-    private static boolean awaitsPromotion(RaftState state) {
-        return state.committed().membership().promotable().contains(state.member());
+    private static boolean awaitsPromotion(MemberId member, RaftState state) {
+        return state.committed().membership().promotable().contains(member);
     }
 
     private void poll() {
@@ -67,7 +71,7 @@ public final class MemberPublication {
         if (isBusy
                 || state.leader() == null
                 || !state.membership().isMember(state.member())
-                || awaitsPromotion(state)) {
+                || awaitsPromotion(state.member(), state)) {
             return;
         }
         if (!store.hasCaughtUp()) { // It may not know yet what it has published before.

@@ -1,15 +1,17 @@
 package io.balsa.simulator.workload.operator;
 
 import io.balsa.raft.transport.Identity;
-import io.balsa.server.service.join.ClusterJoin;
+import io.balsa.server.service.join.PeerNetwork;
+import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.simulator.cluster.JoinNetwork;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.workload.WorkloadContext;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /// What runs on a new machine until it knows its id. It loses messages, crashes before and after it
 /// has been given the id, and is restarted.
@@ -17,11 +19,15 @@ import java.util.function.Function;
 /// @param step how it joins
 /// @param isWanted false once it is no longer to be restarted
 record JoiningProcess(
-        WorkloadContext context,
-        SimulatedServer machine,
-        Function<ClusterJoin, CompletableFuture<Identity>> step,
-        BooleanSupplier isWanted) {
+        WorkloadContext context, SimulatedServer machine, Step step, BooleanSupplier isWanted) {
     private static final double LOSS_RATE = 0.1;
+
+    /// A way to get an identity.
+    @FunctionalInterface
+    interface Step {
+        CompletableFuture<Identity> start(
+                Scheduler clock, PeerNetwork network, List<Address> peers);
+    }
 
     /// @param onJoined receives each identity that it is given, also one that a crash then loses
     /// @param onEnd runs when an identity has survived, or the process is no longer wanted
@@ -34,7 +40,7 @@ record JoiningProcess(
                         .toList();
         var process = cluster.newClient("the joining " + machine);
         var network = new JoinNetwork(cluster, context.random(), LOSS_RATE);
-        var identity = step.apply(new ClusterJoin(process.process(), network, peers));
+        var identity = step.start(process.process(), network, peers);
         var end = new CompletableFuture<Boolean>();
         var world = context.world();
         world.time()

@@ -4,6 +4,9 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
+import io.balsa.server.service.join.Applicant;
+import io.balsa.server.service.join.ClusterDiscovery;
+import io.balsa.server.service.join.ClusterJoin;
 import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
@@ -166,7 +169,8 @@ public final class MembershipWorkload implements Workload {
         new JoiningProcess(
                         context,
                         machine,
-                        join -> join.asAdded(own::equals),
+                        (clock, network, peers) ->
+                                new ClusterJoin(clock, network, peers).asAdded(own::equals),
                         () -> !machine.isUp() && cluster.members().contains(machine))
                 .start(identity -> joins.onJoined(machine, identity), machine::start);
     }
@@ -191,7 +195,18 @@ public final class MembershipWorkload implements Workload {
         new JoiningProcess(
                         context,
                         machine,
-                        join -> join.add(config.name(), config.node().advertised(), ""),
+                        (clock, network, peers) -> {
+                            var self =
+                                    new Applicant(
+                                            config.name(),
+                                            config.node().advertised(),
+                                            peers,
+                                            0,
+                                            "");
+                            return new ClusterDiscovery(clock, network, self, 0, 0)
+                                    .start()
+                                    .thenApply(ClusterDiscovery.Result::identity);
+                        },
                         () -> !machine.isUp() || !history.latest().isMember(id))
                 .start(
                         identity -> {

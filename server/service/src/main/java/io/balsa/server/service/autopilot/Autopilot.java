@@ -1,0 +1,289 @@
+package io.balsa.server.service.autopilot;
+
+import static io.balsa.raft.core.RaftOptions.PRIORITY_MAX;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.raft.core.FollowerProgress.Phase;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Role;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftState;
+import io.balsa.server.service.membership.ClusterAdmin;
+import io.balsa.server.service.membership.ClusterChange.Conditional;
+import io.balsa.server.service.membership.ClusterChange.Immediate;
+import io.balsa.server.service.membership.ClusterChange.Remove;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.server.service.store.ReplicatedStore;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/// Does on the leader what an operator would: readmits members that return with an older copy of
+/// their data, removes dead members and the former selves of joining ones, and transfers leadership
+/// to the member with the highest priority. The Raft core promotes learners.
+///
+/// ## Invariants
+///
+/// - A member that responds is never removed.
+/// - One member is removed at a time. A removal is conditional on the committed membership that it
+///   was decided on, and is rejected unless a majority of the remaining voters responds.
+/// - A readmitted member counts towards no quorum until it has all committed entries.
+/// - Nothing is remembered across terms. A new leader observes the followers anew.
+///
+/// State is confined to the scheduler thread.
+public final class Autopilot {
+    private static final long PERIOD_NANOS = MILLISECONDS.toNanos(250);
+
+    /// How often a leader without the highest possible priority requests those of the others.
+    private static final long PRIORITY_CHECK_NANOS = SECONDS.toNanos(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Autopilot.class);
+
+    private final AutopilotSettings settings;
+    private final Subject member;
+    private final Scheduler clock;
+    private final FollowerHealth health;
+
+    private Set<MemberId> promotable = Set.of();
+    private Set<MemberId> lastAsked = Set.of();
+    private long lastAskedNanos;
+    private String lastProblem = "";
+    private boolean isBusy;
+
+    /// The member that it runs on.
+    ///
+    /// @param electionNanos its minimum election timeout
+    public record Subject(
+            RaftNode<?> node,
+            ReplicatedStore store,
+            ClusterAdmin admin,
+            int priority,
+            long electionNanos) {}
+
+    /// Requests the priority of another member.
+    @FunctionalInterface
+    public interface Priorities {
+        /// Completes within a few seconds; with -1 if the member does not respond.
+        CompletableFuture<Integer> of(MemberId member, String peerAddress);
+    }
+
+    public Autopilot(AutopilotSettings settings, Subject member, Scheduler clock) {
+        this.settings = settings;
+        this.member = member;
+        this.clock = clock;
+        this.health = new FollowerHealth(member.electionNanos);
+    }
+
+    /// Runs until the scheduler shuts down.
+    public void start(Priorities priorities) {
+        if (settings.isEnabled() || member.priority < PRIORITY_MAX) {
+            clock.repeat(() -> poll(priorities), PERIOD_NANOS);
+        }
+    }
+
+    public AutopilotSettings settings() {
+        return settings;
+    }
+
+    /// This member's priority as leader.
+    public int priority() {
+        return member.priority;
+    }
+
+    /// This member's minimum election timeout.
+    public long electionNanos() {
+        return member.electionNanos;
+    }
+
+    private void poll(Priorities priorities) {
+        var state = member.node.state();
+        health.poll(state, PERIOD_NANOS);
+        if (settings.isEnabled()) {
+            logPromotions(state);
+        }
+        if (isBusy || !(state.role() instanceof Role.Leader)) {
+            return;
+        }
+        var action = settings.isEnabled() ? repair(state) : null;
+        if (action == null) {
+            action = yieldLeadership(state, priorities);
+        }
+        if (action != null) {
+            isBusy = true;
+            var _ = action.whenCompleteAsync((_, failure) -> onEnd(failure), clock);
+        }
+    }
+
+    private void onEnd(@Nullable Throwable failure) {
+        isBusy = false;
+        var problem = failure == null ? "" : String.valueOf(FailureCauses.of(failure).getMessage());
+        if (!problem.isEmpty() && !problem.equals(lastProblem)) {
+            LOG.info("autopilot: will retry: {}", problem);
+        }
+        lastProblem = problem;
+    }
+
+    private void logPromotions(RaftState state) {
+        var committed = state.committed().membership();
+        for (var learner : promotable) {
+            if (committed.isVoter(learner) && state.role() instanceof Role.Leader) {
+                LOG.info(
+                        "autopilot: {} is a voter: it has caught up, and is healthy",
+                        describe(learner, state));
+            }
+        }
+        promotable = committed.promotable();
+    }
+
+    /// Null if there is nothing to do.
+    private @Nullable CompletableFuture<?> repair(RaftState state) {
+        for (var follower : state.followers().entrySet()) {
+            var id = follower.getKey();
+            if (follower.getValue().progress().phase() == Phase.ISOLATED) {
+                LOG.info(
+                        "autopilot: readmitting {}: it has returned with an older copy of its data,"
+                                + " and counts again once it has caught up",
+                        describe(id, state));
+                return member.node.membership().allowNextRevert(id, true);
+            }
+        }
+        if (!settings.removesDeadMembers() || !isSettled(state)) {
+            return null;
+        }
+        var membership = state.membership();
+        var hasSpareVoters = membership.voters().size() > settings.votersMin();
+        for (var id : membership.members().reversed()) {
+            if (health.silentNanos(state, id) >= settings.deadNanos()
+                    && (hasSpareVoters || !membership.isVoter(id))) {
+                var seconds = NANOSECONDS.toSeconds(settings.deadNanos());
+                return remove(id, "it has not responded for %d s".formatted(seconds), state);
+            }
+        }
+        return null;
+    }
+
+    private static boolean isSettled(RaftState state) {
+        return state.committed().equals(state.effective()) && !state.membership().isJoint();
+    }
+
+    // ---- Joining members ----
+
+    /// A member that keeps a joining one out.
+    ///
+    /// @param reason why it would be removed
+    /// @param isSuperseded whether the joining member has both its name and its address, so that it
+    ///   is not just restarting
+    public record Obstacle(String reason, boolean isSuperseded) {}
+
+    /// Whether a member has responded recently. Call it on the scheduler thread of the leader.
+    public boolean responds(MemberId other) {
+        return health.responds(member.node.state(), other);
+    }
+
+    /// Removes the first of these members, provided that all of them are gone. Call it on the
+    /// scheduler thread of the leader.
+    ///
+    /// @param decidedOn the state in which they were found, with a committed membership
+    public CompletableFuture<?> removeFirst(
+            SortedMap<MemberId, Obstacle> obstacles, RaftState decidedOn) {
+        var state = member.node.state();
+        for (var obstacle : obstacles.entrySet()) {
+            var id = obstacle.getKey();
+            var nanosMin =
+                    obstacle.getValue().isSuperseded()
+                            ? PERIOD_NANOS
+                            : Math.max(member.electionNanos, settings.stabilizationNanos());
+            if (health.silentNanos(state, id) < nanosMin) {
+                return failedFuture(
+                        RequestFailure.rejected(
+                                FailureCategory.CHANGE_REJECTED,
+                                "%s is running or has only just stopped, and %s"
+                                        .formatted(
+                                                describe(id, decidedOn),
+                                                obstacle.getValue().reason())));
+            }
+        }
+        var first = obstacles.firstEntry();
+        return remove(
+                first.getKey(), "it does not respond, and " + first.getValue().reason(), decidedOn);
+    }
+
+    private CompletableFuture<?> remove(MemberId id, String reason, RaftState state) {
+        var who = describe(id, state);
+        var removal = new Immediate(new Remove(new TreeSet<>(Set.of(id))));
+        return member.admin
+                .submit(
+                        new Conditional(removal, state.effective().id()),
+                        () -> member.node.state().term() != state.term() || responds(id))
+                .thenRun(() -> LOG.info("autopilot: removed {}: {}", who, reason));
+    }
+
+    private String describe(MemberId id, RaftState state) {
+        var name = member.store.members().getOrDefault(id, MemberAttributes.NONE).name();
+        var address = state.membership().addresses().getOrDefault(id, "");
+        return "member %s (%s)".formatted(id, name.isEmpty() ? address : name + " at " + address);
+    }
+
+    // ---- Priorities ----
+
+    /// A leader with priority 0 was elected only because it had to be, and does not wait for the
+    /// stabilization time. Null if there is nothing to do.
+    private @Nullable CompletableFuture<?> yieldLeadership(RaftState state, Priorities priorities) {
+        if (member.priority == PRIORITY_MAX || !isSettled(state)) {
+            return null;
+        }
+        var nanosMin = member.priority == 0 ? 1 : Math.max(1, settings.stabilizationNanos());
+        var stable = state.membership().voters();
+        stable.removeIf(voter -> health.healthyNanos(voter) < nanosMin);
+        if (stable.equals(lastAsked) && clock.nanoTime() - lastAskedNanos < PRIORITY_CHECK_NANOS) {
+            return null;
+        }
+        lastAsked = stable;
+        lastAskedNanos = clock.nanoTime();
+        var responses = new TreeMap<MemberId, CompletableFuture<Integer>>();
+        var addresses = state.membership().addresses();
+        stable.forEach(id -> responses.put(id, priorities.of(id, addresses.getOrDefault(id, ""))));
+        return CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))
+                .thenComposeAsync(_ -> transferToHighest(responses, state.term()), clock);
+    }
+
+    private CompletableFuture<?> transferToHighest(
+            Map<MemberId, CompletableFuture<Integer>> priorities, long term) {
+        var state = member.node.state();
+        var best = state.member();
+        var highest = member.priority;
+        for (var other : priorities.entrySet()) {
+            if (other.getValue().resultNow() > highest && health.healthyNanos(other.getKey()) > 0) {
+                best = other.getKey();
+                highest = other.getValue().resultNow();
+            }
+        }
+        if (best.equals(state.member()) || state.term() != term) {
+            return completedFuture(true);
+        }
+        LOG.info(
+                "autopilot: transferring leadership to {}: its"
+                        + " priority is {}, and this member's {}",
+                describe(best, state),
+                highest,
+                member.priority);
+        return member.node.membership().transferLeadership(best);
+    }
+}

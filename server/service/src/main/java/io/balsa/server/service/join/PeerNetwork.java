@@ -1,0 +1,30 @@
+package io.balsa.server.service.join;
+
+import io.balsa.raft.transport.Identity;
+import io.balsa.server.service.membership.Address;
+import io.balsa.wire.v1.JoinRequest;
+import io.balsa.wire.v1.JoinResponse;
+
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+
+/// Carries requests to the peer ports of other processes, where [JoinRequests] or a
+/// [ClusterDiscovery] serves them. Never blocks.
+public interface PeerNetwork {
+    /// Completes or fails within a few seconds. A request that fails may have been executed.
+    CompletableFuture<JoinResponse> call(Address peer, JoinRequest request);
+
+    /// Calls every address that `name` resolves to now.
+    ///
+    /// @return the calls by address: at least one, which fails if the name cannot be resolved
+    CompletableFuture<SortedMap<String, CompletableFuture<JoinResponse>>> callEach(
+            Address name, JoinRequest request);
+
+    /// The priority of a member as leader; -1 if it does not respond at this address.
+    default CompletableFuture<Integer> priorityOf(Identity member, Address address) {
+        return call(address, JoinRequest.getDefaultInstance())
+                .thenApply(
+                        response -> Survey.isFrom(response, member) ? response.getPriority() : -1)
+                .exceptionally(_ -> -1);
+    }
+}

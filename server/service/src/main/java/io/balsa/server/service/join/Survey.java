@@ -1,0 +1,132 @@
+package io.balsa.server.service.join;
+
+import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.joining;
+
+import io.balsa.raft.transport.Identity;
+import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.wire.v1.JoinRequest;
+import io.balsa.wire.v1.JoinResponse;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/// What the processes at some addresses say about themselves. Each response may be stale.
+///
+/// @param problems why there is no response, by address
+record Survey(List<JoinResponse> responses, SortedMap<String, String> problems) {
+    /// Calls all addresses at once, and completes when all calls have ended. Never fails.
+    ///
+    /// @param caller the id of the calling member; 0 if it has none
+    static CompletableFuture<Survey> of(
+            PeerNetwork network, Collection<Address> names, long caller) {
+        var request = JoinRequest.newBuilder().setMemberId(caller).build();
+        var lookups = names.stream().map(name -> network.callEach(name, request)).toList();
+        return allEnded(lookups)
+                .thenCompose(_ -> {
+                    var calls = new TreeMap<String, CompletableFuture<JoinResponse>>();
+                    lookups.forEach(lookup -> calls.putAll(lookup.join()));
+                    return allEnded(calls.values()).thenApply(_ -> of(calls));
+                });
+    }
+
+    private static CompletableFuture<?> allEnded(Collection<? extends CompletableFuture<?>> calls) {
+        return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+                .handle((_, _) -> true);
+    }
+
+    private static Survey of(Map<String, CompletableFuture<JoinResponse>> calls) {
+        var survey = new Survey(new ArrayList<>(), new TreeMap<>());
+        calls.forEach((address, call) -> {
+            var problem =
+                    call.isCompletedExceptionally()
+                            ? String.valueOf(FailureCauses.of(call.exceptionNow()).getMessage())
+                            : problem(call.resultNow());
+            if (problem.isEmpty()) {
+                survey.responses.add(call.resultNow());
+            } else {
+                survey.problems.put(address, problem);
+            }
+        });
+        return survey;
+    }
+
+    /// Empty if the response can be used.
+    private static String problem(JoinResponse response) {
+        try {
+            addresses(response).forEach(Address::parse);
+            return response.getMembersList().stream().allMatch(member -> member.getId() > 0)
+                    ? response.getError()
+                    : "invalid member id";
+        } catch (IllegalArgumentException malformed) {
+            return String.valueOf(malformed.getMessage());
+        }
+    }
+
+    /// The peer addresses in a response.
+    static Stream<String> addresses(JoinResponse response) {
+        return response.hasNewcomer()
+                ? Stream.of(response.getNewcomer().getPeerAddress())
+                : response.getMembersList().stream().map(JoinResponse.Member::getPeerAddress);
+    }
+
+    /// A copy without the responses of one member.
+    Survey without(Identity member) {
+        var others = new ArrayList<>(responses);
+        others.removeIf(each -> isFrom(each, member));
+        return new Survey(others, problems);
+    }
+
+    static boolean isFrom(JoinResponse response, Identity member) {
+        return response.getCluster() == member.cluster()
+                && response.getMemberId() == member.member().value();
+    }
+
+    /// Whether every address has responded.
+    boolean isComplete() {
+        return problems.isEmpty();
+    }
+
+    String describeProblems() {
+        return problems.entrySet().stream()
+                .map(each -> "no response from %s (%s)".formatted(each.getKey(), each.getValue()))
+                .collect(joining("; "));
+    }
+
+    /// A response from the cluster that prevails: one that has formed, or else the one with the
+    /// lowest id. Null if no member knows the members of its cluster.
+    @Nullable JoinResponse prevailing() {
+        return responses.stream()
+                .filter(response -> response.getMembersCount() > 0)
+                .min(
+                        comparing(JoinResponse::getIsForming)
+                                .thenComparingLong(JoinResponse::getCluster))
+                .orElse(null);
+    }
+
+    /// The responses of the members of one cluster.
+    Stream<JoinResponse> from(long cluster) {
+        return responses.stream()
+                .filter(each -> !each.hasNewcomer() && each.getCluster() == cluster);
+    }
+
+    /// The peer addresses of those that the members of a cluster take for their leader.
+    List<Address> leaders(long cluster) {
+        return from(cluster).flatMap(Survey::leader).distinct().map(Address::parse).toList();
+    }
+
+    private static Stream<String> leader(JoinResponse response) {
+        return response.getMembersList().stream()
+                .filter(member -> member.getId() == response.getLeaderId())
+                .map(JoinResponse.Member::getPeerAddress);
+    }
+}
