@@ -50,13 +50,13 @@ class RestartTimeTest {
         members.advance(Duration.ofSeconds(1));
         follower.crash();
         put(leader, "a", 5);
-        follower.host().machine().hangDisk();
+        members.cluster().peers().cut(follower.id(), leader.id()); // It only hears the leader.
 
         var ready = start(follower);
-        members.advance(Duration.ofSeconds(3));
+        members.advance(Duration.ofSeconds(2));
         assertThat(ready).isNotDone();
 
-        follower.host().machine().unhangDisk();
+        members.heal();
         members.await(ready);
         assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().commitIndex());
     }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -98,7 +99,9 @@ class LockCommandIT {
     void aBinaryValueIsShownInBase64() throws Exception {
         var members = TestCluster.endpoint(cluster.alone());
         var client = cluster.keep(BalsaClient.of(members));
-        client.keys().put(Bytes.of("e/1"), Bytes.copyOf(new byte[] {-1, 0}));
+        var lease = client.leases().keepAlive(Duration.ofMinutes(1)).id();
+        var key = Bytes.of("e/" + Long.toHexString(lease));
+        client.keys().put(key, Bytes.copyOf(new byte[] {-1, 0}), lease);
 
         assertThat(run(members, "elect", "e").out()).isEqualTo("base64:/wA=\n");
         assertThat(run(members, "elect", "e", "-o", "json").out())
