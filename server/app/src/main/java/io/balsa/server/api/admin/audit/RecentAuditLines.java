@@ -12,11 +12,12 @@ import java.util.List;
 
 /// The latest lines of the audit log, in memory. There are none while the log is off
 /// (`logging.audit`). Several members in one process share them, as they share the log.
-public final class RecentAuditLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
+public final class RecentAuditLines implements AutoCloseable {
     /// Older lines are only in the log.
     static final int LINES_MAX = 1_000;
 
     private final Deque<Line> lines = new ArrayDeque<>();
+    private Runnable detach = () -> {};
 
     /// @param text the user, source address, action and outcome
     record Line(long millis, String text) {}
@@ -26,20 +27,30 @@ public final class RecentAuditLines extends AppenderBase<ILoggingEvent> implemen
     /// Starts recording lines. Records nothing without Logback.
     public static RecentAuditLines attached() {
         var recent = new RecentAuditLines();
-        if (LoggerFactory.getLogger("audit") instanceof Logger log) {
-            recent.setContext(log.getLoggerContext());
-            recent.start();
-            log.addAppender(recent);
+        var log = LoggerFactory.getLogger("audit");
+        // By name, because an application that embeds a member may not have Logback's classes.
+        if (log.getClass().getName().equals("ch.qos.logback.classic.Logger")) {
+            recent.detach = recent.new Appender().attachTo((Logger) log);
         }
         return recent;
     }
 
-    @Override
-    protected void append(ILoggingEvent event) {
-        synchronized (lines) {
-            lines.addFirst(new Line(event.getTimeStamp(), event.getFormattedMessage()));
-            if (lines.size() > LINES_MAX) {
-                lines.removeLast();
+    private final class Appender extends AppenderBase<ILoggingEvent> {
+        /// @return detaches it
+        Runnable attachTo(Logger log) {
+            setContext(log.getLoggerContext());
+            start();
+            log.addAppender(this);
+            return () -> log.detachAppender(this);
+        }
+
+        @Override
+        protected void append(ILoggingEvent event) {
+            synchronized (lines) {
+                lines.addFirst(new Line(event.getTimeStamp(), event.getFormattedMessage()));
+                if (lines.size() > LINES_MAX) {
+                    lines.removeLast();
+                }
             }
         }
     }
@@ -58,9 +69,6 @@ public final class RecentAuditLines extends AppenderBase<ILoggingEvent> implemen
 
     @Override
     public void close() {
-        if (LoggerFactory.getLogger("audit") instanceof Logger log) {
-            log.detachAppender(this);
-        }
-        stop();
+        detach.run();
     }
 }
