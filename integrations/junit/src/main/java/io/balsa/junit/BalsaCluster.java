@@ -3,8 +3,7 @@ package io.balsa.junit;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.KeyRange;
-import io.balsa.raft.testkit.contract.Polling;
-import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.junit.RunningMember.Leadership;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -14,12 +13,20 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
-/// A JUnit extension that runs one or three members in the test's JVM, with real disks and sockets.
+/// A JUnit extension that runs one or three members, with real disks and sockets.
 ///
 ///     @RegisterExtension static final BalsaCluster balsa = BalsaCluster.ofOne();
 ///
@@ -31,10 +38,21 @@ import java.util.NoSuchElementException;
 ///
 /// In a static field, all tests of the class share the cluster; after each test, faults are healed
 /// and all keys are deleted. In an instance field, each test gets its own cluster.
+///
+/// On Java 25 or later, the members run in the test's JVM. On an older one, each is a process of an
+/// installed Java 25. The system property `balsa.java.home` or the variable `BALSA_JAVA_HOME`
+/// selects that Java, and makes the members processes on any JVM.
 public final class BalsaCluster
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     /// Long enough for a busy machine.
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    /// Below the ephemeral ports, so that no connection takes the peer port of a stopped member.
+    private static final int FIRST_PORT = 10_000;
+
+    private static final int PORTS = 10_000;
 
     private final int size;
     private final List<BalsaMember> members = new ArrayList<>();
@@ -45,13 +63,12 @@ public final class BalsaCluster
         this.size = size;
     }
 
-    /// One member, which starts in well under a second once the classes are loaded.
+    /// One member, which is enough for most tests.
     public static BalsaCluster ofOne() {
         return new BalsaCluster(1);
     }
 
-    /// Three members, any one of which may fail. They, too, start in under a second once the
-    /// classes are loaded.
+    /// Three members, any one of which may fail.
     public static BalsaCluster ofThree() {
         return new BalsaCluster(3);
     }
@@ -76,12 +93,9 @@ public final class BalsaCluster
 
     /// The current leader. Waits until there is one.
     public BalsaMember leader() {
-        Polling.until(
-                "a leader is elected", () -> members.stream().anyMatch(BalsaMember::isLeading));
-        return members.stream()
-                .filter(BalsaMember::isLeading)
-                .findFirst()
-                .orElseThrow(() -> new NoSuchElementException("the leader has just changed"));
+        return await(
+                "a leader is elected",
+                () -> members.stream().filter(BalsaMember::isLeading).findFirst());
     }
 
     /// Partitions these members from all others until [#reconnect]: all messages between the two
@@ -127,19 +141,62 @@ public final class BalsaCluster
     }
 
     private void start() throws Exception {
-        var ports = FreePorts.choose(size);
+        var ports = freePorts();
         for (var id = 1; id <= size; id++) {
             members.add(new BalsaMember(id, ports));
         }
-        members.parallelStream().forEach(BalsaMember::startUnchecked);
-        members.getFirst().campaign();
-        Polling.until(
+        var starts =
+                members.stream()
+                        .map(member ->
+                                CompletableFuture.runAsync(
+                                        member::start, task -> Daemons.start("start", task)))
+                        .toArray(CompletableFuture<?>[]::new);
+        try {
+            CompletableFuture.allOf(starts).join();
+        } catch (CompletionException failure) {
+            throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+        }
+        members.get(0).campaign();
+        await(
                 "all members know a leader",
-                () -> members.stream().allMatch(BalsaMember::knowsALeader));
-        // Until then, a new member cannot take part in the election of the next leader.
-        Polling.until(
+                () -> Optional.of(leaderships()).filter(all -> !all.contains(Leadership.UNKNOWN)));
+        await(
                 "the leader counts all members as voters",
-                () -> members.stream().anyMatch(BalsaMember::countsOnAll));
+                () ->
+                        Optional.of(leaderships())
+                                .filter(all -> all.contains(Leadership.LEADS_ALL_VOTERS)));
+    }
+
+    private List<Leadership> leaderships() {
+        return members.stream().map(BalsaMember::leadership).toList();
+    }
+
+    /// Random, because other JVMs may be choosing at the same time.
+    private List<Integer> freePorts() throws IOException {
+        var ports = new ArrayList<Integer>();
+        var first = new Random().nextInt(PORTS);
+        for (var i = 0; i < PORTS && ports.size() < size; i++) {
+            var port = FIRST_PORT + (first + i) % PORTS;
+            try (var probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                ports.add(probe.getLocalPort());
+            } catch (BindException taken) {
+                // The next one may be free.
+            }
+        }
+        return ports;
+    }
+
+    private static <T> T await(String what, Supplier<Optional<T>> poll) {
+        var start = System.nanoTime();
+        while (System.nanoTime() - start < TIMEOUT.toNanos()
+                && !Thread.currentThread().isInterrupted()) {
+            var result = poll.get();
+            if (result.isPresent()) {
+                return result.get();
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        throw new AssertionError("gave up waiting until " + what);
     }
 
     @Override

@@ -1,13 +1,7 @@
 package io.balsa.junit;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.core.Role;
-import io.balsa.raft.testkit.network.FaultProxy;
-import io.balsa.server.Server;
-import io.balsa.server.config.ConfigException;
-import io.balsa.server.config.ConfigReader;
-import io.balsa.server.config.ServerConfig;
-import io.balsa.server.startup.StartException;
+import io.balsa.junit.ClientProxy.Mode;
+import io.balsa.junit.RunningMember.Leadership;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +12,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,17 +24,18 @@ public final class BalsaMember {
     private final int id;
     private final List<Integer> ports;
     private final Path directory;
-    private final FaultProxy clients = new FaultProxy();
-    private Set<MemberId> partitioned = Set.of();
+    private final ClientProxy clients;
+    private Set<Integer> partitioned = Set.of();
     private boolean isPaused;
     private boolean hasStarted;
-    private @Nullable Server server;
+    private @Nullable RunningMember server;
 
     /// @param ports the peer ports of all members, in id order
     BalsaMember(int id, List<Integer> ports) throws IOException {
         this.id = id;
         this.ports = ports;
         this.directory = Files.createTempDirectory("balsa-member-");
+        this.clients = ClientProxy.start();
     }
 
     public int id() {
@@ -54,7 +48,9 @@ public final class BalsaMember {
     }
 
     /// Restarts it with its existing data. Does nothing if it is running.
-    public void start() throws StartException {
+    ///
+    /// @throws IllegalStateException if it cannot start; the message says why
+    public void start() {
         if (server != null) {
             return;
         }
@@ -70,28 +66,11 @@ public final class BalsaMember {
             settings.put("cluster.peers", others());
         }
         settings.put("cluster.bootstrap", Boolean.toString(id == 1 && !hasStarted));
-        var started = Server.start(config(settings));
+        var started = RunningMember.start(settings);
         server = started;
         applyPartition();
         hasStarted = true;
-        clients.forwardTo(started.clientAddress().port());
-    }
-
-    /// Like [#start], without the checked exception.
-    void startUnchecked() {
-        try {
-            start();
-        } catch (StartException failure) {
-            throw new IllegalStateException("%s failed to start".formatted(this), failure);
-        }
-    }
-
-    private static ServerConfig config(Map<String, String> settings) {
-        try {
-            return ConfigReader.withoutFile(settings);
-        } catch (ConfigException bug) {
-            throw new IllegalStateException(bug);
-        }
+        clients.forwardTo(started.clientPort());
     }
 
     private IntStream otherIds() {
@@ -114,36 +93,33 @@ public final class BalsaMember {
     /// Stops it. If it is the leader, another member takes over.
     public void stop() {
         if (server != null) {
-            server.close();
+            server.stop();
             server = null;
         }
     }
 
     /// Drops all traffic to and from these members.
     void separateFrom(Collection<BalsaMember> others) {
-        partitioned =
-                others.stream().map(other -> MemberId.of(other.id)).collect(Collectors.toSet());
+        partitioned = others.stream().map(BalsaMember::id).collect(Collectors.toSet());
         applyPartition();
     }
 
     private void applyPartition() {
         if (server != null) {
             server.separateFrom(
-                    isPaused
-                            ? otherIds().mapToObj(MemberId::of).collect(Collectors.toSet())
-                            : partitioned);
+                    isPaused ? otherIds().boxed().collect(Collectors.toSet()) : partitioned);
         }
     }
 
     /// Closes its client connections, and any new ones, until [#heal].
     public void disconnectClients() {
-        clients.cut();
+        clients.set(Mode.CUT);
     }
 
     /// Stalls its client connections, including new ones, until [#heal]: they stay open, but no
     /// data arrives.
     public void freeze() {
-        clients.stallAfter(0);
+        clients.set(Mode.STALL);
     }
 
     /// Simulates a paused process until [#heal]: its client connections stall, and all peer traffic
@@ -163,8 +139,7 @@ public final class BalsaMember {
     public void heal() {
         isPaused = false;
         applyPartition();
-        clients.cut();
-        clients.heal();
+        clients.set(Mode.FORWARD);
     }
 
     public boolean isRunning() {
@@ -172,25 +147,22 @@ public final class BalsaMember {
     }
 
     public boolean isLeading() {
-        return server != null && !isPaused && server.state().role() instanceof Role.Leader;
+        var leadership = leadership();
+        return leadership == Leadership.LEADS || leadership == Leadership.LEADS_ALL_VOTERS;
     }
 
-    boolean countsOnAll() {
-        return server != null && isLeading() && server.state().allVotersProven();
-    }
-
-    boolean knowsALeader() {
-        return server != null && server.state().leader() != null;
+    Leadership leadership() {
+        return server == null || isPaused ? Leadership.UNKNOWN : server.leadership();
     }
 
     /// Its address without the fault-injecting proxy.
     String direct() {
-        return server == null ? endpoint() : server.clientAddress().toString();
+        return server == null ? endpoint() : "127.0.0.1:" + server.clientPort();
     }
 
     void close() throws IOException {
         if (server != null) {
-            server.closeWithoutTransfer();
+            server.stopWithoutTransfer();
             server = null;
         }
         clients.close();
