@@ -35,12 +35,14 @@
     <module>server/app</module>
     <module>server/testkit</module>
     <module>client</module>
+    <module>deploy/shaded-client</module>
     <module>server/simulator</module>
     <module>server/cli</module>
     <module>tests/simulation</module>
     <module>deploy/packages</module>
     <module>tests/scenarios</module>
     <module>server/embedded</module>
+    <module>deploy/shaded-embedded</module>
     <module>integrations/bom</module>
     <module>integrations/junit</module>
     <module>integrations/micrometer</module>
@@ -235,7 +237,17 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
+        <artifactId>balsa-client-unshaded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
         <artifactId>balsa-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-embedded-unshaded</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -510,6 +522,145 @@
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.1.4</version>
         </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
+        </plugin>
+        <!-- For deploy/shaded-client and deploy/shaded-embedded, which must relocate alike. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.1</version>
+          <configuration>
+            <dependencyReducedPomLocation>${project.basedir}/.published-pom.xml</dependencyReducedPomLocation>
+            <artifactSet>
+              <excludes>
+                <exclude>org.jspecify:*</exclude>
+                <exclude>org.slf4j:*</exclude>
+                <!-- Annotations for tools. -->
+                <exclude>com.google.android:*</exclude>
+                <exclude>com.google.errorprone:*</exclude>
+                <exclude>com.google.j2objc:*</exclude>
+                <exclude>org.codehaus.mojo:*</exclude>
+                <exclude>com.google.code.findbugs:*</exclude>
+              </excludes>
+            </artifactSet>
+            <filters>
+              <filter>
+                <artifact>*:*</artifact>
+                <excludes>
+                  <exclude>**/*.proto</exclude>
+                  <exclude>module-info.class</exclude>
+                  <exclude>META-INF/*.kotlin_module</exclude>
+                  <exclude>META-INF/*.properties</exclude>
+                  <exclude>META-INF/INDEX.LIST</exclude>
+                  <exclude>META-INF/LICENSE*</exclude>
+                  <exclude>META-INF/maven/**</exclude>
+                  <exclude>%regex[META-INF/native-image/(?!io\.balsa\.shaded/).*]</exclude>
+                  <exclude>META-INF/proguard/**</exclude>
+                  <!-- Plug-ins for libraries of the application. -->
+                  <exclude>META-INF/services/ch.qos.*</exclude>
+                  <exclude>META-INF/services/reactor.*</exclude>
+                  <exclude>META-INF/versions/**</exclude>
+                </excludes>
+              </filter>
+            </filters>
+            <transformers>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer" />
+              <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                <resource>META-INF/LICENSE</resource>
+                <file>${project.basedir}/../../LICENSE</file>
+              </transformer>
+            </transformers>
+            <relocations>
+              <relocation>
+                <pattern>com.auth0.</pattern>
+                <shadedPattern>io.balsa.shaded.com.auth0.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>com.fasterxml.</pattern>
+                <shadedPattern>io.balsa.shaded.com.fasterxml.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>com.google.</pattern>
+                <shadedPattern>io.balsa.shaded.com.google.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.balsa.raft.grpc.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.raft.grpc.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.balsa.raft.http.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.raft.http.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.balsa.raft.micrometer.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.raft.micrometer.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.balsa.raft.transport.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.raft.transport.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.balsa.tls.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.tls.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.balsa.wire.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.wire.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.grpc.</pattern>
+                <shadedPattern>io.balsa.shaded.io.grpc.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.micrometer.</pattern>
+                <shadedPattern>io.balsa.shaded.io.micrometer.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.netty.</pattern>
+                <shadedPattern>io.balsa.shaded.io.netty.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.opentelemetry.</pattern>
+                <shadedPattern>io.balsa.shaded.io.opentelemetry.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.perfmark.</pattern>
+                <shadedPattern>io.balsa.shaded.io.perfmark.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.prometheus.</pattern>
+                <shadedPattern>io.balsa.shaded.io.prometheus.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.HdrHistogram.</pattern>
+                <shadedPattern>io.balsa.shaded.org.HdrHistogram.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.bouncycastle.</pattern>
+                <shadedPattern>io.balsa.shaded.org.bouncycastle.</shadedPattern>
+              </relocation>
+              <!-- Netty derives the name of its native library from its own package. -->
+              <relocation>
+                <pattern>META-INF/native/libnetty</pattern>
+                <shadedPattern>META-INF/native/libio_balsa_shaded_netty</shadedPattern>
+              </relocation>
+            </relocations>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>shade</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -561,6 +712,7 @@
           <sourceFileExcludes>
             <exclude>**/module-info.java</exclude>
           </sourceFileExcludes>
+          <excludePackageNames>io.balsa.client.call:io.balsa.client.internal:io.balsa.client.watch</excludePackageNames>
           <doclint>none</doclint>
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>

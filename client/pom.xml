@@ -8,8 +8,8 @@
     <artifactId>balsa</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>balsa-client</artifactId>
-  <description>The typed Java client.</description>
+  <artifactId>balsa-client-unshaded</artifactId>
+  <description>The Java client, on the application's own gRPC, Netty and protobuf. Prefer balsa-client.</description>
 
   <properties>
     <!-- tests/integration runs them, so that dependent modules need not wait. -->

@@ -5,20 +5,14 @@
   <modelVersion>4.0.0</modelVersion>
   <!--
     Without a parent, so that importing it brings nothing but this. The architecture tests compare
-    the versions with those of the parent of all other modules.
+    its version with that of the parent of all other modules.
   -->
   <groupId>io.balsa</groupId>
   <artifactId>balsa-bom</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>balsa-bom</name>
-  <description>One version for all parts of Balsa, and for the Netty and gRPC that they share.</description>
-
-  <properties>
-    <grpc.version>1.83.1</grpc.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <protobuf.version>4.36.1</protobuf.version>
-  </properties>
+  <description>One version for all parts of Balsa.</description>
 
   <dependencyManagement>
     <dependencies>
@@ -29,7 +23,17 @@
       </dependency>
       <dependency>
         <groupId>io.balsa</groupId>
+        <artifactId>balsa-client-unshaded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
         <artifactId>balsa-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-embedded-unshaded</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -141,27 +145,6 @@
         <groupId>io.balsa</groupId>
         <artifactId>balsa-simulator</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-bom</artifactId>
-        <version>${grpc.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>com.google.protobuf</groupId>
-        <artifactId>protobuf-bom</artifactId>
-        <version>${protobuf.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -12,6 +12,12 @@
   <artifactId>balsa-junit</artifactId>
   <description>A JUnit extension that runs a real cluster, with fault injection.</description>
 
+  <properties>
+    <!-- On an older Java than the server's, it starts the members as processes. -->
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>${java.version}</maven.compiler.testRelease>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
@@ -19,11 +25,12 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-server</artifactId>
+      <artifactId>balsa-embedded</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

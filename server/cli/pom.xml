@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-client</artifactId>
+      <artifactId>balsa-client-unshaded</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

@@ -9,8 +9,8 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>balsa-embedded</artifactId>
-  <description>A member embedded in a Java application, with an in-process client.</description>
+  <artifactId>balsa-embedded-unshaded</artifactId>
+  <description>A member embedded in a Java application, on the application's own libraries. Prefer balsa-embedded.</description>
 
   <properties>
     <!-- MicroProfile's classes name annotations of OSGi, which are in none of its libraries. -->
@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-client</artifactId>
+      <artifactId>balsa-client-unshaded</artifactId>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>

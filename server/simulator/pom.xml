@@ -23,7 +23,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-client</artifactId>
+      <artifactId>balsa-client-unshaded</artifactId>
     </dependency>
     <!-- The simulator ships with the CLI. Only the contract suites need the test libraries. -->
     <dependency>

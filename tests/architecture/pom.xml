@@ -100,12 +100,12 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-client</artifactId>
+      <artifactId>balsa-client-unshaded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-embedded</artifactId>
+      <artifactId>balsa-embedded-unshaded</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -43,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>io.balsa</groupId>
-      <artifactId>balsa-client</artifactId>
+      <artifactId>balsa-client-unshaded</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

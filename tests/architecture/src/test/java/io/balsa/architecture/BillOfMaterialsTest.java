@@ -4,27 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// The BOM has no parent POM, so it repeats the root POM's versions.
 class BillOfMaterialsTest {
-    private static final Pattern VERSION =
-            Pattern.compile("<(grpc|netty|protobuf)\\.version>[^<]+</");
+    private static final String BOM = "integrations/bom/pom.xml";
 
-    private static final Pattern OWN_VERSION = Pattern.compile("<version>(.*?)</version>");
-
+    /// The BOM has no parent POM, so it repeats the root POM's version.
     @Test
-    void declaresTheVersionsThatBalsaIsBuiltWith() {
-        var bom = SourceTree.read(SourceTree.ROOT.resolve("integrations/bom/pom.xml"));
-        var parent = SourceTree.read(SourceTree.ROOT.resolve("pom.xml"));
-        var versions = VERSION.matcher(bom).results().map(MatchResult::group).toList();
-
-        assertThat(versions).hasSize(3).allMatch(parent::contains);
-        assertThat(first(bom)).isEqualTo(first(parent));
+    void hasTheVersionOfTheModules() {
+        assertThat(elements(BOM, "version").findFirst())
+                .isEqualTo(elements("pom.xml", "version").findFirst());
     }
 
-    private static String first(String pom) {
-        return OWN_VERSION.matcher(pom).results().findFirst().orElseThrow().group(1);
+    /// Importing it must not change the version of an application's Netty or gRPC.
+    @Test
+    void managesOnlyBalsa() {
+        assertThat(elements(BOM, "groupId")).containsOnly("io.balsa", "org.apache.maven.plugins");
+    }
+
+    private static Stream<String> elements(String pom, String name) {
+        return Pattern.compile("<%s>(.*?)</".formatted(name))
+                .matcher(SourceTree.read(SourceTree.ROOT.resolve(pom)))
+                .results()
+                .map(match -> match.group(1));
     }
 }

@@ -9,11 +9,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 
 import java.util.Set;
 
-/// The compiled classes of all modules, without tests.
+/// The compiled classes of all modules, without tests and without their shaded copies.
 final class Classes {
     static final JavaClasses BALSA =
             new ClassFileImporter()
                     .withImportOption(new ImportOption.DoNotIncludeTests())
+                    .withImportOption(location -> !location.contains("/deploy/shaded-"))
                     .importPackages("io.balsa");
 
     private Classes() {}

@@ -190,8 +190,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "server/service",
                                     "server/app",
                                     "raft/core",
-                                    "raft/node",
-                                    "raft/testkit"),
+                                    "raft/node"),
                             with("org.junit.jupiter..")),
                     module(
                             "integrations/micrometer",

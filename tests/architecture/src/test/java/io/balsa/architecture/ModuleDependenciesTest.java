@@ -33,7 +33,9 @@ class ModuleDependenciesTest {
                     "examples/replicated-counter",
                     "examples/matching-engine",
                     "integrations/bom",
-                    "deploy/packages");
+                    "deploy/packages",
+                    "deploy/shaded-client",
+                    "deploy/shaded-embedded");
 
     @ParameterizedTest
     @FieldSource("MAP")
