@@ -47,6 +47,7 @@ etcd3gw         | python3          | tests/compatibility/etcd3gw/run.sh
 node            | npm openssl      | tests/compatibility/node/run.sh
 patroni         | patroni          | tests/compatibility/patroni/run.sh
 java17          | JAVA17_HOME      | tests/compatibility/java17/run.sh
+libraries       | JAVA17_HOME openssl | tests/compatibility/libraries/run.sh
 '
 
 maven() {

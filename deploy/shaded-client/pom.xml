@@ -52,7 +52,10 @@
                 <copy todir="${metadata}" includeemptydirs="false">
                   <archives>
                     <zips>
-                      <path refid="maven.runtime.classpath" />
+                      <restrict>
+                        <path refid="maven.runtime.classpath" />
+                        <name name="*.jar" />
+                      </restrict>
                     </zips>
                   </archives>
                   <globmapper from="META-INF/native-image/*" to="*" handledirsep="true" />

@@ -15,10 +15,10 @@ programs=3
 
 # Builds the client, and copies it and its libraries to one directory.
 copy_client() {
-  (cd "$tree" && mvn -B -ntp -q -DskipChecks -Dmaven.test.skip -pl client -am package \
-    dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory=target/runtime)
+  (cd "$tree" && mvn -B -ntp -q -DskipChecks -Dmaven.test.skip -pl deploy/shaded-client -am package \
+    dependency:copy-dependencies -DincludeArtifactIds=jspecify,slf4j-api -DoutputDirectory=target/runtime)
   mkdir "$work_dir/lib"
-  cp "$tree"/client/target/runtime/*.jar "$tree"/client/target/unchecked/balsa-client-*.jar "$work_dir/lib"
+  cp "$tree"/deploy/shaded-client/target/{runtime/*,unchecked/balsa-client-*}.jar "$work_dir/lib"
   printf 'The client needs %s libraries with %s KiB:\n' "$(find "$work_dir/lib" -type f | wc -l)" \
     "$(du -sk "$work_dir/lib" | cut -f1)"
   (cd "$work_dir/lib" && printf '  %s\n' *.jar)

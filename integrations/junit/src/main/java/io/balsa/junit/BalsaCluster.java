@@ -186,7 +186,7 @@ public final class BalsaCluster
         return ports;
     }
 
-    private static <T> T await(String what, Supplier<Optional<T>> poll) {
+    static <T> T await(String what, Supplier<Optional<T>> poll) {
         var start = System.nanoTime();
         while (System.nanoTime() - start < TIMEOUT.toNanos()
                 && !Thread.currentThread().isInterrupted()) {

@@ -94,7 +94,7 @@ final class ProcessMember implements RunningMember {
         }
         stopWithoutTransfer();
         throw new IllegalStateException(
-                "a member's process did not respond, and has exit code %d: see its log on standard error"
+                "a member's process failed (exit code %d): see its log on standard error"
                         .formatted(process.exitValue()));
     }
 

@@ -75,7 +75,9 @@ final class ServerJava {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalStateException(
-                                ("Balsa's members need Java %d or later, and none was found. Install it, and set -D%s or %s to its home. Your tests can stay on their Java.")
+                                ("Balsa's members need Java %d or later, and none was"
+                                                + " found. Install it, and set -D%s or %s to its"
+                                                + " home. Your tests can stay on their Java.")
                                         .formatted(VERSION_MIN, PROPERTY, VARIABLE)));
     }
 

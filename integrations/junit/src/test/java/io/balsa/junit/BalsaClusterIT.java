@@ -1,17 +1,24 @@
 package io.balsa.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.client.CallFailure;
+import io.balsa.client.Endpoint;
+import io.balsa.client.FailureReason;
 import io.balsa.client.LeaseState;
-import io.balsa.raft.testkit.contract.Polling;
 
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
+/// tests/compatibility/libraries also compiles and runs this class on Java 17, where the members
+/// are processes.
 class BalsaClusterIT {
     @RegisterExtension static final BalsaCluster balsa = BalsaCluster.ofThree();
 
@@ -35,7 +42,9 @@ class BalsaClusterIT {
         var leader = balsa.leader();
 
         balsa.partition(leader);
-        Polling.until("it no longer leads", () -> !leader.isLeading());
+        BalsaCluster.await(
+                "it no longer leads",
+                () -> Optional.of(leader).filter(member -> !member.isLeading()));
         assertThat(balsa.leader()).isNotEqualTo(leader);
         balsa.client().keys().put("a", "1");
         balsa.reconnect();
@@ -62,6 +71,29 @@ class BalsaClusterIT {
         }
     }
 
+    @Test
+    void cutOrStallClientConnectionsUntilHealed() {
+        var member = balsa.members().get(0);
+        var endpoint = Endpoint.parse(member.endpoint());
+        try (var client = BalsaClient.of(member.endpoint())) {
+            var maintenance = client.maintenance().withTimeout(BalsaCluster.TIMEOUT);
+            maintenance.status(endpoint);
+
+            member.freeze();
+            assertThatExceptionOfType(CallFailure.class)
+                    .isThrownBy(
+                            () -> maintenance.withTimeout(Duration.ofMillis(200)).status(endpoint))
+                    .matches(failure -> failure.reason() == FailureReason.TIMED_OUT);
+            member.disconnectClients();
+            assertThatExceptionOfType(CallFailure.class)
+                    .isThrownBy(() -> maintenance.status(endpoint))
+                    .matches(failure -> failure.reason() != FailureReason.TIMED_OUT);
+            member.heal();
+
+            assertThat(client.keys().withTimeout(BalsaCluster.TIMEOUT).text("a")).isEmpty();
+        }
+    }
+
     @RepeatedTest(2)
     void beginWithoutKeysAndFaults() {
         var keys = balsa.client().keys();
@@ -74,7 +106,7 @@ class BalsaClusterIT {
     }
 
     @Test
-    void expireLeasesOnDemand() {
+    void expireLeasesOnDemand() throws Exception {
         var lock = balsa.client().recipes().withTtl(Duration.ofMinutes(10)).lock("a").acquire();
         var lease = balsa.client().keys().get(lock.key()).orElseThrow().lease();
 
@@ -82,7 +114,6 @@ class BalsaClusterIT {
 
         assertThat(balsa.client().keys().get(lock.key())).isEmpty();
         var next = balsa.client().recipes().lock("a").acquireAsync();
-        Polling.until("the next one has the lock", next::isDone);
-        assertThat(next.join().state()).isEqualTo(LeaseState.HELD);
+        assertThat(next.get(60, TimeUnit.SECONDS).state()).isEqualTo(LeaseState.HELD);
     }
 }

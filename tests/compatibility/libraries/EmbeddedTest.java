@@ -1,0 +1,84 @@
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientOptions;
+import io.balsa.client.ConnectionSecurity;
+import io.balsa.embedded.EmbeddedMember;
+import io.balsa.embedded.MemberOptions;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.web.reactive.function.client.WebClient;
+
+import java.nio.file.Path;
+import java.time.Duration;
+
+/// A member inside Spring Boot 3.5, which has its own Netty, Jackson and Micrometer. It exercises
+/// each relocated library.
+class EmbeddedTest {
+    private static final Path CERTIFICATES = Path.of(System.getProperty("certificates"));
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    @TempDir Path directory;
+
+    @EnableAutoConfiguration
+    static class Application {}
+
+    @Test
+    void servesItsClientItsMetricsAndItsConsole() throws Exception {
+        var options =
+                MemberOptions.standalone(directory)
+                        .withClientPort("127.0.0.1:0")
+                        .with("tracing.enabled", "true");
+        try (var context = SpringApplication.run(Application.class, "--server.port=0");
+                var member = EmbeddedMember.start(options);
+                var client = member.newClient(defaults -> defaults.withTimeout(TIMEOUT))) {
+            var web = WebClient.create("http://" + member.endpoint().orElseThrow());
+
+            assertThat(Shop.order(client, "tea")).isEqualTo("tea");
+            assertThat(body(web.post().uri("/v3/kv/range").bodyValue("{\"key\":\"b3JkZXI=\"}")))
+                    .contains("dGVh");
+            assertThat(body(web.get().uri("/metrics"))).contains("etcd_server_has_leader");
+            assertThat(body(web.get().uri("/openapi.json"))).contains("openapi");
+            assertThat(body(web.get().uri("/console/"))).contains("<html");
+        }
+    }
+
+    @Test
+    void authenticatesOverTlsWithKeysInSec1() throws Exception {
+        var certificate = CERTIFICATES.resolve("member.pem");
+        var key = CERTIFICATES.resolve("sec1-key.pem");
+        var options =
+                MemberOptions.standalone(directory)
+                        .withClientPort("127.0.0.1:0")
+                        .with("tls.cert_file", certificate.toString())
+                        .with("tls.key_file", key.toString())
+                        .with("auth.token", "jwt")
+                        .with("auth.jwt_sign_method", "es256")
+                        .with("auth.jwt_private_key_file", key.toString());
+        var root = new ClientOptions.Login("root", "secret");
+        try (var member = EmbeddedMember.start(options)) {
+            var users = member.client().users().withTimeout(TIMEOUT);
+            users.add(root);
+            users.addRole("root");
+            users.grantRole("root", "root");
+            users.enable();
+            var tls = new ConnectionSecurity.Tls(CERTIFICATES.resolve("ca.pem"), certificate, key);
+            var remote =
+                    ClientOptions.of(member.endpoint().orElseThrow())
+                            .withSecurity(tls)
+                            .withLogin(root)
+                            .withTimeout(TIMEOUT);
+
+            try (var client = BalsaClient.of(remote)) {
+                assertThat(Shop.order(client, "tea")).isEqualTo("tea");
+            }
+        }
+    }
+
+    private static String body(WebClient.RequestHeadersSpec<?> request) {
+        return request.retrieve().bodyToMono(String.class).block();
+    }
+}
