@@ -590,6 +590,19 @@
                 <pattern>com.google.</pattern>
                 <shadedPattern>io.balsa.shaded.com.google.</shadedPattern>
               </relocation>
+              <!-- The client's packages that are not API. -->
+              <relocation>
+                <pattern>io.balsa.client.call.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.client.call.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.balsa.client.internal.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.client.internal.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.balsa.client.watch.</pattern>
+                <shadedPattern>io.balsa.shaded.io.balsa.client.watch.</shadedPattern>
+              </relocation>
               <relocation>
                 <pattern>io.balsa.raft.grpc.</pattern>
                 <shadedPattern>io.balsa.shaded.io.balsa.raft.grpc.</shadedPattern>

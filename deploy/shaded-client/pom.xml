@@ -14,6 +14,8 @@
 
   <properties>
     <maven.main.skip>true</maven.main.skip>
+    <!-- Otherwise the stale classes in the previous build's jar would be shaded again. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <jar>${project.build.directory}/${project.build.finalName}.jar</jar>
     <descriptor>${project.build.directory}/descriptor</descriptor>
   </properties>

@@ -32,10 +32,11 @@
       <artifactId>balsa-raft-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The application's own, version 5 or 6. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
-      <scope>compile</scope>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 </project>

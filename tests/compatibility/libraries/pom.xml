@@ -15,6 +15,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
     <sources>.</sources>
+    <junit.version>5.12.2</junit.version>
   </properties>
 
   <repositories>
@@ -33,6 +34,13 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <dependency>
+        <groupId>org.junit</groupId>
+        <artifactId>junit-bom</artifactId>
+        <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -44,6 +52,10 @@
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-junit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
@@ -105,6 +117,7 @@
       <id>spring-boot-4.1</id>
       <properties>
         <test>SpringBoot4Test</test>
+        <junit.version>6.1.3</junit.version>
       </properties>
       <dependencyManagement>
         <dependencies>

@@ -17,13 +17,15 @@ import java.util.zip.ZipFile;
 class ShadedJarsIT {
     private static final String METADATA =
             "module-info.class|META-INF/(MANIFEST.MF|NOTICE|.*LICENSE)";
+    private static final String CLIENT_API = "io/balsa/client/((admin|recipes|users)/)?[^/]+";
 
     @Test
-    void theClientHasOnlyItsOwnAndRelocatedNames() throws IOException {
+    void theClientHasOnlyItsApiAndRelocatedNames() throws IOException {
         assertThat(entries("shaded-client"))
                 .contains("io/balsa/client/BalsaClient.class", "module-info.class")
                 .filteredOn(name -> !name.matches(METADATA))
-                .filteredOn(name -> !name.matches("io/balsa/(client|shaded)/.*"))
+                .filteredOn(name -> !name.matches(CLIENT_API))
+                .filteredOn(name -> !name.startsWith("io/balsa/shaded/"))
                 .filteredOn(
                         name -> !name.matches("META-INF/(services|native-image)/io.balsa.shaded.*"))
                 .isEmpty();
