@@ -34,7 +34,7 @@ public final class Recipes {
     private final Duration ttl;
     private final Map<JavaLock.Owner, JavaLock.Hold> threadHolds;
 
-    /// Internal. Use [io.balsa.client.BalsaClient#recipes].
+    /// @hidden use [io.balsa.client.BalsaClient#recipes]
     @SuppressWarnings("exports") // Only the client calls it.
     public Recipes(
             AsyncKeys keys, AsyncLeases leases, ClientRuntime runtime, BooleanSupplier isClosed) {

@@ -43,8 +43,24 @@ class ClientApiTest {
                     "io.balsa.tls..",
                     "io.balsa.wire..");
 
+    private static final Predicate<JavaClass> PLUMBING =
+            resideInAnyPackage(
+                    "io.balsa.client.call", "io.balsa.client.internal", "io.balsa.client.watch");
+
     @Test
     void mentionsNoRelocatedType() {
+        assertThat(mentions(RELOCATED)).isEmpty();
+    }
+
+    /// Java has no access level for these, which other packages of Balsa call. They are `@hidden`.
+    @Test
+    void mentionsPlumbingOnlyWhereTheClientIsAssembled() {
+        assertThat(mentions(PLUMBING))
+                .allMatch(member -> member.matches(".*\\.(BalsaClient\\.of|<init>)\\(.*"))
+                .hasSize(6);
+    }
+
+    private static List<String> mentions(Predicate<JavaClass> forbidden) {
         var api = Classes.BALSA.stream().filter(API).filter(ClientApiTest::isVisible).toList();
         var violations = new ArrayList<String>();
         for (var type : api) {
@@ -52,18 +68,18 @@ class ClientApiTest {
             type.getSuperclass().ifPresent(supertypes::add);
             if (supertypes.stream()
                     .flatMap(each -> each.getAllInvolvedRawTypes().stream())
-                    .anyMatch(RELOCATED)) {
+                    .anyMatch(forbidden)) {
                 violations.add(type.getName());
             }
             type.getMembers().stream()
                     .filter(member ->
                             isPublicOrProtected(member)
-                                    && mentioned(member).stream().anyMatch(RELOCATED))
+                                    && mentioned(member).stream().anyMatch(forbidden))
                     .forEach(member -> violations.add(member.getFullName()));
         }
 
         assertThat(api).extracting(JavaClass::getSimpleName).contains("Keys", "BalsaCluster");
-        assertThat(violations).isEmpty();
+        return violations;
     }
 
     private static List<JavaClass> mentioned(JavaMember member) {
