@@ -44,6 +44,7 @@ nav:
       - docs/use/vertx.md
       - docs/use/micrometer.md
       - docs/use/quarkus.md
+      - docs/use/junit.md
       - docs/use/from-etcd.md
       - docs/use/from-zookeeper.md
       - docs/use/from-consul.md

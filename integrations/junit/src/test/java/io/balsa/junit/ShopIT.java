@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.List;
 
-/// The example in docs/use/client.md.
+/// The example in docs/use/junit.md.
 class ShopIT {
     @RegisterExtension static final BalsaCluster balsa = BalsaCluster.ofThree();
 
