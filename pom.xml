@@ -527,7 +527,10 @@
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.1.0</version>
         </plugin>
-        <!-- For deploy/shaded-client and deploy/shaded-embedded, which must relocate alike. -->
+        <!--
+          For deploy/shaded-client and deploy/shaded-embedded, which must relocate alike. Their jars
+          are built for `install` and `deploy`. Until then, they stand for the unshaded modules.
+        -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
@@ -668,6 +671,7 @@
           </configuration>
           <executions>
             <execution>
+              <phase>install</phase>
               <goals>
                 <goal>shade</goal>
               </goals>
@@ -737,23 +741,6 @@
             <phase>install</phase>
             <goals>
               <goal>jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
-        <executions>
-          <execution>
-            <id>default-install</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>install-after-sources-and-javadoc</id>
-            <goals>
-              <goal>install</goal>
             </goals>
           </execution>
         </executions>
@@ -847,6 +834,24 @@
             <version>${google-java-format.version}</version>
           </dependency>
         </dependencies>
+      </plugin>
+      <!-- Last, because the goals of a phase run in the order of their plugins. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>3.1.4</version>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>install-after-all-jars</id>
+            <goals>
+              <goal>install</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

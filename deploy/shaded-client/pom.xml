@@ -43,7 +43,7 @@
           <!-- The shade plugin does not relocate the class names in GraalVM's metadata. -->
           <execution>
             <id>relocate-reachability-metadata</id>
-            <phase>prepare-package</phase>
+            <phase>install</phase>
             <goals>
               <goal>run</goal>
             </goals>
@@ -78,6 +78,16 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <phase>install</phase>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <filters combine.children="append">
@@ -100,7 +110,7 @@
         <executions>
           <execution>
             <id>compile-module-descriptor</id>
-            <phase>package</phase>
+            <phase>install</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -120,13 +130,14 @@
           </execution>
           <execution>
             <id>add-module-descriptor</id>
-            <phase>package</phase>
+            <phase>install</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
               <executable>jar</executable>
               <arguments>
+                <argument>-J-XX:TieredStopAtLevel=1</argument>
                 <argument>--update</argument>
                 <argument>--file=${jar}</argument>
                 <argument>--date=${project.build.outputTimestamp}</argument>

@@ -56,6 +56,16 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <phase>install</phase>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <artifactSet>
@@ -70,7 +80,7 @@
               <exclude>org.webjars.npm:*</exclude>
               <!-- The application chooses how to log. -->
               <exclude>ch.qos.logback:*</exclude>
-              <!-- In balsa-client. ShadedJarsIT checks that no class is in both. -->
+              <!-- In balsa-client. ShadedJarsTest checks that no class is in both. -->
               <exclude>com.google.guava:*</exclude>
               <exclude>com.google.protobuf:protobuf-java</exclude>
               <exclude>io.balsa:balsa-client-unshaded</exclude>
@@ -104,6 +114,11 @@
             </filter>
           </filters>
         </configuration>
+      </plugin>
+      <!-- Named here so that it runs after the plugins above. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

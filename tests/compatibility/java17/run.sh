@@ -15,7 +15,8 @@ programs=3
 
 # Builds the client, and copies it and its libraries to one directory.
 copy_client() {
-  (cd "$tree" && mvn -B -ntp -q -DskipChecks -Dmaven.test.skip -pl deploy/shaded-client -am package \
+  (cd "$tree" && mvn -B -ntp -q -DskipChecks -Dmaven.test.skip -Dmaven.{install,javadoc,source}.skip \
+    -pl deploy/shaded-client -am install \
     dependency:copy-dependencies -DincludeArtifactIds=jspecify,slf4j-api -DoutputDirectory=target/runtime)
   mkdir "$work_dir/lib"
   cp "$tree"/deploy/shaded-client/target/{runtime/*,unchecked/balsa-client-*}.jar "$work_dir/lib"

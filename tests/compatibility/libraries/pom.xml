@@ -213,6 +213,12 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>jars</id>
+      <properties>
+        <test>ShadedJarsTest</test>
+      </properties>
+    </profile>
     <!-- All of the JUnit extension's faults. -->
     <profile>
       <id>faults</id>

@@ -13,7 +13,7 @@ tree=$(cd "$here/../../.." && pwd -P)
 # shellcheck source=scripts/jdk.sh
 . "$tree/scripts/jdk.sh"
 
-[ $# -gt 0 ] || set -- {spring-boot-3.5,spring-boot-4.1,jetcd,jraft}:{17,25} embedded:25 faults:17
+[ $# -gt 0 ] || set -- jars:17 {spring-boot-3.5,spring-boot-4.1,jetcd,jraft}:{17,25} embedded:25 faults:17
 version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$tree/pom.xml")
 # Not the user's, which would keep this build of Balsa.
 local_repository=$tree/target/libraries-repository

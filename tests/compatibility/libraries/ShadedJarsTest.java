@@ -1,5 +1,3 @@
-package io.balsa.architecture;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -14,14 +12,14 @@ import java.util.zip.ZipFile;
 
 /// The jars of `balsa-client` and `balsa-embedded` conflict with no other jar. If a new library
 /// fails this test, relocate it in the root POM, and add it to the jar's `META-INF/NOTICE`.
-class ShadedJarsIT {
+class ShadedJarsTest {
     private static final String METADATA =
             "module-info.class|META-INF/(MANIFEST.MF|NOTICE|.*LICENSE)";
     private static final String CLIENT_API = "io/balsa/client/((admin|recipes|users)/)?[^/]+";
 
     @Test
     void theClientHasOnlyItsApiAndRelocatedNames() throws IOException {
-        assertThat(entries("shaded-client"))
+        assertThat(entries("balsa-client"))
                 .contains("io/balsa/client/BalsaClient.class", "module-info.class")
                 .filteredOn(name -> !name.matches(METADATA))
                 .filteredOn(name -> !name.matches(CLIENT_API))
@@ -33,7 +31,7 @@ class ShadedJarsIT {
 
     @Test
     void theMemberHasOnlyItsOwnAndRelocatedNames() throws IOException {
-        assertThat(entries("shaded-embedded"))
+        assertThat(entries("balsa-embedded"))
                 .contains("io/balsa/embedded/EmbeddedMember.class")
                 .filteredOn(name -> !name.matches(METADATA))
                 .filteredOn(name -> !name.matches("io/balsa/(embedded|server|shaded)/.*"))
@@ -44,17 +42,17 @@ class ShadedJarsIT {
 
     @Test
     void noClassIsInBoth() throws IOException {
-        var client = new HashSet<>(entries("shaded-client"));
+        var client = new HashSet<>(entries("balsa-client"));
 
-        assertThat(entries("shaded-embedded"))
+        assertThat(entries("balsa-embedded"))
                 .filteredOn(name -> name.endsWith(".class") && client.contains(name))
                 .isEmpty();
     }
 
-    private static List<String> entries(String module) throws IOException {
+    private static List<String> entries(String artifact) throws IOException {
         var jar =
                 Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                        .filter(path -> path.contains(module))
+                        .filter(path -> path.contains("/" + artifact + "/"))
                         .findFirst()
                         .orElseThrow();
         try (var zip = new ZipFile(jar)) {
