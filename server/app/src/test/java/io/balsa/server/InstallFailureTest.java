@@ -12,6 +12,7 @@ import io.balsa.raft.node.snapshot.InstallFailure;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.EventRecordingLogger;
+import org.slf4j.event.Level;
 import org.slf4j.event.SubstituteLoggingEvent;
 import org.slf4j.helpers.SubstituteLogger;
 
@@ -71,7 +72,7 @@ class InstallFailureTest {
     private static String line(IOException reason) {
         var lines = new ArrayDeque<SubstituteLoggingEvent>();
         var log = new EventRecordingLogger(new SubstituteLogger("test", lines, false), lines);
-        new InstallFailure(reason, DELTA.after(), 3).addTo(log.atWarn()).log("failed");
+        new InstallFailure(reason, DELTA.after(), 3).fields().log(log, Level.WARN, "failed", null);
         return lines.remove().getMessage();
     }
 }

@@ -60,6 +60,21 @@ class ClientApiTest {
                 .hasSize(6);
     }
 
+    /// SLF4J is not relocated, and an application may have version 1.7.
+    @Test
+    void onlyOneClassNeedsSlf4j2AndItHasAFallback() {
+        assertThat(
+                        Classes.BALSA.stream()
+                                .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                                .filter(call ->
+                                        call.getTargetOwner().getName().equals("org.slf4j.Logger"))
+                                .filter(call ->
+                                        call.getName()
+                                                .matches("at[A-Z].*|isEnabledForLevel|make.*"))
+                                .map(call -> call.getOriginOwner().getSimpleName()))
+                .containsOnly("LogFields");
+    }
+
     private static List<String> mentions(Predicate<JavaClass> forbidden) {
         var api = Classes.BALSA.stream().filter(API).filter(ClientApiTest::isVisible).toList();
         var violations = new ArrayList<String>();

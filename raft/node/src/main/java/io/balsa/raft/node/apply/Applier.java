@@ -24,6 +24,7 @@ import io.balsa.raft.node.snapshot.SnapshotBuilder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -403,7 +404,12 @@ public final class Applier<R> {
         } catch (IOException e) {
             var failure = new InstallFailure(e, 0, state.index());
             if (isLate == null && failure.hasCode()) {
-                failure.addTo(LOG.atError()).log("cannot restore a snapshot: {}", e.getMessage());
+                failure.fields()
+                        .log(
+                                LOG,
+                                Level.ERROR,
+                                "cannot restore a snapshot: " + e.getMessage(),
+                                null);
             }
             throw e;
         }

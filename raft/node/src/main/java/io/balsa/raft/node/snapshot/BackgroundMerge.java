@@ -20,6 +20,7 @@ import io.balsa.raft.node.runtime.Nanos;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -98,13 +99,13 @@ final class BackgroundMerge {
             var bytes = merge();
             baseWrittenAt = clock.getAsLong();
             var nanos = baseWrittenAt - begun;
-            LOG.atInfo()
-                    .addKeyValue("trigger", trigger.label())
-                    .addKeyValue("retries", failures)
-                    .log(
-                            "merged the latest snapshot: {} bytes in {} ms",
-                            bytes,
-                            NANOSECONDS.toMillis(nanos));
+            var message =
+                    "merged the latest snapshot: %s bytes in %s ms"
+                            .formatted(bytes, NANOSECONDS.toMillis(nanos));
+            new LogFields()
+                    .add("trigger", trigger.label())
+                    .add("retries", failures)
+                    .log(LOG, Level.INFO, message, null);
             observer.onMerge(new SnapshotMerge(trigger, failures, nanos, bytes, null));
         } catch (IOException | RuntimeException e) {
             if (!isStopping.getAsBoolean()) {
@@ -130,17 +131,18 @@ final class BackgroundMerge {
     private void onFailure(SnapshotMerge.Trigger trigger, long begun, Exception reason) {
         var failure = kind(reason);
         var isLast = failures + 1 == ATTEMPTS_MAX;
-        LOG.atWarn()
-                .addKeyValue("error_key", failure.name())
-                .addKeyValue("trigger", trigger.label())
-                .addKeyValue("retries", failures)
-                .setCause(reason)
-                .log(
-                        "{}: could not merge the deltas of the latest snapshot: {}. No"
-                                + " data is lost; retrying {}",
-                        failure,
-                        reason.getMessage(),
-                        isLast ? "after the next snapshot" : "soon");
+        var message =
+                ("%s: could not merge the deltas of the latest snapshot: %s. No"
+                                + " data is lost; retrying %s")
+                        .formatted(
+                                failure,
+                                reason.getMessage(),
+                                isLast ? "after the next snapshot" : "soon");
+        new LogFields()
+                .add("error_key", failure.name())
+                .add("trigger", trigger.label())
+                .add("retries", failures)
+                .log(LOG, Level.WARN, message, reason);
         var now = clock.getAsLong();
         observer.onMerge(new SnapshotMerge(trigger, failures, now - begun, 0, failure));
         if (!isLast) {

@@ -4,7 +4,6 @@ import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.SnapshotGapException;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.spi.LoggingEventBuilder;
 
 import java.io.IOException;
 import java.util.Arrays;
@@ -33,16 +32,14 @@ public record InstallFailure(IOException reason, long baseIndex, long appliedInd
         return code() != null;
     }
 
-    /// Adds the fields of this failure to `line`.
-    public LoggingEventBuilder addTo(LoggingEventBuilder line) {
+    /// The fields of this failure's log line.
+    public LogFields fields() {
         var code = code();
         var placed =
-                line.addKeyValue("base_index", baseIndex)
-                        .addKeyValue("applied_index", appliedIndex);
+                new LogFields().add("base_index", baseIndex).add("applied_index", appliedIndex);
         return code == null
                 ? placed
-                : placed.addKeyValue("error_key", code.name())
-                        .addKeyValue("snapshot_stage", code.stage);
+                : placed.add("error_key", code.name()).add("snapshot_stage", code.stage);
     }
 
     /// Only a state machine knows what its deltas hold, so it begins its message with the code.

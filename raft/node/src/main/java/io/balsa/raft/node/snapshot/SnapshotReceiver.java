@@ -17,6 +17,7 @@ import io.balsa.raft.node.metrics.TransferStep;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -124,13 +125,12 @@ final class SnapshotReceiver {
     }
 
     private void logFailure(MemberId from, SnapshotChunk chunk, IOException reason) {
+        var message =
+                "cannot receive snapshot %s from member %s: %s"
+                        .formatted(chunk.id(), from, reason.getMessage());
         new InstallFailure(reason, chunk.id().after(), latestIndex())
-                .addTo(LOG.atWarn())
-                .log(
-                        "cannot receive snapshot {} from member {}: {}",
-                        chunk.id(),
-                        from,
-                        reason.getMessage());
+                .fields()
+                .log(LOG, Level.WARN, message, null);
     }
 
     private void receive(MemberId from, SnapshotChunk chunk) throws IOException {

@@ -11,18 +11,29 @@ public interface AuditSink {
 
     void write(Level level, String line);
 
-    /// The `audit` logger, which all members of a process share.
+    /// The `audit` logger, which all members of a process share. It avoids the methods of SLF4J 2,
+    /// because the application of an embedded member may have version 1.7.
     static AuditSink logger() {
         var log = LoggerFactory.getLogger("audit");
         return new AuditSink() {
             @Override
             public boolean isEnabled(Level level) {
-                return log.isEnabledForLevel(level);
+                return switch (level) {
+                    case ERROR -> log.isErrorEnabled();
+                    case WARN -> log.isWarnEnabled();
+                    case INFO -> log.isInfoEnabled();
+                    case DEBUG, TRACE -> log.isDebugEnabled();
+                };
             }
 
             @Override
             public void write(Level level, String line) {
-                log.atLevel(level).log("{}", line);
+                switch (level) {
+                    case ERROR -> log.error("{}", line);
+                    case WARN -> log.warn("{}", line);
+                    case INFO -> log.info("{}", line);
+                    case DEBUG, TRACE -> log.debug("{}", line);
+                }
             }
         };
     }
