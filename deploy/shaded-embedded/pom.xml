@@ -110,6 +110,10 @@
               <includes>
                 <include>org/bouncycastle/crypto/**</include>
                 <include>org/bouncycastle/math/**</include>
+                <include>org/bouncycastle/pqc/asn1/**</include>
+                <include>org/bouncycastle/pqc/crypto/**</include>
+                <include>org/bouncycastle/pqc/legacy/**</include>
+                <include>org/bouncycastle/pqc/math/**</include>
               </includes>
             </filter>
           </filters>
