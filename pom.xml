@@ -560,7 +560,7 @@
                   <exclude>META-INF/INDEX.LIST</exclude>
                   <exclude>META-INF/LICENSE*</exclude>
                   <exclude>META-INF/maven/**</exclude>
-                  <exclude>%regex[META-INF/native-image/(?!io\.balsa\.shaded/).*]</exclude>
+                  <exclude>META-INF/native-image/**</exclude>
                   <exclude>META-INF/proguard/**</exclude>
                   <!-- Plug-ins for libraries of the application. -->
                   <exclude>META-INF/services/ch.qos.*</exclude>

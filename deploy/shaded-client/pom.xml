@@ -17,7 +17,8 @@
     <!-- Otherwise the stale classes in the previous build's jar would be shaded again. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <jar>${project.build.directory}/${project.build.finalName}.jar</jar>
-    <descriptor>${project.build.directory}/descriptor</descriptor>
+    <!-- What is added to the jar after shading. -->
+    <additions>${project.build.directory}/additions</additions>
   </properties>
 
   <dependencies>
@@ -49,7 +50,7 @@
             </goals>
             <configuration>
               <target>
-                <property name="metadata" value="${project.build.outputDirectory}/META-INF/native-image/io.balsa.shaded" />
+                <property name="metadata" value="${additions}/META-INF/native-image/io.balsa.shaded" />
                 <delete dir="${metadata}" />
                 <copy todir="${metadata}" includeemptydirs="false">
                   <archives>
@@ -123,13 +124,13 @@
                 <argument>--patch-module=io.balsa.client=${jar}</argument>
                 <argument>--module-path=${org.slf4j:slf4j-api:jar}${path.separator}${org.jspecify:jspecify:jar}</argument>
                 <argument>-d</argument>
-                <argument>${descriptor}</argument>
+                <argument>${additions}</argument>
                 <argument>module-info.java</argument>
               </arguments>
             </configuration>
           </execution>
           <execution>
-            <id>add-module-descriptor</id>
+            <id>add-descriptor-and-metadata</id>
             <phase>install</phase>
             <goals>
               <goal>exec</goal>
@@ -142,8 +143,8 @@
                 <argument>--file=${jar}</argument>
                 <argument>--date=${project.build.outputTimestamp}</argument>
                 <argument>-C</argument>
-                <argument>${descriptor}</argument>
-                <argument>module-info.class</argument>
+                <argument>${additions}</argument>
+                <argument>.</argument>
               </arguments>
             </configuration>
           </execution>

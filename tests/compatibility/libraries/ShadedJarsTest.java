@@ -21,6 +21,7 @@ class ShadedJarsTest {
     void theClientHasOnlyItsApiAndRelocatedNames() throws IOException {
         assertThat(entries("balsa-client"))
                 .contains("io/balsa/client/BalsaClient.class", "module-info.class")
+                .anyMatch(name -> name.startsWith("META-INF/native-image/"))
                 .filteredOn(name -> !name.matches(METADATA))
                 .filteredOn(name -> !name.matches(CLIENT_API))
                 .filteredOn(name -> !name.startsWith("io/balsa/shaded/"))
