@@ -83,10 +83,14 @@ final class ProcessMember implements RunningMember {
 
     private synchronized String execute(Command command, String arguments) {
         commands.println(command.name() + arguments);
+        var failure = "did not respond in time";
         try {
             var response = responses.poll(BalsaCluster.TIMEOUT.toSeconds(), SECONDS);
-            if (response != null && response.isPresent()) {
-                return response.get();
+            if (response != null) {
+                if (response.isPresent()) {
+                    return response.get();
+                }
+                failure = "has ended";
             }
             responses.add(Optional.empty());
         } catch (InterruptedException interrupted) {
@@ -94,8 +98,7 @@ final class ProcessMember implements RunningMember {
         }
         stopWithoutTransfer();
         throw new IllegalStateException(
-                "a member's process failed (exit code %d): see its log on standard error"
-                        .formatted(process.exitValue()));
+                "a member's process %s: see its log on standard error".formatted(failure));
     }
 
     @Override
