@@ -14,28 +14,28 @@ record PinnedSeed(long seed, String covers) {
             List.of(
                     // A leader crashes during a joint membership, and the next one completes the
                     // change.
-                    new PinnedSeed(354, "joint memberships ended by a later leader"),
+                    new PinnedSeed(310, "joint memberships ended by a later leader"),
                     // A transfer's target does not take over.
-                    new PinnedSeed(558, "operator: transfers rejected: TransferTimedOut"),
+                    new PinnedSeed(355, "operator: transfers rejected: TransferTimedOut"),
                     // A transfer's target is not, or no longer, a voter.
-                    new PinnedSeed(312, "operator: transfers rejected: NotAVoter"),
+                    new PinnedSeed(355, "operator: transfers rejected: NotAVoter"),
                     // A member repeatedly restarts without what it had acknowledged.
-                    new PinnedSeed(301, "reverted members isolated"),
+                    new PinnedSeed(306, "reverted members isolated"),
                     // A voter is removed while it is down, and restarts as a voter.
-                    new PinnedSeed(368, "removed while it was away, and still shown as VOTER"),
+                    new PinnedSeed(312, "removed while it was away, and still shown as VOTER"),
                     // A member is removed before it has learned that it was added.
                     new PinnedSeed(
-                            341, "removed while it was away, and still shown as NOT_A_MEMBER"),
+                            313, "removed while it was away, and still shown as NOT_A_MEMBER"),
                     // A future voter is unresponsive for so long that the change is abandoned.
-                    new PinnedSeed(567, "operator: changes rejected: NotCaughtUp"),
+                    new PinnedSeed(970, "operator: changes rejected: NotCaughtUp"),
                     // Snapshot transfers fail repeatedly.
-                    new PinnedSeed(306, "snapshot transfers abandoned"),
+                    new PinnedSeed(325, "snapshot transfers abandoned"),
                     // Obsolete snapshots arrive.
-                    new PinnedSeed(58, "snapshots discarded"),
+                    new PinnedSeed(304, "snapshots discarded"),
                     // Requests exceed the in-flight limit.
-                    new PinnedSeed(318, "requests: rejected: Overloaded"),
+                    new PinnedSeed(327, "requests: rejected: Overloaded"),
                     // A full disk keeps members from starting at all.
-                    new PinnedSeed(312, "members: cannot start because of its disk"),
+                    new PinnedSeed(313, "members: cannot start because of its disk"),
                     // A disk hangs while a member that lost its own is still unproven.
                     new PinnedSeed(301, "reverted members readmitted"));
 

@@ -60,6 +60,7 @@ class SimulationTest {
         var coverageHere = Seeds.verify(pinned.seed(), BALSA, TRACES);
 
         assertThat(coverageHere.of(pinned.covers())).as(pinned.covers()).isPositive();
+        coverage.add(coverageHere);
     }
 
     @Test
