@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /// The settings of a client. Immutable.
 ///
@@ -22,8 +23,8 @@ public record ClientOptions(
         List<Endpoint> endpoints,
         Duration timeout,
         Duration attemptTimeout,
-        RetryBackoff backoff,
-        ClientLimits limits,
+        Backoff backoff,
+        Limits limits,
         ConnectionSecurity security,
         @Nullable AdminToken adminToken,
         @Nullable Login login,
@@ -82,8 +83,8 @@ public record ClientOptions(
                 List.of(endpoints).stream().map(Endpoint::parseList).flatMap(List::stream).toList(),
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(3),
-                RetryBackoff.DEFAULT,
-                ClientLimits.DEFAULT,
+                Backoff.DEFAULT,
+                Limits.DEFAULT,
                 new ConnectionSecurity.Plaintext(),
                 null,
                 null,
@@ -119,7 +120,7 @@ public record ClientOptions(
     }
 
     /// A copy with different limits.
-    public ClientOptions withLimits(ClientLimits limits) {
+    public ClientOptions withLimits(Limits limits) {
         return new ClientOptions(
                 endpoints,
                 timeout,
@@ -186,5 +187,62 @@ public record ClientOptions(
                 adminToken,
                 login,
                 observer);
+    }
+
+    /// Exponential backoff with jitter, applied each time the client has tried every endpoint.
+    ///
+    /// @param first the maximum delay before the second round
+    /// @param max the maximum delay before any round
+    public record Backoff(Duration first, Duration max) {
+        private static final int DOUBLINGS_MAX = 20;
+
+        public static final Backoff DEFAULT =
+                new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
+
+        public Backoff {
+            if (first.toNanos() <= 0 || max.compareTo(first) < 0) {
+                throw new IllegalArgumentException(
+                        ("invalid backoff from %s to %s: the first delay must be positive"
+                                        + " and not above the maximum")
+                                .formatted(first, max));
+            }
+        }
+
+        /// The delay in nanoseconds: at least half of this round's maximum, so that a client never
+        /// retries immediately.
+        ///
+        /// @param round 0 before the second round
+        public long nanos(int round, RandomGenerator random) {
+            var doubled = first.toNanos() << Math.min(round, DOUBLINGS_MAX);
+            var top = doubled <= 0 ? max.toNanos() : Math.min(doubled, max.toNanos());
+            return top / 2 + random.nextLong(top / 2 + 1);
+        }
+    }
+
+    /// Client-side limits. A call that exceeds a concurrency limit waits for its turn, within its
+    /// timeout. Only if 100,000 are waiting already does it fail with [FailureReason#OVERLOADED].
+    ///
+    /// @param inFlightCallsMax maximum number of calls in flight
+    /// @param pendingWritesMax maximum number of writes from the oldest pending one to the newest;
+    ///   at most [#SESSION_RESPONSES_MAX]
+    /// @param responseBytesMax maximum size of a response; a larger one fails with
+    ///   [FailureReason#TOO_LARGE]
+    public record Limits(int inFlightCallsMax, int pendingWritesMax, int responseBytesMax) {
+        /// The number of responses that the store caches per session to deduplicate retries.
+        public static final int SESSION_RESPONSES_MAX = 256;
+
+        public static final Limits DEFAULT = new Limits(1_024, SESSION_RESPONSES_MAX, 64 << 20);
+
+        /// @throws IllegalArgumentException if a value is invalid; the message says why
+        public Limits {
+            if (inFlightCallsMax < 1 || pendingWritesMax < 1 || responseBytesMax < 1) {
+                throw new IllegalArgumentException("every limit must be positive");
+            }
+            if (pendingWritesMax > SESSION_RESPONSES_MAX) {
+                throw new IllegalArgumentException(
+                        "%d pending writes: the store caches at most %d responses per session"
+                                .formatted(pendingWritesMax, SESSION_RESPONSES_MAX));
+            }
+        }
     }
 }

@@ -3,6 +3,9 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.ClientOptions.Backoff;
+import io.balsa.client.ClientOptions.Limits;
+
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -14,10 +17,10 @@ class ClientOptionsTest {
         assertThatThrownBy(ClientOptions::of).hasMessage("0 endpoints: expected 1 to 64");
         assertThatThrownBy(() -> ClientOptions.of("h:1").withTimeout(Duration.ZERO))
                 .hasMessageContaining("must be positive");
-        assertThatThrownBy(() -> new ClientLimits(1, 257, 1))
+        assertThatThrownBy(() -> new Limits(1, 257, 1))
                 .hasMessage(
                         "257 pending writes: the store caches at most 256 responses per session");
-        assertThatThrownBy(() -> new RetryBackoff(Duration.ofSeconds(2), Duration.ofSeconds(1)))
+        assertThatThrownBy(() -> new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(1)))
                 .hasMessageContaining("must be positive and not above the maximum");
         assertThatThrownBy(() -> RangeQuery.of(KeyRange.ALL).limit(-1))
                 .hasMessage("invalid limit -1: use 0 for no limit");
@@ -25,7 +28,7 @@ class ClientOptionsTest {
 
     @Test
     void backOffExponentiallyUpToAMaximum() {
-        var backoff = new RetryBackoff(Duration.ofNanos(100), Duration.ofNanos(1_000));
+        var backoff = new Backoff(Duration.ofNanos(100), Duration.ofNanos(1_000));
         var random = new SplittableRandom(1);
         for (var i = 0; i < 1_000; i++) {
             assertThat(backoff.nanos(0, random)).isBetween(50L, 100L);

@@ -1,8 +1,8 @@
 package io.balsa.client.call;
 
 import io.balsa.client.CallFailure;
+import io.balsa.client.ClientOptions.Backoff;
 import io.balsa.client.Endpoint;
-import io.balsa.client.RetryBackoff;
 import io.balsa.client.call.CallRequest.Target;
 import io.balsa.client.internal.ClientRuntime;
 
@@ -35,7 +35,7 @@ public final class EndpointSelector {
     }
 
     /// The backoff after this many consecutive failures; zero until every endpoint has been tried.
-    public long pauseNanos(Target target, int failureCount, RetryBackoff backoff) {
+    public long pauseNanos(Target target, int failureCount, Backoff backoff) {
         var round = round(target);
         return failureCount % round == 0
                 ? backoff.nanos(failureCount / round - 1, runtime.random())

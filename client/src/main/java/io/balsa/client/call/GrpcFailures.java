@@ -86,7 +86,7 @@ public final class GrpcFailures {
             return "%s: timed out".formatted(endpoint);
         }
         if (isResponseTooLarge(status)) {
-            return ("%s: the response is larger than ClientLimits.responseBytesMax:"
+            return ("%s: the response is larger than Limits.responseBytesMax:"
                             + " request fewer keys")
                     .formatted(endpoint);
         }

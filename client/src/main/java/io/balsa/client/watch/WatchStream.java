@@ -266,7 +266,7 @@ final class WatchStream {
             watcher.watch.fail(
                     failure(
                             FailureReason.TOO_LARGE,
-                            "the changes are larger than ClientLimits.responseBytesMax"));
+                            "the changes are larger than Limits.responseBytesMax"));
         } else if (!fragment.getFragment()) {
             watcher.fragments = null;
             watcher.fragmentBytes = 0;

@@ -93,7 +93,7 @@ class GrpcFailuresTest {
                         .asRuntimeException();
 
         assertThat(GrpcFailures.of(refused, MEMBER, false))
-                .hasMessageContaining("ClientLimits.responseBytesMax: request fewer keys")
+                .hasMessageContaining("Limits.responseBytesMax: request fewer keys")
                 .extracting(CallFailure::reason)
                 .isEqualTo(FailureReason.TOO_LARGE);
     }

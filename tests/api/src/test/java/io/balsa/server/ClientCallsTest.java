@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.BalsaClient.ConnectionState;
 import io.balsa.client.CallFailure;
-import io.balsa.client.ClientLimits;
 import io.balsa.client.ClientOptions;
+import io.balsa.client.ClientOptions.Limits;
 import io.balsa.client.FailureReason;
 import io.balsa.client.LeaseState;
 import io.balsa.simulator.cluster.RequestProxy;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 class ClientCallsTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration TTL = Duration.ofSeconds(4);
-    private static final ClientLimits SMALL = new ClientLimits(4, 2, 1 << 20);
+    private static final Limits SMALL = new Limits(4, 2, 1 << 20);
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
-import io.balsa.client.ClientLimits;
 import io.balsa.client.ClientOptions;
+import io.balsa.client.ClientOptions.Limits;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.KeyRange;
@@ -206,7 +206,7 @@ class ClientWatchTest {
 
     @Test
     void aFailureEndsOnlyItsOwnWatch() {
-        var limits = new ClientLimits(8, 8, 2_500_000);
+        var limits = new Limits(8, 8, 2_500_000);
         var member = members.alone();
         var keys = client(ClientOptions.of(member.address()).withLimits(limits)).asyncKeys();
         IntStream.range(0, 4).forEach(i -> put(keys, "large/" + i, "x".repeat(700_000)));

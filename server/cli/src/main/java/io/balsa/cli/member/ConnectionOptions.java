@@ -1,11 +1,11 @@
 package io.balsa.cli.member;
 
-import io.balsa.client.ClientLimits;
 import io.balsa.client.ClientOptions;
+import io.balsa.client.ClientOptions.Backoff;
+import io.balsa.client.ClientOptions.Limits;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
-import io.balsa.client.RetryBackoff;
 
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +54,8 @@ public final class ConnectionOptions {
                 endpoints,
                 timeout,
                 share.compareTo(ATTEMPT_MAX) < 0 ? share : ATTEMPT_MAX,
-                RetryBackoff.DEFAULT,
-                ClientLimits.DEFAULT,
+                Backoff.DEFAULT,
+                Limits.DEFAULT,
                 security.security(),
                 security.adminToken(),
                 security.login(),
