@@ -34,6 +34,7 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.tls.TlsCommand;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -95,6 +96,7 @@ public final class Main {
                     Map.entry("etcd", EtcdCommand.class),
                     Map.entry("demo", DemoCommand.class),
                     Map.entry("config", ConfigCommand.class),
+                    Map.entry("tls", TlsCommand.class),
                     Map.entry("put", PutCommand.class),
                     Map.entry("get", GetCommand.class),
                     Map.entry("range", RangeCommand.class),

@@ -23,7 +23,9 @@ final class SecurityConfigReader {
     }
 
     Security security(Path dataDirectory) {
-        var admitsCertificates = settings.flag("admin.client_cert_auth", false);
+        // With a token, not every client of the CA should be an administrator.
+        var isUsual = TlsConfigReader.directory(settings) != null && !settings.has(TOKEN);
+        var admitsCertificates = settings.flag("admin.client_cert_auth", isUsual);
         var clients = TlsConfigReader.clients(settings, dataDirectory, admitsCertificates);
         var peers = TlsConfigReader.peers(settings);
         return new Security(

@@ -72,8 +72,7 @@ final class Settings {
                         ? TextNode.valueOf(override.get())
                         : find(key, JsonNode::isTextual, "a quoted string");
         var text = value == null ? defaultValue : value.textValue();
-        recordValue(
-                key, '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"');
+        recordValue(key, quoted(text));
         return text;
     }
 
@@ -94,6 +93,19 @@ final class Settings {
             addError(key, "%s is not a valid path: %s".formatted(key, invalid.getMessage()));
             return null;
         }
+    }
+
+    /// A path whose default is derived from the key `decisive`.
+    @Nullable Path path(String key, @Nullable Path defaultValue, String decisive) {
+        if (has(key) || defaultValue == null) {
+            return path(key);
+        }
+        recordValue(key, quoted(defaultValue.toString()), decisive);
+        return defaultValue;
+    }
+
+    private static String quoted(String text) {
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
     }
 
     boolean flag(String key, boolean defaultValue) {

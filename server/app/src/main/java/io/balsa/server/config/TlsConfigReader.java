@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.server.config.ServerConfig.ClientTls;
 import io.balsa.server.config.Settings.Bounds;
+import io.balsa.server.process.TlsDirectory;
+import io.balsa.server.process.TlsDirectory.Port;
 import io.balsa.tls.TlsException;
 import io.balsa.tls.TlsFiles;
 import io.balsa.tls.TlsFiles.CertificateAndKey;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 /// Reads the section `tls` or `peer_tls`, and validates its files. A restriction that would have no
 /// effect is an error.
 final class TlsConfigReader {
+    private static final String DIRECTORY = "tls.dir";
     private static final String AUTHORITIES = "trusted_ca_file";
     private static final String REVOCATIONS = "crl_file";
     private static final String COMMON_NAMES = "allowed_common_names";
@@ -43,10 +46,22 @@ final class TlsConfigReader {
 
     private final Settings settings;
     private final String section;
+    private final Port port;
 
-    private TlsConfigReader(Settings settings, String section) {
+    /// Supplies the files that are not configured; null without `tls.dir`.
+    private final @Nullable TlsDirectory directory;
+
+    private TlsConfigReader(Settings settings, Port port) {
         this.settings = settings;
-        this.section = section;
+        this.section = port == Port.CLIENT ? "tls." : "peer_tls.";
+        this.port = port;
+        this.directory = directory(settings);
+    }
+
+    /// The value of `tls.dir`; null if it is not set.
+    static @Nullable TlsDirectory directory(Settings settings) {
+        var path = settings.text(DIRECTORY, "").isEmpty() ? null : settings.path(DIRECTORY);
+        return path == null ? null : new TlsDirectory(path);
     }
 
     /// Null for plaintext.
@@ -54,24 +69,24 @@ final class TlsConfigReader {
     /// @param adminAdmitsCertificates the value of `admin.client_cert_auth`
     static @Nullable ClientTls clients(
             Settings settings, Path dataDirectory, boolean adminAdmitsCertificates) {
-        return new TlsConfigReader(settings, "tls.")
+        return new TlsConfigReader(settings, Port.CLIENT)
                 .clients(dataDirectory, adminAdmitsCertificates);
     }
 
     /// Null for plaintext.
     static @Nullable TlsFiles peers(Settings settings) {
-        return new TlsConfigReader(settings, "peer_tls.").peers();
+        return new TlsConfigReader(settings, Port.PEER).peers();
     }
 
     private @Nullable ClientTls clients(Path dataDirectory, boolean adminAdmitsCertificates) {
-        var own = certificate("");
-        var authorities = settings.path(section + AUTHORITIES);
-        var demands = settings.flag("tls.client_cert_auth", false);
+        var own = own();
+        var authorities = authorities();
+        var demands = settings.flag("tls.client_cert_auth", directory != null);
         var commonNameIsUser = settings.flag("tls.common_name_is_user", true);
         var isAuto = isAuto(own);
         var validity =
                 Duration.ofDays(settings.number("tls.auto_validity_days", 365, VALIDITY_DAYS));
-        var directory =
+        var generatedIn =
                 requireNonNullElse(
                         settings.path("tls.auto_dir"), dataDirectory.resolve("fixtures/client"));
         var files = restricted(new TlsFiles(own, authorities), Verification.MUTUAL);
@@ -90,7 +105,8 @@ final class TlsConfigReader {
             return new ClientTls(files, demands, commonNameIsUser, null);
         }
         var generated =
-                new CertificateAndKey(directory.resolve("cert.pem"), directory.resolve("key.pem"));
+                new CertificateAndKey(
+                        generatedIn.resolve("cert.pem"), generatedIn.resolve("key.pem"));
         return new ClientTls(
                 new TlsFiles(generated, authorities)
                         .withRevocations(files.revocations())
@@ -101,9 +117,9 @@ final class TlsConfigReader {
     }
 
     private @Nullable TlsFiles peers() {
-        var own = certificate("");
-        var authorities = settings.path(section + AUTHORITIES);
-        var outbound = certificate(OUTBOUND);
+        var own = own();
+        var authorities = authorities();
+        var outbound = certificate(OUTBOUND, null);
         var isAuto = isAuto(own);
         var verification =
                 settings.choice(
@@ -134,12 +150,24 @@ final class TlsConfigReader {
         return files;
     }
 
+    private @Nullable CertificateAndKey own() {
+        return certificate("", directory == null ? null : directory.own(port));
+    }
+
+    private @Nullable Path authorities() {
+        var usual = directory == null ? null : directory.authorities(port);
+        return settings.path(section + AUTHORITIES, usual, DIRECTORY);
+    }
+
     /// Null if neither file is configured.
-    private @Nullable CertificateAndKey certificate(String prefix) {
+    private @Nullable CertificateAndKey certificate(
+            String prefix, @Nullable CertificateAndKey usual) {
         var certificateKey = section + prefix + "cert_file";
         var keyKey = section + prefix + "key_file";
-        var certificate = settings.path(certificateKey);
-        var key = settings.path(keyKey);
+        var certificate =
+                settings.path(
+                        certificateKey, usual == null ? null : usual.certificate(), DIRECTORY);
+        var key = settings.path(keyKey, usual == null ? null : usual.key(), DIRECTORY);
         if (certificate != null && key != null) {
             return new CertificateAndKey(certificate, key);
         }
@@ -254,7 +282,9 @@ final class TlsConfigReader {
                         case AUTHORITIES -> AUTHORITIES;
                         case REVOCATIONS -> REVOCATIONS;
                     };
-            settings.addError(section + name, section + name + ": " + invalid.getMessage());
+            var key =
+                    settings.has(section + name) || directory == null ? section + name : DIRECTORY;
+            settings.addError(key, key + ": " + invalid.getMessage());
         }
     }
 }

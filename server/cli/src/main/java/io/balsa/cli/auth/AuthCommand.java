@@ -1,12 +1,14 @@
 package io.balsa.cli.auth;
 
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.client.users.AsyncUsers;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /// `balsa auth`.
@@ -22,8 +24,22 @@ public final class AuthCommand {
     @Command(
             name = "enable",
             description = "Enables authentication: every request needs a permission.")
-    int enable(@Mixin ClientCommandOptions options) {
-        return change(options, AsyncUsers::enable, "authentication enabled");
+    int enable(
+            @Option(
+                            names = "--create-root",
+                            description =
+                                    "First add the user root, without a password. Requires root's"
+                                            + " client certificate.")
+                    boolean createsRoot,
+            @Mixin ClientCommandOptions options) {
+        if (createsRoot && !options.connection().hasCertificateOf(RootUser.NAME)) {
+            throw CommandLineFailure.usage(
+                            "--create-root needs a client certificate whose common name is root,"
+                                    + " or you would be locked out")
+                    .hint("Add --tls-dir tls/clients/root.");
+        }
+        UserChange change = createsRoot ? RootUser::createAndEnable : AsyncUsers::enable;
+        return change(options, change, "authentication enabled");
     }
 
     @Command(name = "disable", description = "Disables authentication. Users and roles are kept.")

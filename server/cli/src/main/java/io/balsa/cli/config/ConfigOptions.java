@@ -59,6 +59,12 @@ public final class ConfigOptions {
     private @Nullable String httpPort;
 
     @Option(
+            names = "--tls-dir",
+            paramLabel = "DIR",
+            description = "tls.dir: the member's directory from 'balsa tls'; secures both ports")
+    private @Nullable String tlsDirectory;
+
+    @Option(
             names = "--log-level",
             paramLabel = "LEVEL",
             description = "logging.level: trace, debug, info, warn or error; LOG_LEVEL")
@@ -85,6 +91,7 @@ public final class ConfigOptions {
                         .option("--listen-addr", "node.listen_addr", listenAddress)
                         .option("--data-dir", "node.data_dir", dataDirectory)
                         .option("--http-port", "http.port", httpPort)
+                        .option("--tls-dir", "tls.dir", tlsDirectory)
                         .option("--log-level", "logging.level", logLevel);
         settings.forEach(overrides::set);
         return overrides;

@@ -49,7 +49,8 @@ final class Demo {
 
     /// @param restarts whether to restart members that have died
     /// @param options the options that commands need to reach the members, with a leading space
-    record Options(boolean restarts, String options) {}
+    /// @param security null for plaintext without authentication
+    record Options(boolean restarts, String options, @Nullable DemoSecurity security) {}
 
     Demo(List<DemoMember> members, DemoPrinter printer, Options settings) {
         this.members = members;
@@ -63,10 +64,13 @@ final class Demo {
     /// @throws CommandLineFailure if the members do not start
     int run(@Nullable Path temporary) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(temporary), "ending"));
-        try (var reader = new StatusPoller(TIMEOUT)) {
+        var security = settings.security;
+        try (var reader = new StatusPoller(TIMEOUT, security == null ? null : security.context())) {
             for (var member : members) {
                 Files.createDirectories(member.directory());
-                Files.writeString(member.configuration(), member.configurationText(members), UTF_8);
+                var tls = security == null ? "" : security.configurationText(member);
+                Files.writeString(
+                        member.configuration(), member.configurationText(members) + tls, UTF_8);
                 start(member);
             }
             Thread.ofVirtual().start(this::restartOnEnter);
@@ -109,6 +113,12 @@ final class Demo {
             return;
         }
         isReady = true;
+        var security = settings.security;
+        if (security != null) {
+            security.enableAuthentication(members.getFirst());
+            printer.explain(security.instructions(members.getFirst(), settings.options));
+            return;
+        }
         for (var report : polled) {
             if (report instanceof Report.Known(var state) && state.isLeader()) {
                 var leader = processes.get((int) state.id());

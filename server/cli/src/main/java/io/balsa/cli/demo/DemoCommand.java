@@ -60,6 +60,9 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--restart", description = "Restart members that have died.")
     private boolean restarts;
 
+    @Option(names = "--secure", description = "Use mutual TLS, and enable authentication.")
+    private boolean isSecure;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (count < 1 || count > MEMBERS_MAX) {
@@ -75,13 +78,26 @@ public final class DemoCommand implements Callable<Integer> {
                         ? Files.createTempDirectory("balsa-demo-")
                         : Files.createDirectories(dataDirectory).toAbsolutePath();
         var members = DemoMember.layOut(clients, peers, directory);
+        var settings = new Demo.Options(restarts, options(members), secure(directory, members));
         var isColoured = Terminal.isInteractive() && System.getenv("NO_COLOR") == null;
         var printer = new DemoPrinter(spec.commandLine().getOut(), isColoured);
         printer.announce(
                 "starting %d members, data in %s%s"
                         .formatted(count, directory, isTemporary ? " (removed on exit)" : ""));
-        var demo = new Demo(members, printer, new Demo.Options(restarts, options(members)));
-        return demo.run(isTemporary ? directory : null);
+        return new Demo(members, printer, settings).run(isTemporary ? directory : null);
+    }
+
+    private @Nullable DemoSecurity secure(Path directory, List<DemoMember> members)
+            throws IOException {
+        var security = DemoSecurity.in(directory);
+        if (isSecure) {
+            security.prepare(members);
+            return security;
+        }
+        if (security.pki().exists()) {
+            throw CommandLineFailure.usage(directory + " has a secured cluster: add --secure");
+        }
+        return null;
     }
 
     private List<Integer> ports(String option, List<Integer> given, List<Integer> defaults) {

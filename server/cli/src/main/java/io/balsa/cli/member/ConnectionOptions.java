@@ -1,11 +1,14 @@
 package io.balsa.cli.member;
 
+import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Backoff;
 import io.balsa.client.ClientOptions.Limits;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
+import io.balsa.tls.CertificateNames;
+import io.balsa.tls.Pem;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +17,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
 
@@ -72,6 +78,19 @@ public final class ConnectionOptions {
     /// @throws CommandLineFailure if a file cannot be used; the message says why
     public ConnectionSecurity security() {
         return security.security();
+    }
+
+    /// Whether the client presents a certificate that names this user.
+    public boolean hasCertificateOf(String user) {
+        if (!(security() instanceof ConnectionSecurity.Tls tls) || tls.certificate() == null) {
+            return false;
+        }
+        try {
+            var own = Pem.certificates(Files.readAllBytes(tls.certificate())).getFirst();
+            return CertificateNames.of(own).commonNames().equals(List.of(user));
+        } catch (IOException | CertificateException unreadable) {
+            throw CommandLineFailure.failed("cannot read " + tls.certificate(), unreadable);
+        }
     }
 
     /// Reads an [Endpoint].

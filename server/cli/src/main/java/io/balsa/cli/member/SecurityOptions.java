@@ -5,6 +5,8 @@ import io.balsa.cli.terminal.PasswordPrompt;
 import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
+import io.balsa.server.process.TlsDirectory;
+import io.balsa.server.process.TlsDirectory.Port;
 import io.balsa.tls.Credentials;
 import io.balsa.tls.TlsException;
 import io.balsa.tls.TlsFiles;
@@ -19,6 +21,15 @@ import java.nio.file.Path;
 
 /// Options for TLS and the admin token. The names are those of etcdctl.
 public final class SecurityOptions {
+    @Option(
+            names = "--tls-dir",
+            paramLabel = "DIR",
+            defaultValue = "${env:BALSA_TLS_DIR}",
+            description =
+                    "A client's directory from 'balsa tls', unless --cacert is given (default:"
+                            + " BALSA_TLS_DIR).")
+    private @Nullable Path directory;
+
     @Option(
             names = "--cacert",
             paramLabel = "FILE",
@@ -79,7 +90,20 @@ public final class SecurityOptions {
 
     /// @throws CommandLineFailure if a file cannot be used; the message says why
     ConnectionSecurity security() {
-        return security(authorities, certificate, key);
+        if (directory == null || directory.toString().isEmpty() || authorities != null) {
+            return security(authorities, certificate, key);
+        }
+        var files = new TlsDirectory(directory);
+        var trusted = files.authorities(Port.CLIENT);
+        if (certificate != null || key != null) {
+            return security(trusted, certificate, key);
+        }
+        if (Files.exists(files.own(Port.PEER).certificate())) {
+            throw CommandLineFailure.usage(directory + " is the directory of a member")
+                    .hint("Pass a client's directory as --tls-dir, such as tls/clients/root.");
+        }
+        var own = files.own(Port.CLIENT);
+        return security(trusted, own.certificate(), own.key());
     }
 
     /// The transport security for these files; plaintext if there is no CA bundle.

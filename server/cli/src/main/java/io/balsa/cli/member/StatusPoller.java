@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 
 import io.balsa.client.Endpoint;
 
+import org.jspecify.annotations.Nullable;
+
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,17 +21,23 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
+import javax.net.ssl.SSLContext;
+
 /// Polls the status of all members concurrently.
 public final class StatusPoller implements AutoCloseable {
     private static final int OK = 200;
 
     private final Duration timeout;
+    private final String scheme;
     private final HttpClient http;
 
     /// @param timeout how long to wait for a member
-    public StatusPoller(Duration timeout) {
+    /// @param tls null for plaintext
+    public StatusPoller(Duration timeout, @Nullable SSLContext tls) {
         this.timeout = timeout;
-        this.http = HttpClient.newBuilder().version(HTTP_1_1).connectTimeout(timeout).build();
+        this.scheme = tls == null ? "http" : "https";
+        var builder = HttpClient.newBuilder().version(HTTP_1_1).connectTimeout(timeout);
+        this.http = (tls == null ? builder : builder.sslContext(tls)).build();
     }
 
     /// A status, or the reason why it is missing.
@@ -47,7 +55,7 @@ public final class StatusPoller implements AutoCloseable {
 
     private CompletableFuture<Report> report(Endpoint endpoint) {
         var request =
-                HttpRequest.newBuilder(URI.create("http://%s/status".formatted(endpoint)))
+                HttpRequest.newBuilder(URI.create("%s://%s/status".formatted(scheme, endpoint)))
                         .timeout(timeout)
                         .build();
         return http.sendAsync(request, BodyHandlers.ofString())

@@ -1,0 +1,204 @@
+package io.balsa.cli.tls;
+
+import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
+import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
+
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.tls.Authority.Validity;
+import io.balsa.server.process.TlsDirectory;
+import io.balsa.server.process.TlsDirectory.Port;
+import io.balsa.tls.Pem;
+
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.cert.X509CertificateHolder;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+
+/// The CAs of a cluster and the certificates that they have issued, in one directory:
+///
+/// ```text
+/// ca/             both CAs, with their keys
+/// members/NAME/   all that a member needs
+/// clients/NAME/   all that a client needs
+/// ```
+///
+/// The files are the only state. A command that was interrupted can be repeated.
+///
+/// @param now the time at which certificates are issued
+public record Pki(Path root, Instant now) {
+    /// The user of the first client certificate.
+    public static final String ROOT_USER = "root";
+
+    /// How long certificates are valid by default.
+    public static final int DAYS = 365;
+
+    private static final int AUTHORITY_DAYS = 10 * 365;
+
+    /// The directory of a member.
+    public TlsDirectory member(String name) {
+        return new TlsDirectory(root.resolve("members").resolve(name));
+    }
+
+    /// The directory of a client.
+    public TlsDirectory client(String name) {
+        return new TlsDirectory(root.resolve("clients").resolve(name));
+    }
+
+    TlsDirectory authorities() {
+        return new TlsDirectory(root.resolve("ca"));
+    }
+
+    TlsDirectory directory(Subject subject) {
+        return subject.isMember() ? member(subject.name()) : client(subject.name());
+    }
+
+    /// Whether the CAs exist. The certificate of the peer CA is written last.
+    public boolean exists() {
+        return Files.exists(authorities().authorities(Port.PEER));
+    }
+
+    /// Creates the CAs, and certificates for these members and for the client `root`.
+    public void create(List<Subject> members, int days)
+            throws IOException, GeneralSecurityException {
+        if (exists() || !issued().isEmpty()) {
+            throw CommandLineFailure.failed(root + " already has certificates")
+                    .hint(
+                            "Add to them with 'balsa tls member' or 'balsa tls client', or choose"
+                                    + " another --dir.");
+        }
+        var validity = Validity.of(now, Math.max(days, AUTHORITY_DAYS));
+        for (var port : Port.values()) {
+            var name = "Balsa %s CA".formatted(port.name().toLowerCase(Locale.ROOT));
+            var authority = Authority.create(name, validity);
+            PemFiles.write(keyFile(port), authority.key());
+            PemFiles.write(authorities().authorities(port), authority.certificate());
+        }
+        for (var member : members) {
+            issue(member, days);
+        }
+        issue(Subject.client(ROOT_USER), days);
+    }
+
+    /// Writes new keys and certificates.
+    void issue(Subject subject, int days) throws IOException, GeneralSecurityException {
+        var directory = directory(subject);
+        for (var port : subject.isMember() ? List.of(Port.values()) : List.of(Port.CLIENT)) {
+            var authority = authority(port);
+            var keys = Authority.newKey();
+            var certificate =
+                    authority.issue(
+                            subject, keys, purposes(subject, port), validity(authority, days));
+            copyAuthorities(port, directory);
+            PemFiles.write(directory.own(port).key(), keys.getPrivate());
+            PemFiles.write(directory.own(port).certificate(), certificate);
+        }
+    }
+
+    /// A member's certificate for the client port must not authenticate it as a user.
+    private static List<KeyPurposeId> purposes(Subject subject, Port port) {
+        if (port == Port.PEER) {
+            return List.of(id_kp_serverAuth, id_kp_clientAuth);
+        }
+        return List.of(subject.isMember() ? id_kp_serverAuth : id_kp_clientAuth);
+    }
+
+    /// Extends the certificates in a directory. Their keys stay, and need not be present.
+    public void renew(TlsDirectory directory, int days)
+            throws IOException, GeneralSecurityException {
+        for (var port : ports(directory)) {
+            var file = directory.own(port).certificate();
+            var authority = authority(port);
+            var old =
+                    new X509CertificateHolder(PemFiles.certificates(file).getFirst().getEncoded());
+            var renewed = authority.renew(old, validity(authority, days));
+            copyAuthorities(port, directory);
+            PemFiles.write(file, renewed);
+        }
+    }
+
+    /// Extends the CAs. Their names and keys stay, so all that they have issued stays valid.
+    void renewAuthorities(int days) throws IOException, GeneralSecurityException {
+        var validity = Validity.of(now, Math.max(days, AUTHORITY_DAYS));
+        for (var port : Port.values()) {
+            var authority = authority(port);
+            var file = authorities().authorities(port);
+            var bundle = new ByteArrayOutputStream();
+            for (var trusted : PemFiles.certificates(file)) {
+                var each = new X509CertificateHolder(trusted.getEncoded());
+                if (each.equals(authority.certificate())) {
+                    each = authority.renew(each, validity);
+                }
+                bundle.write(PemFiles.pem("CERTIFICATE", each.getEncoded()));
+            }
+            PemFiles.writeCertificates(file, bundle.toByteArray());
+        }
+    }
+
+    /// The directories of all members, and then of all clients.
+    public List<TlsDirectory> issued() throws IOException {
+        var found = new ArrayList<TlsDirectory>();
+        for (var parent : List.of(member("").path(), client("").path())) {
+            if (Files.isDirectory(parent)) {
+                try (var children = Files.list(parent)) {
+                    children.sorted()
+                            .map(TlsDirectory::new)
+                            .filter(directory -> !ports(directory).isEmpty())
+                            .forEach(found::add);
+                }
+            }
+        }
+        return found;
+    }
+
+    /// The ports for which a directory has a certificate.
+    static List<Port> ports(TlsDirectory directory) {
+        return List.of(Port.values()).stream()
+                .filter(port -> Files.exists(directory.own(port).certificate()))
+                .toList();
+    }
+
+    /// No certificate outlives its CA.
+    private Validity validity(Authority authority, int days) {
+        if (!authority.expiry().isAfter(now)) {
+            throw CommandLineFailure.failed("the CA expired at " + authority.expiry())
+                    .hint("Renew it with 'balsa tls renew --ca'.");
+        }
+        var wanted = Validity.of(now, days);
+        return new Validity(
+                wanted.start(), Collections.min(List.of(wanted.end(), authority.expiry())));
+    }
+
+    /// The file may list other CAs as well, which are trusted but sign nothing.
+    Authority authority(Port port) throws IOException, GeneralSecurityException {
+        if (!exists()) {
+            throw CommandLineFailure.failed(root + " has no CA")
+                    .hint("Create one with 'balsa tls init', or choose another --dir.");
+        }
+        var key = PemFiles.key(keyFile(port));
+        var file = authorities().authorities(port);
+        for (var certificate : PemFiles.certificates(file)) {
+            if (certificate.getPublicKey().equals(Pem.publicKeyOf(key))) {
+                return new Authority(new X509CertificateHolder(certificate.getEncoded()), key);
+            }
+        }
+        throw new IOException("%s has no certificate for %s".formatted(file, keyFile(port)));
+    }
+
+    private void copyAuthorities(Port port, TlsDirectory to) throws IOException {
+        var trusted = Files.readAllBytes(authorities().authorities(port));
+        PemFiles.writeCertificates(to.authorities(port), trusted);
+    }
+
+    private Path keyFile(Port port) {
+        return authorities().path().resolve(port.file("ca-key.pem"));
+    }
+}
