@@ -39,6 +39,7 @@ public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
     private final OpenResources parts;
+    private final StartupSequence startup;
     private final OpenResources clientPorts;
     private final Member member;
     private final RaftNode<LazyResult> node;
@@ -56,7 +57,8 @@ public final class Server implements AutoCloseable {
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
 
-    private Server(OpenResources parts, OpenedMember opened, Path dataDirectory) {
+    private Server(OpenResources parts, StartupSequence startup, OpenedMember opened, Path dataDirectory) {
+        this.startup = startup;
         this.parts = parts;
         this.clientPorts = opened.clientPorts();
         this.member = opened.member();
@@ -93,7 +95,7 @@ public final class Server implements AutoCloseable {
                 parts.add(tracing);
             }
             var startup = new StartupSequence(config, parts, tracing, ports);
-            var server = new Server(parts, startup.open(), config.node().dataDirectory());
+            var server = new Server(parts, startup, startup.open(), config.node().dataDirectory());
             server.watch(startup.failure());
             server.closeWhenRejoining();
             LOG.info(
@@ -124,6 +126,12 @@ public final class Server implements AutoCloseable {
     /// blocked.
     public CompletableFuture<Void> removed() {
         return member.removed();
+    }
+
+    /// Applies the limits, the quota and the retention of `config` that can change while the member
+    /// runs ([ServerConfig#RELOADABLE]), and ignores the rest. The log belongs to the process.
+    public void reload(ServerConfig config) {
+        startup.reload(config);
     }
 
     /// Starts an election now. A caller that knows that all members of a new cluster are up can use

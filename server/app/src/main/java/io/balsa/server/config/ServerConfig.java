@@ -55,6 +55,35 @@ public record ServerConfig(
         TracingOptions tracing,
         Storage storage) {
 
+    /// The keys that take effect without a restart.
+    public static final Set<String> RELOADABLE =
+            Set.of(
+                    "logging.level",
+                    "logging.audit",
+                    "history.retention_secs",
+                    "history.retention_revisions",
+                    "backup.interval_secs",
+                    "backup.keep",
+                    "limits.store_bytes_max",
+                    "limits.index_bytes_max",
+                    "limits.leases_max",
+                    "limits.key_bytes_max",
+                    "limits.value_bytes_max",
+                    "limits.txn_operations_max",
+                    "limits.txn_keys_max",
+                    "limits.watch_heap_percent",
+                    "limits.watches_per_connection_max",
+                    "limits.watch_progress_interval_ms",
+                    "limits.connections_max",
+                    "limits.request_heap_percent",
+                    "limits.response_heap_percent",
+                    "limits.calls_per_connection_max",
+                    "limits.http_head_bytes_max",
+                    "limits.handshake_timeout_ms",
+                    "limits.request_timeout_ms",
+                    "limits.keepalive_interval_ms",
+                    "limits.keepalive_timeout_ms");
+
     /// The URLs to listen on for `purpose`.
     public List<ListenUrl> listenUrls(Listener.Purpose purpose) {
         return listeners.stream()

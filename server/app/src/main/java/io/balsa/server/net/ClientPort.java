@@ -54,8 +54,7 @@ public final class ClientPort implements AutoCloseable {
     private final ChannelGroup connections =
             new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
     private final EventLoopGroup loops = newEventLoops();
-    private final ClientPortLimits limits;
-    private final ClientConnection.Shared shared;
+    private volatile ClientConnection.Shared shared;
     private final CompletableFuture<Throwable> failure;
     private final CallCounts calls;
     private final AtomicBoolean isClosing = new AtomicBoolean();
@@ -80,7 +79,6 @@ public final class ClientPort implements AutoCloseable {
     /// @param calls counts its gRPC calls
     public ClientPort(ClientPortLimits limits, CallClassifier classifier, CallCounts calls) {
         this.calls = calls;
-        this.limits = limits;
         this.shared = ClientConnection.Shared.of(classifier, limits);
         this.failure = shared.memory().exhaustion();
         loops.forEach(loop -> loop.terminationFuture().addListener(_ -> onEventLoopTerminated()));
@@ -148,6 +146,12 @@ public final class ClientPort implements AutoCloseable {
         return bound.channel();
     }
 
+    /// Changes the limits. What all connections share changes at once, and the limits of a single
+    /// connection apply to new ones.
+    public synchronized void reload(ClientPortLimits limits) {
+        shared = shared.reload(limits);
+    }
+
     /// The bound addresses, in the order of the calls to [#listen].
     public List<SocketAddress> addresses() {
         return listeners.stream().map(Channel::localAddress).toList();
@@ -169,7 +173,7 @@ public final class ClientPort implements AutoCloseable {
                 connection.pipeline().fireUserEventTriggered(new ClientConnection.Drain()));
         connections
                 .newCloseFuture()
-                .awaitUninterruptibly(limits.timeouts().drainTimeoutNanos(), NANOSECONDS);
+                .awaitUninterruptibly(shared.limits().timeouts().drainTimeoutNanos(), NANOSECONDS);
         loops.shutdownGracefully(0, 0, NANOSECONDS).awaitUninterruptibly();
     }
 

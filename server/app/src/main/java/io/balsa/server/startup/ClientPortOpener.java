@@ -27,19 +27,23 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /// Opens the listeners for clients and metrics.
 ///
 /// @param failure completed when the port can no longer serve
 /// @param ready completes when the listeners for clients should accept connections. Those for
 ///   metrics do at once, because they serve the liveness probes
+/// @param reloads receives what applies a changed configuration to the port
 record ClientPortOpener(
         ServerConfig config,
         OpenResources parts,
         CompletableFuture<Throwable> failure,
-        CompletableFuture<?> ready) {
+        CompletableFuture<?> ready,
+        List<Consumer<ServerConfig>> reloads) {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPortOpener.class);
 
     /// Preloads client-only classes while the rest of the member starts. Wait for it before
@@ -68,7 +72,8 @@ record ClientPortOpener(
             return 0;
         }
         var tls = tls(metrics);
-        var port = parts.add(new ClientPort(limits(), classifier, metrics.calls()));
+        var port = parts.add(new ClientPort(limits(config), classifier, metrics.calls()));
+        reloads.add(changed -> reload(port, changed));
         var _ = port.failure().thenAccept(failure::complete);
         var clientPort = 0;
         for (var listener : listeners) {
@@ -124,9 +129,18 @@ record ClientPortOpener(
         return NettyTls.forServer(credentials, demand, ClientPort.PROTOCOLS);
     }
 
-    private ClientPortLimits limits() {
-        var port = config.limits().port();
-        return port.withConnectionsMax(FileDescriptors.ofProcess().clients(port.connectionsMax()))
+    private void reload(ClientPort port, ServerConfig changed) {
+        FileDescriptors.ofProcess().warnOfLowLimit(changed);
+        port.reload(limits(changed));
+    }
+
+    /// Message sizes and the response timeout stay as at startup, because other parts have them
+    /// too.
+    private ClientPortLimits limits(ServerConfig latest) {
+        var port = latest.limits().port();
+        var responseNanos = config.limits().port().timeouts().responseTimeoutNanos();
+        return port.withTimeouts(port.timeouts().withResponseTimeoutNanos(responseNanos))
+                .withConnectionsMax(FileDescriptors.ofProcess().clients(port.connectionsMax()))
                 .withHttpBodyBytesMax(MessageSizeLimits.jsonBytesMax(config))
                 .withGrpcMessageBytesMax(MessageSizeLimits.commandBytesMax(config));
     }

@@ -50,7 +50,6 @@ record FileDescriptors(long max, int classes) {
     ///
     /// @throws StartException if it is too low to run a member at all
     void check(ServerConfig config) throws StartException {
-        var wanted = config.limits().port().connectionsMax();
         if (left() < CONNECTIONS_MIN) {
             throw new StartException(
                     ("the open file limit is %,d, but a member needs at least %,d:"
@@ -58,6 +57,11 @@ record FileDescriptors(long max, int classes) {
                             .formatted(max, classes + RESERVED + CONNECTIONS_MIN),
                     null);
         }
+        warnOfLowLimit(config);
+    }
+
+    void warnOfLowLimit(ServerConfig config) {
+        var wanted = config.limits().port().connectionsMax();
         if (clients(wanted) < wanted) {
             LOG.warn(
                     "limits.connections_max is {}, but the open file limit is {}:"

@@ -1,5 +1,6 @@
 package io.balsa.server.startup;
 
+import java.util.TreeMap;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.KvStore;
@@ -28,6 +29,16 @@ public record MemberStarter(ServerConfig config) {
         var member = Member.start(setup, replica, WatchResponses::encode, settings(), services);
         member.health().describe(Build.VERSION, sharedSettings());
         return member;
+    }
+
+    /// Applies what can be reloaded of `changed` to a member that this has started.
+    public void reload(Member member, ServerConfig changed) {
+        var latest = new MemberStarter(changed);
+        member.reload(latest.settings());
+        var shared = new TreeMap<>(latest.sharedSettings());
+        shared.keySet().retainAll(ServerConfig.RELOADABLE);
+        sharedSettings().forEach(shared::putIfAbsent);
+        member.health().describe(Build.VERSION, shared);
     }
 
     /// The settings that make a cluster unsafe or unpredictable if its members disagree on them.

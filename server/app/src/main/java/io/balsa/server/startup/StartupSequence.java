@@ -35,7 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Opens the parts of a member in order: storage, peer port, services, client port.
@@ -47,6 +49,9 @@ public final class StartupSequence {
     private final OpenPorts ports;
 
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+
+    /// The parts that take over a changed configuration.
+    private final List<Consumer<ServerConfig>> reloads = new CopyOnWriteArrayList<>();
 
     /// @param tracing null if writes are not traced
     public StartupSequence(
@@ -60,6 +65,12 @@ public final class StartupSequence {
     /// Completes with the cause as soon as any component can no longer serve.
     public CompletableFuture<Throwable> failure() {
         return failure;
+    }
+
+    /// Passes a changed configuration to the parts that have been opened.
+    public void reload(ServerConfig changed) {
+        reloads.forEach(part -> part.accept(changed));
+        StartupWarnings.warnOfSmallHeap(changed.limits().store().quota().indexBytes());
     }
 
     /// A member that is serving clients.
@@ -92,6 +103,7 @@ public final class StartupSequence {
                 parts.add(new ServerMetrics(config.node().id(), config.metrics().isExtensive()));
         var transport = PeerPortOpener.open(config, parts, metrics, disks.cluster(), ports);
         var member = startMember(disks, transport, metrics);
+        reloads.add(changed -> new MemberStarter(config).reload(member, changed));
         var _ = member.failure().thenAccept(failure::complete);
         var _ = transport.failure().thenAccept(failure::complete);
         PeerCalls.serve(transport, member.joinRequests());
@@ -167,8 +179,8 @@ public final class StartupSequence {
         var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
         var grpc = apis.grpc();
         var handlers = handlers(apis, grpc, metrics);
-        var opener =
-                new ClientPortOpener(config, clientPorts, failure, member.readyForConnections());
+        var accepts = member.readyForConnections();
+        var opener = new ClientPortOpener(config, clientPorts, failure, accepts, reloads);
         var port = opener.open(handlers, member.pipeline().access(), metrics);
         clientAddress.set(listen.withPort(port));
         if (port != 0) {

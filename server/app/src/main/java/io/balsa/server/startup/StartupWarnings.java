@@ -72,7 +72,7 @@ public final class StartupWarnings {
                         .thenAccept(state -> compare(config, state));
     }
 
-    private static void warnOfSmallHeap(long indexBytes) {
+    static void warnOfSmallHeap(long indexBytes) {
         var heap = Runtime.getRuntime().maxMemory();
         if (indexBytes > heap / 3 * 2) {
             LOG.warn(

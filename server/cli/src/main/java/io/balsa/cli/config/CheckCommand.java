@@ -52,11 +52,19 @@ public final class CheckCommand implements Callable<Integer> {
             description = "table, json, or simple for TOML (default: ${DEFAULT-VALUE}).")
     private OutputFormat output = OutputFormat.TABLE;
 
+    @Option(
+            names = {"-q", "--quiet"},
+            description = "Print only errors.")
+    private boolean isQuiet;
+
     @Override
     public Integer call() {
         try {
             var config = ConfigReader.read(file, options.overrides());
             OptionalLibraries.load(config.config());
+            if (isQuiet) {
+                return ExitCode.OK;
+            }
             var settings = config.settings();
             var out = spec.commandLine().getOut();
             out.print(

@@ -1,6 +1,7 @@
 package io.balsa.cli.serve;
 
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.server.config.Overrides;
 
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Stack;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 /// `balsa etcd`.
 @Command(
@@ -61,7 +63,9 @@ public final class EtcdCommand implements Callable<Integer> {
     private int serve(EtcdFlags flags) {
         ProcessShutdown.onOutOfMemory();
         var settings = EtcdSettings.of(flags);
-        var overrides = settings.overrides(System.getenv());
+        var variables = System.getenv();
+        Supplier<Overrides> overrides =
+                () -> EtcdSettings.of(EtcdFlags.of(arguments, variables)).overrides(variables);
         var member = new ForegroundMember(null, overrides, spec.commandLine().getErr(), true);
         return member.run(config -> {
             var log = LoggerFactory.getLogger(EtcdCommand.class);

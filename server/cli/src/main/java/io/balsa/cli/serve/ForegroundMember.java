@@ -7,9 +7,11 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.cli.terminal.Terminal;
 import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.server.RunningConfig;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.config.ConfigReader.Reading;
 import io.balsa.server.config.Overrides;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.startup.StartException;
@@ -24,14 +26,19 @@ import java.security.Security;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /// Runs a member in the foreground of this process.
 ///
 /// @param config the configuration file; null for the defaults
+/// @param overrides called at startup, and for each reload
 /// @param err receives start-up progress
 /// @param exitsWhenRemoved whether to shut down once removed from the cluster, as etcd does
 record ForegroundMember(
-        @Nullable Path config, Overrides overrides, PrintWriter err, boolean exitsWhenRemoved) {
+        @Nullable Path config,
+        Supplier<Overrides> overrides,
+        PrintWriter err,
+        boolean exitsWhenRemoved) {
     /// The JVM caches DNS lookups for 30 s, and failed ones for 10 s. That is too long for members
     /// that change their address.
     private static final String NAMES_SECONDS = "1";
@@ -47,6 +54,7 @@ record ForegroundMember(
     /// @throws CommandLineFailure if it cannot start, or stops after a fatal error; the message
     ///   says why
     int run(Preparation preparation) {
+        var hangups = Hangups.install();
         if (System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty("networkaddress.cache.ttl", NAMES_SECONDS);
             Security.setProperty("networkaddress.cache.negative.ttl", NAMES_SECONDS);
@@ -54,11 +62,19 @@ record ForegroundMember(
         // The JDK fails a TLS handshake whose server name has an underscore, or is the path of a
         // Unix socket. A member has one certificate, so it does not need the name.
         System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
-        var configuration = configure(preparation);
-        while (serve(start(configuration))) {
-            LoggerFactory.getLogger(Server.class).info("starting again");
+        var reading = readAtStartup();
+        var running = new RunningConfig(reading.settings());
+        configure(reading.config(), preparation);
+        var reload = new ConfigReload(this::read, running);
+        hangups.forEach(reload);
+        try {
+            while (serve(reload.follow(start(reading.config())))) {
+                LoggerFactory.getLogger(Server.class).info("starting again");
+            }
+            return ExitCode.OK;
+        } finally {
+            Logging.flush();
         }
-        return ExitCode.OK;
     }
 
     /// Waits until the member has stopped, and returns whether it wants to be started again.
@@ -76,8 +92,6 @@ record ForegroundMember(
             var cause = failure.getCause() == null ? failure : failure.getCause();
             throw CommandLineFailure.failed(
                     "the member stopped after a fatal error: " + cause.getMessage(), cause);
-        } finally {
-            Logging.flush();
         }
     }
 
@@ -126,9 +140,20 @@ record ForegroundMember(
         }
     }
 
-    private ServerConfig configure(Preparation preparation) {
+    private Reading read() throws ConfigException {
+        return ConfigReader.read(config, overrides.get());
+    }
+
+    private Reading readAtStartup() {
         try {
-            var configuration = ConfigReader.read(config, overrides).config();
+            return read();
+        } catch (ConfigException failure) {
+            throw CommandLineFailure.usage(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private void configure(ServerConfig configuration, Preparation preparation) {
+        try {
             var logging = configuration.logging();
             Logging.audit(logging.audit());
             Logging.applyToServer(logging.level().name(), logging.format().name());
@@ -136,9 +161,6 @@ record ForegroundMember(
             LibraryLogging.install();
             suggestTraining();
             preparation.run(configuration);
-            return configuration;
-        } catch (ConfigException failure) {
-            throw CommandLineFailure.usage(String.valueOf(failure.getMessage()));
         } catch (StartException failure) {
             throw cannotStart(failure);
         }

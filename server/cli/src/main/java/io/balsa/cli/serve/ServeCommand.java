@@ -20,6 +20,7 @@ import java.util.concurrent.Callable;
         description = {
             "Runs one member until SIGTERM or Ctrl-C, then exits with 0.",
             "Options override environment variables, which override the file.",
+            "SIGHUP reloads the log level, limits, quota and retention from the file.",
             "After a fatal error, it prints the reason and exits with 1."
         })
 public final class ServeCommand implements Callable<Integer> {
@@ -47,7 +48,7 @@ public final class ServeCommand implements Callable<Integer> {
             ProcessShutdown.followStdin();
         }
         var err = spec.commandLine().getErr();
-        return new ForegroundMember(config, options.overrides(), err, false)
+        return new ForegroundMember(config, options::overrides, err, false)
                 .run(read -> EtcdDataDirectory.checkIsNotOne(read.node().dataDirectory()));
     }
 }

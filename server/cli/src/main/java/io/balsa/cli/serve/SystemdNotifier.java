@@ -67,8 +67,7 @@ record SystemdNotifier(@Nullable String socket) {
 
     /// Calls a function that returns a negative number if it fails.
     @SuppressWarnings("restricted")
-    private static int call(String function, MemoryLayout result, Object... arguments)
-            throws IOException {
+    static int call(String function, MemoryLayout result, Object... arguments) throws IOException {
         var signature = FunctionDescriptor.of(result);
         for (var argument : arguments) {
             signature = signature.appendArgumentLayouts(layout(argument));

@@ -2,6 +2,7 @@ package io.balsa.cli.terminal;
 
 import ch.qos.logback.classic.LoggerContext;
 
+import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Audit;
 import io.balsa.server.config.ServerConfig.LogRotation;
 import io.netty.util.internal.logging.InternalLoggerFactory;
@@ -82,13 +83,27 @@ public final class Logging {
 
     /// Configures the audit log. Must be called before the first logger is created.
     public static void audit(Audit requests) {
-        var level =
-                switch (requests) {
-                    case OFF -> "OFF";
-                    case CHANGES -> "INFO";
-                    case ALL -> "DEBUG";
-                };
-        System.setProperty(AUDIT, level);
+        System.setProperty(AUDIT, level(requests));
+    }
+
+    private static String level(Audit requests) {
+        return switch (requests) {
+            case OFF -> "OFF";
+            case CHANGES -> "INFO";
+            case ALL -> "DEBUG";
+        };
+    }
+
+    /// Changes the levels of a server's log and of its audit log.
+    public static void reload(ServerConfig.Logging settings) {
+        setLevel("ROOT", settings.level().name());
+        setLevel("audit", level(settings.audit()));
+    }
+
+    private static void setLevel(String logger, String level) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            context.getLogger(logger).setLevel(ch.qos.logback.classic.Level.toLevel(level));
+        }
     }
 
     /// Writes the queued lines and stops logging. Takes about a second at most, even if the output

@@ -14,6 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,6 +115,37 @@ class ServeIT {
                         .anyMatch(line -> line.contains("cannot listen for peers"));
                 assertThat(member.exitCode()).isEqualTo(ExitCode.FAILED);
             }
+        }
+    }
+
+    @Test
+    void sighupReloadsAValidConfigurationAndNothingOfAnInvalidOne() throws Exception {
+        var file = Files.writeString(directory.resolve("balsa.toml"), "");
+        try (var member = alone("a", "--config", file.toString())) {
+            var client = member.await("clients at ([^ ,]+)").group(1);
+            var valid = "limits.value_bytes_max = 3\nlimits.http_head_bytes_max = 1000\n";
+
+            Files.writeString(file, valid + "logging.level = 'loud'");
+            member.sendSighup();
+            member.await("changed nothing: .*balsa.toml:3: logging.level must be one of");
+            assertThat(CliRunner.run("put", "-e", client, "key", "value").exitCode()).isZero();
+            assertThat(statusForLargeHeaders(client)).isEqualTo(200);
+
+            Files.writeString(file, valid + "logging.audit = 'changes'\nraft.priority = 7");
+            member.sendSighup();
+            member.await("reloaded the configuration: .*limits.value_bytes_max: \\d+ -> 3");
+            member.await("need a restart: raft.priority: 100 -> 7$");
+            assertThat(CliRunner.run("put", "-e", client, "key", "value").exitCode()).isOne();
+            member.await("audit.*value_bytes_max is 3");
+            assertThat(statusForLargeHeaders(client)).isEqualTo(431);
+        }
+    }
+
+    private static int statusForLargeHeaders(String client) throws Exception {
+        try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            var request = HttpRequest.newBuilder(URI.create("http://" + client + "/version"));
+            request.header("padding", "x".repeat(2_000));
+            return http.send(request.build(), BodyHandlers.discarding()).statusCode();
         }
     }
 

@@ -116,6 +116,10 @@ final class ServeProcess implements AutoCloseable {
         return process.pid();
     }
 
+    void sendSighup() throws IOException, InterruptedException {
+        new ProcessBuilder("sh", "-c", "kill -HUP " + id()).start().waitFor();
+    }
+
     /// Sends SIGTERM.
     void sendSigterm() {
         process.destroy();

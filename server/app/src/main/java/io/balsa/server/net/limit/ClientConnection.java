@@ -47,6 +47,13 @@ public final class ClientConnection {
                     new ReadThrottle.Pauses(),
                     new AtomicInteger());
         }
+
+        /// Resizes the budgets, and returns what new connections share with the open ones.
+        public Shared reload(ClientPortLimits changed) {
+            memory.resize(changed.memory());
+            connections.resize(changed.connectionsMax());
+            return new Shared(changed, classifier, memory, connections, pauses, sockets);
+        }
     }
 
     /// The address of a client of a Unix socket. The system gives all of them the same one, but

@@ -64,7 +64,12 @@ public record ClientPortLimits(
             long handshakeTimeoutNanos,
             long requestTimeoutNanos,
             long responseTimeoutNanos,
-            long drainTimeoutNanos) {}
+            long drainTimeoutNanos) {
+        public Timeouts withResponseTimeoutNanos(long nanos) {
+            return new Timeouts(
+                    handshakeTimeoutNanos, requestTimeoutNanos, nanos, drainTimeoutNanos);
+        }
+    }
 
     /// The pings on gRPC connections, in nanoseconds.
     ///

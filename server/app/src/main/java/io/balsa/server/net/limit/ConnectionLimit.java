@@ -2,6 +2,7 @@ package io.balsa.server.net.limit;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -20,9 +21,8 @@ import java.util.TreeSet;
 /// the most unprotected connections. Because an eighth is always unprotected, a new client has time
 /// for its first request even during a connection flood from the same address.
 public final class ConnectionLimit {
-    private final int connectionsMax;
-
     // Guarded by this.
+    private int connectionsMax;
     private final Groups protectedSlots = new Groups();
     private final Groups unprotectedSlots = new Groups();
 
@@ -69,6 +69,23 @@ public final class ConnectionLimit {
         return slot;
     }
 
+    /// Changes the limit, and displaces the connections beyond it, so that new clients still get
+    /// in.
+    public void resize(int max) {
+        var displaced = new ArrayList<Slot>();
+        synchronized (this) {
+            connectionsMax = max;
+            while (protectedSlots.size > max - max / 8) {
+                demoteFrom(protectedSlots.largest());
+            }
+            while (protectedSlots.size + unprotectedSlots.size > max) {
+                displaced.add(unprotectedSlots.largest().slots.getFirst());
+                unprotectedSlots.remove(displaced.getLast());
+            }
+        }
+        displaced.forEach(slot -> slot.close.run());
+    }
+
     /// The connection has sent a trusted request.
     public void trust(Slot slot, Object owner) {
         if (!slot.isProtected) {
@@ -92,13 +109,17 @@ public final class ConnectionLimit {
                 unprotectedSlots.add(owner, slot);
                 return;
             }
-            var demoted = largest.slots.getLast();
-            protectedSlots.remove(demoted);
-            demoted.isProtected = false;
-            unprotectedSlots.add(largest.key, demoted);
+            demoteFrom(largest);
         }
         protectedSlots.add(owner, slot);
         slot.isProtected = true;
+    }
+
+    private void demoteFrom(Group group) {
+        var demoted = group.slots.getLast();
+        protectedSlots.remove(demoted);
+        demoted.isProtected = false;
+        unprotectedSlots.add(group.key, demoted);
     }
 
     /// The connections of one address or owner, oldest first.

@@ -42,6 +42,13 @@ public record PortMemory(
                     new SharedBudget(INPUTS_PER_REQUESTS * limits.requestBytesMax()),
                     new SharedBudget(limits.responseBytesMax()));
         }
+
+        private void resizeTo(Budgets other) {
+            requests.resize(other.requests.bytesMax());
+            openCalls.resize(other.openCalls.bytesMax());
+            inputs.resize(other.inputs.bytesMax());
+            responses.resize(other.responses.bytesMax());
+        }
     }
 
     /// Renewals get a larger budget for open calls, because every client may have a keep-alive
@@ -56,6 +63,13 @@ public record PortMemory(
                 Budgets.of(reserve, limits.requestBytesMax() / 4),
                 Budgets.of(reserve, reserve.requestBytesMax() / 2),
                 new CompletableFuture<>());
+    }
+
+    void resize(Memory limits) {
+        var sized = of(limits);
+        ordinary.resizeTo(sized.ordinary);
+        renewals.resizeTo(sized.renewals);
+        probes.resizeTo(sized.probes);
     }
 
     public MemoryBudget requests(Classification call) {

@@ -21,7 +21,7 @@ public final class SharedBudget {
     private static final int HEADROOM_DIVISOR = 6;
     private static final int UNTRUSTED_DIVISOR = 4;
 
-    private final long bytesMax;
+    private volatile long bytesMax;
 
     // Guarded by this.
     private final Owners trusted = new Owners();
@@ -57,6 +57,11 @@ public final class SharedBudget {
 
     public long bytesMax() {
         return bytesMax;
+    }
+
+    /// Owners that now hold more than their share get nothing until they have released it.
+    synchronized void resize(long bytes) {
+        bytesMax = bytes;
     }
 
     public synchronized long used() {

@@ -32,6 +32,17 @@ class ConnectionLimitTest {
     }
 
     @Test
+    void aLowerLimitDisplacesTheGreedyAndStillAdmitsNewcomers() {
+        connect("honest", 5, true);
+        connect("greedy", 65, true);
+
+        limit.resize(16);
+
+        assertThat(displaced).hasSize(54).containsOnly("greedy");
+        assertThat(limit.admit("elsewhere", () -> {})).isNotNull();
+    }
+
+    @Test
     void aNewcomerHasTimeForItsFirstRequest() {
         connect("greedy", 80, true);
         connect("anonymous", 80, false);

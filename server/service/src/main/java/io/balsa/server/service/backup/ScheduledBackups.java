@@ -29,7 +29,7 @@ public final class ScheduledBackups {
     private static final long POLL_SECONDS = 60;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    private final Schedule schedule;
+    private volatile Schedule schedule;
     private final BackupDirectory directory;
     private final BackupFactory factory;
     private final ServiceRuntime runtime;
@@ -37,6 +37,9 @@ public final class ScheduledBackups {
 
     // Confined to the scheduler thread.
     private boolean isBusy;
+
+    // Guarded by this.
+    private long pollSeconds = Long.MAX_VALUE;
 
     /// The backup schedule and retention.
     ///
@@ -62,10 +65,22 @@ public final class ScheduledBackups {
             BackupFactory factory,
             ServiceRuntime runtime) {
         var backups = new ScheduledBackups(schedule, storage, factory, runtime);
-        var period = Math.min(POLL_SECONDS, Math.max(1, schedule.interval.toSeconds()));
         runtime.scheduler().schedule(backups::poll, SECONDS.toNanos(1));
-        runtime.scheduler().repeat(backups::poll, SECONDS.toNanos(period));
+        backups.reload(schedule);
         return backups;
+    }
+
+    /// Changes the interval and the retention, unless `changed` is for another directory.
+    public synchronized void reload(Schedule changed) {
+        if (!changed.directory.equals(schedule.directory)) {
+            return;
+        }
+        schedule = changed;
+        var period = Math.clamp(changed.interval.toSeconds(), 1, POLL_SECONDS);
+        if (period < pollSeconds) { // A slower timer that is left over does no harm.
+            pollSeconds = period;
+            runtime.scheduler().repeat(this::poll, SECONDS.toNanos(period));
+        }
     }
 
     /// When the newest backup was made; null if there is none.

@@ -12,11 +12,14 @@ import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.function.Supplier;
+
 /// Compacts the store when its history exceeds the retention, and frees the memory of the index.
 public final class AutomaticCompaction {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
     private final ReplicatedStore store;
+    private final Supplier<Retention> retention;
     private final CompactionPolicy policy;
     private final Scheduler clock;
 
@@ -36,14 +39,17 @@ public final class AutomaticCompaction {
         }
     }
 
-    private AutomaticCompaction(ReplicatedStore store, Retention retention, Scheduler clock) {
+    private AutomaticCompaction(
+            ReplicatedStore store, Supplier<Retention> retention, Scheduler clock) {
         this.store = store;
-        this.policy = new CompactionPolicy(retention);
+        this.retention = retention;
+        this.policy = new CompactionPolicy(retention.get());
         this.clock = clock;
     }
 
     /// Starts the periodic check, which runs until the scheduler shuts down.
-    public static void start(ReplicatedStore store, Retention retention, Scheduler clock) {
+    public static void start(
+            ReplicatedStore store, Supplier<Retention> retention, Scheduler clock) {
         var compaction = new AutomaticCompaction(store, retention, clock);
         clock.repeat(compaction::poll, PERIOD_NANOS);
     }
@@ -81,6 +87,7 @@ public final class AutomaticCompaction {
     private void decide() {
         var state = store.state();
         var isLeader = state.member().equals(state.leader());
+        policy.follow(retention.get());
         var target = policy.target(keyStats, clock.nanoTime(), isLeader);
         if (target > Math.max(keyStats.compacted(), 0)) {
             isBusy = true;

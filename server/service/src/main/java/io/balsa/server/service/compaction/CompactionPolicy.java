@@ -16,8 +16,8 @@ public final class CompactionPolicy {
     /// The history may exceed its limit by one part in this many, so that compactions are rare.
     private static final int SLACK_PART = 10;
 
-    private final Retention retention;
-    private final AgedRevision expired;
+    private Retention retention;
+    private AgedRevision expired;
 
     /// The history retention limits. `Long.MAX_VALUE` means unlimited.
     ///
@@ -37,6 +37,17 @@ public final class CompactionPolicy {
     CompactionPolicy(Retention retention) {
         this.retention = retention;
         this.expired = new AgedRevision(retention.nanos());
+    }
+
+    /// Uses this retention from now on. The samples still tell the age of revisions, but one that
+    /// had expired may now have to be kept.
+    void follow(Retention latest) {
+        if (latest.nanos() != retention.nanos()) {
+            var samples = expired.samples;
+            expired = new AgedRevision(latest.nanos());
+            expired.samples.addAll(samples);
+        }
+        retention = latest;
     }
 
     /// The revision to compact at. The store may already be compacted that far.

@@ -22,7 +22,7 @@ final class LeaseQuota {
     private static final int SWEEP_SIZE_MIN = 64;
     private static final long SWEEP_NANOS = SECONDS.toNanos(1);
 
-    private final int userLeasesMax;
+    private volatile int userLeasesMax;
     private final LongPredicate exists;
     private final LongSupplier nanoClock;
     private final Map<String, Granted> byUser = new ConcurrentHashMap<>();
@@ -30,9 +30,13 @@ final class LeaseQuota {
     /// @param leasesMax the cluster's limit
     /// @param exists whether the lease with an id still exists
     LeaseQuota(int leasesMax, LongPredicate exists, LongSupplier nanoClock) {
-        this.userLeasesMax = Math.max(1, leasesMax / SHARES);
         this.exists = exists;
         this.nanoClock = nanoClock;
+        resize(leasesMax);
+    }
+
+    void resize(int leasesMax) {
+        userLeasesMax = Math.max(1, leasesMax / SHARES);
     }
 
     /// @throws RequestFailure if the user may not have another lease

@@ -63,7 +63,7 @@ public final class Leases {
 
     private final StoreRequests requests;
     private final ReplicatedStore store;
-    private final Limits limits;
+    private volatile Limits limits;
     private final LeaseClock clock;
     private final LeaseRenewalBatcher renewals;
     private final LeaseQuota quota;
@@ -118,6 +118,12 @@ public final class Leases {
             StoreRequests requests, LeaseClock clock, Limits limits, ServiceRuntime runtime) {
         LeaseExpiryTask.start(requests.store(), clock, runtime.scheduler());
         return new Leases(requests, clock, limits, runtime);
+    }
+
+    /// Changes the limit for later grants.
+    public void reload(int leasesMax) {
+        limits = new Limits(ttlMillisMin(), leasesMax);
+        quota.resize(leasesMax);
     }
 
     /// The minimum TTL, in milliseconds.

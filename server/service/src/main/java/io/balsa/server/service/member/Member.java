@@ -7,6 +7,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RequestValidation;
 import io.balsa.kv.store.lease.LeaseClock;
+import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.LazyResult;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.raft.core.LogTrust;
@@ -113,6 +114,11 @@ public final class Member implements AutoCloseable {
     private final UpkeepTask upkeep;
     private final HealthMonitor health;
 
+    /// The settings at startup, or those of the last [#reload].
+    private volatile MemberSettings latest;
+
+    private volatile RequestValidation validation;
+
     /// The Raft node that the services are built on.
     private record Core(
             RaftSetup<LazyResult> setup,
@@ -132,14 +138,15 @@ public final class Member implements AutoCloseable {
         var runtime = environment.runtime();
         var electionNanos = raft.timing().electionMinNanos();
         this.settings = settings;
+        this.latest = settings;
         this.environment = environment;
         this.scheduler = runtime.scheduler();
         this.node = core.node;
         this.deadlines = deadlines(electionNanos);
         this.store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, replica));
         this.publication = new MemberPublication(store, scheduler);
-        var validation = new RequestValidation(settings.requests());
-        this.requests = new StoreRequests(store, validation, environment.listener());
+        this.validation = new RequestValidation(settings.requests());
+        this.requests = new StoreRequests(store, () -> validation, environment.listener());
         this.admission = new AdmissionController(runtime, deadlines.timeoutNanos());
         var tokens = UserTokens.start(settings.access().tokens(), store, runtime);
         this.login = new Login(store, passwords(environment.tuning()), tokens, runtime.random());
@@ -195,10 +202,10 @@ public final class Member implements AutoCloseable {
                             events,
                             settings,
                             environment);
-            AutomaticCompaction.start(member.store, settings.history(), clock);
+            AutomaticCompaction.start(member.store, () -> member.latest.history(), clock);
             EarlySnapshots.start(member.store, node.trigger(), raft.snapshots().policy(), clock);
-            new QuotaReplication(member.store, settings.quota(), member.upkeep.space(), clock)
-                    .start();
+            var disk = member.upkeep.space();
+            new QuotaReplication(member.store, () -> member.latest.quota(), disk, clock).start();
             return member;
         } catch (RuntimeException | Error failure) {
             node.close();
@@ -343,6 +350,31 @@ public final class Member implements AutoCloseable {
                 },
                 LEADER_CONTACT_NANOS);
         return isTime;
+    }
+
+    /// Takes over the limits, the quota, the retention and the backup schedule of `changed`. The
+    /// size of a request stays, because the Raft node and the ports are sized for it.
+    public synchronized void reload(MemberSettings changed) {
+        var limits = changed.requests();
+        validation =
+                new RequestValidation(
+                        new KvLimits(
+                                settings.requests().requestBytesMax(),
+                                limits.keyBytesMax(),
+                                limits.valueBytesMax(),
+                                limits.operationsMax(),
+                                limits.work()));
+        store.reload(
+                limits.work(),
+                changed.quota().equals(latest.quota())
+                        ? store.initialQuota()
+                        : QuotaSizing.fit(changed.quota(), upkeep.space().capacityBytes()));
+        watches.reload(changed.watches());
+        leases.reload(changed.leasesMax());
+        if (backups != null && changed.backups() != null) {
+            backups.reload(changed.backups());
+        }
+        latest = changed;
     }
 
     /// Tells the cluster this member's name and URLs. Call it once, when they are known. Completes

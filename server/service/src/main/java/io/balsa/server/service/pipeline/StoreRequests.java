@@ -31,15 +31,17 @@ import java.util.function.Supplier;
 /// Creates store requests for all APIs: validates them, and determines their required permissions
 /// and cost.
 ///
+/// @param rules supplies the validation for the current limits
 /// @param listener notified of the outcome of each key-value request
 public record StoreRequests(
-        ReplicatedStore store, RequestValidation validation, RequestListener listener) {
+        ReplicatedStore store, Supplier<RequestValidation> rules, RequestListener listener) {
 
     /// An operation on at most this many single keys does not count as [WorkClass#RANGE].
     private static final int FEW_KEYS = 16;
 
     /// A range query or a read-only transaction.
     public Request<StoreResult> read(Operation query, Consistency consistency) {
+        var validation = rules.get();
         var problem = validation.problem(query);
         if (problem.isPresent()) {
             return invalid(Access.READ, problem.get(), () -> validation.sizeViolation(query));
@@ -54,6 +56,7 @@ public record StoreRequests(
     /// The changes of a key since the last compaction.
     public Request<StoreResult> history(Bytes key, int changesMax, Consistency consistency) {
         var query = RangeQuery.of(KeyRange.of(key));
+        var validation = rules.get();
         var problem = validation.problem(query);
         return problem.isPresent()
                 ? invalid(Access.READ, problem.get(), () -> validation.sizeViolation(query))
@@ -82,6 +85,7 @@ public record StoreRequests(
             @Nullable SessionSerial serial,
             Request.Action<StoreResult> action) {
         var access = operation instanceof Operation.DeleteRange ? Access.DELETE : Access.WRITE;
+        var validation = rules.get();
         var problem = validation.problem(operation, serial);
         if (problem.isPresent()) {
             return invalid(

@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Replicates this member's quota, including whether its disk is nearly full, so that the cluster
 /// rejects puts before any member runs out of heap or disk. The leader also removes the quotas of
@@ -30,7 +31,7 @@ public final class QuotaReplication {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
 
     private final ReplicatedStore store;
-    private final Quota configured;
+    private final Supplier<Quota> settings;
     private final DiskSpace disk;
     private final Scheduler clock;
 
@@ -39,11 +40,11 @@ public final class QuotaReplication {
     private long loggedBytes;
     private @Nullable Problem logged;
 
-    /// @param configured its `bytes` are 0 for the default
+    /// @param settings supplies the configured quota, whose `bytes` are 0 for the default
     public QuotaReplication(
-            ReplicatedStore store, Quota configured, DiskSpace disk, Scheduler clock) {
+            ReplicatedStore store, Supplier<Quota> settings, DiskSpace disk, Scheduler clock) {
         this.store = store;
-        this.configured = configured;
+        this.settings = settings;
         this.disk = disk;
         this.clock = clock;
         this.loggedBytes = store.initialQuota().bytes();
@@ -74,6 +75,7 @@ public final class QuotaReplication {
     }
 
     private void replicate(MemberId member, Quota current) {
+        var configured = settings.get();
         var bytes = QuotaSizing.bytes(configured, disk.capacityBytes(), current);
         if (bytes != loggedBytes) {
             loggedBytes = bytes;

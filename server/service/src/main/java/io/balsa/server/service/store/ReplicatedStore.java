@@ -74,14 +74,14 @@ public final class ReplicatedStore {
     private final RaftNode<LazyResult> node;
     private final KvStore store;
     private final RequestDeadlines deadlines;
-    private final Options options;
+    private volatile Options options;
     private final CatchUp catchUp;
 
     /// How requests are executed.
     ///
     /// @param limits of the work that one request may cause
     /// @param linearizable how clients' linearizable reads are served: by a quorum or by a lease
-    /// @param quota this member's own at startup
+    /// @param quota this member's own, until it has been replicated
     public record Options(
             WorkLimits limits, Consistency linearizable, WriteTracer tracer, Quota quota) {}
 
@@ -389,6 +389,13 @@ public final class ReplicatedStore {
     /// its data and users may be arbitrarily stale.
     public boolean hasCaughtUp() {
         return catchUp.isDone(node::state);
+    }
+
+    /// Changes these [Options] for later requests. A command carries its limits, so all members
+    /// still apply it alike.
+    public void reload(WorkLimits limits, Quota quota) {
+        var before = options;
+        options = new Options(limits, before.linearizable, before.tracer, quota);
     }
 
     /// Completes when this member has applied everything that was committed before this call.

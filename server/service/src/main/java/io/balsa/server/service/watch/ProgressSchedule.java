@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 /// The schedule of periodic progress notifications. Jitter spreads out streams that were opened
 /// together.
 final class ProgressSchedule {
-    private final long intervalNanos;
+    private volatile long intervalNanos;
     private final RandomGenerator random;
     private final TreeMap<Long, WatchStream> streams = new TreeMap<>();
     private final Map<WatchStream, Long> times = new HashMap<>();
@@ -17,6 +17,11 @@ final class ProgressSchedule {
     ProgressSchedule(long intervalNanos, RandomGenerator random) {
         this.intervalNanos = intervalNanos;
         this.random = random;
+    }
+
+    /// Changes the interval, after each stream's next notification. Any thread may call it.
+    void reload(long nanos) {
+        intervalNanos = nanos;
     }
 
     /// @param now from the hub's clock

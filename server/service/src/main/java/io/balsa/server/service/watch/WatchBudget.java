@@ -12,7 +12,7 @@ import java.util.Map;
 final class WatchBudget {
     private record Connection(Object owner, Object connection) {}
 
-    private final WatchLimits limits;
+    private volatile WatchLimits limits;
     private final Map<Object, Long> bytesOfOwners = new HashMap<>();
     private final Map<Connection, Integer> ofConnections = new HashMap<>();
     private long bytes;
@@ -20,6 +20,11 @@ final class WatchBudget {
 
     WatchBudget(WatchLimits limits) {
         this.limits = limits;
+    }
+
+    /// Changes the limits for later watches. Any thread may call it.
+    void reload(WatchLimits changed) {
+        limits = changed;
     }
 
     long watches() {

@@ -165,6 +165,12 @@ public final class WatchHub implements AutoCloseable {
         return hub;
     }
 
+    /// Changes the limits. Existing watches stay.
+    public void reload(WatchLimits limits) {
+        budget.reload(limits);
+        schedule.reload(limits.progressIntervalNanos());
+    }
+
     /// Opens a stream of watches.
     ///
     /// @param owner the principal that the stream is charged to; equal objects share time and

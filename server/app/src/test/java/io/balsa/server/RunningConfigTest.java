@@ -1,0 +1,66 @@
+package io.balsa.server;
+
+import io.balsa.server.config.ServerConfig;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.server.config.ConfigException;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.server.config.EffectiveSetting;
+import io.balsa.server.config.Overrides;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+class RunningConfigTest {
+    private static List<EffectiveSetting> read(String text) throws ConfigException {
+        return ConfigReader.read("test", text, Overrides.none()).settings();
+    }
+
+    @Test
+    void aChangeThatNeedsARestartStaysPending() throws Exception {
+        var running = new RunningConfig(read(""));
+        var changed = read("logging.level = 'debug'\nraft.priority = 5");
+
+        var first = running.update(changed);
+        var second = running.update(changed);
+
+        assertThat(first.reloaded()).containsExactly("logging.level: \"info\" -> \"debug\"");
+        assertThat(second.reloaded()).isEmpty();
+        assertThat(second.pending()).containsExactly("raft.priority: 100 -> 5");
+        assertThat(running.settings())
+                .extracting(setting -> setting.key() + "=" + setting.value())
+                .contains("logging.level=\"debug\"", "raft.priority=100");
+    }
+
+    @Test
+    void noticesARemovedPeer() throws Exception {
+        var running = new RunningConfig(read("[[cluster.peers]]\nnode_id = 2\naddr = 'b:2380'"));
+
+        assertThat(running.update(read("")).pending())
+                .contains("cluster.peers[0].addr: \"b:2380\" -> none");
+    }
+
+    @Test
+    void theScheduleOfAnotherBackupDirectoryIsPending() throws Exception {
+        var running = new RunningConfig(read("backup.dir = 'a'"));
+
+        assertThat(running.update(read("backup.dir = 'b'\nbackup.keep = 1")).pending()).hasSize(2);
+    }
+
+    @Test
+    void theDocumentListsExactlyTheReloadableKeys() throws Exception {
+        var page = Files.readString(Path.of("../../docs/operate/configuration.md"));
+        var table = page.substring(page.indexOf("| Keys | Take effect |")).split("\n\n", 2)[0];
+        var keys = Pattern.compile("`([a-z_.]+)`(?=,| \\|)").matcher(table).results();
+
+        assertThat(keys.map(key -> key.group(1)))
+                .containsExactlyInAnyOrderElementsOf(ServerConfig.RELOADABLE);
+        assertThat(read(""))
+                .extracting(EffectiveSetting::key)
+                .containsAll(ServerConfig.RELOADABLE);
+    }
+}

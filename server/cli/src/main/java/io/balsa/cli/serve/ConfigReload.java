@@ -1,0 +1,77 @@
+package io.balsa.cli.serve;
+
+import org.jspecify.annotations.Nullable;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.Logging;
+import io.balsa.server.RunningConfig;
+import io.balsa.server.Server;
+import io.balsa.server.config.ConfigException;
+import io.balsa.server.config.ConfigReader.Reading;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reads a running member's configuration again, applies what it can, and logs the outcome.
+final class ConfigReload implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
+
+    private final Source source;
+    private final RunningConfig running;
+
+    // Guarded by this.
+    private @Nullable Server server;
+    private @Nullable ServerConfig reloaded;
+
+    /// Reads the configuration.
+    interface Source {
+        Reading read() throws ConfigException;
+    }
+
+    ConfigReload(Source source, RunningConfig running) {
+        this.source = source;
+        this.running = running;
+    }
+
+    /// Applies all earlier and later reloads to a member that has started with the configuration of
+    /// the process's start. A member may wait long for its cluster, and start again to rejoin it.
+    synchronized Server follow(Server started) {
+        server = started;
+        if (reloaded != null) {
+            started.reload(reloaded);
+        }
+        return started;
+    }
+
+    @Override
+    public void run() {
+        try {
+            apply(source.read());
+        } catch (ConfigException | CommandLineFailure invalid) {
+            LOG.error(
+                    "did not reload the configuration, and changed nothing: {}",
+                    String.valueOf(invalid.getMessage()).replace("\n", "; "));
+        } catch (RuntimeException unexpected) {
+            LOG.error("could not reload the configuration", unexpected);
+        }
+    }
+
+    private synchronized void apply(Reading reading) {
+        var changes = running.update(reading.settings());
+        if (!changes.reloaded().isEmpty()) {
+            reloaded = reading.config();
+            if (server != null) {
+                server.reload(reading.config());
+            }
+            Logging.reload(reading.config().logging());
+            LOG.info("reloaded the configuration: {}", String.join(", ", changes.reloaded()));
+        } else if (changes.pending().isEmpty()) {
+            LOG.info(
+                    "reloaded the configuration: nothing has changed. Options and environment"
+                            + " variables override the file");
+        }
+        if (!changes.pending().isEmpty()) {
+            LOG.warn("these changes need a restart: {}", String.join(", ", changes.pending()));
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.balsa.server;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.server.config.ConfigException;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.server.startup.MemberStarter;
+import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.LeaseGrantRequest;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.RequestOp;
+import io.balsa.wire.etcd.TxnRequest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.time.Duration;
+import java.util.Map;
+
+/// Settings that change while a member runs.
+class ReloadTest {
+    private static final String VALUE = "x".repeat(10_000);
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    private void reload(SimulatedServer server, Map<String, String> settings)
+            throws ConfigException {
+        var config = ConfigReader.withoutFile(settings);
+        new MemberStarter(server.config()).reload(server.running().member(), config);
+        members.advance(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void nospaceEndsWhenAllMembersHaveRaisedTheirQuota() throws Exception {
+        var servers = members.three(Map.of("limits.store_bytes_max", "100000"));
+        var client = new StoreClient(members, members.leader(servers));
+        for (var i = 0; i < 10; i++) {
+            client.put("key", VALUE);
+        }
+
+        for (var server : servers) {
+            assertThatThrownBy(() -> client.put("key", VALUE)).hasMessageContaining("space");
+            reload(server, Map.of("limits.store_bytes_max", "1000000"));
+        }
+
+        client.put("key", VALUE);
+        reload(servers.getLast(), Map.of("limits.store_bytes_max", "100000"));
+        assertThatThrownBy(() -> client.put("key", VALUE)).hasMessageContaining("space");
+    }
+
+    @Test
+    void aNewRetentionCompactsTheHistory() throws Exception {
+        var server = members.alone();
+        var client = new StoreClient(members, server);
+        var first = client.put("key", "first");
+        client.put("key", "second");
+        members.advance(Duration.ofSeconds(1));
+
+        reload(server, Map.of("history.retention_secs", "60"));
+        assertThat(client.get("key", first)).isEqualTo("first");
+
+        members.advance(Duration.ofSeconds(70));
+        assertThatThrownBy(() -> client.get("key", first)).hasMessageContaining("compacted");
+    }
+
+    @Test
+    void aLongerRetentionKeepsWhatWasAboutToExpire() throws Exception {
+        var server = members.alone(Map.of("history.retention_secs", "60"));
+        var client = new StoreClient(members, server);
+        var first = client.put("key", "first");
+        client.put("key", "second");
+        members.advance(Duration.ofSeconds(50));
+
+        reload(server, Map.of("history.retention_secs", "120"));
+
+        members.advance(Duration.ofSeconds(60));
+        assertThat(client.get("key", first)).isEqualTo("first");
+        members.advance(Duration.ofSeconds(30));
+        assertThatThrownBy(() -> client.get("key", first)).hasMessageContaining("compacted");
+    }
+
+    @Test
+    void laterRequestsMeetTheNewLimits() throws Exception {
+        var server = members.alone();
+        var client = new StoreClient(members, server);
+        var leases = LeaseGrpc.newBlockingStub(members.channel(server));
+        var grant = LeaseGrantRequest.newBuilder().setTTL(600).build();
+        var _ = leases.leaseGrant(grant);
+        for (var key : "abc".split("", 3)) {
+            client.put(key, VALUE);
+        }
+        var all =
+                RangeRequest.newBuilder().setKey(copyFromUtf8("a")).setRangeEnd(copyFromUtf8("z"));
+        var scan = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(all));
+        scan.addSuccessBuilder().getRequestPutBuilder().setKey(copyFromUtf8("z"));
+        var kv = KVGrpc.newBlockingStub(members.channel(server));
+
+        reload(
+                server,
+                Map.of(
+                        "limits.value_bytes_max", "100",
+                        "limits.leases_max", "1",
+                        "limits.txn_keys_max", "2"));
+
+        assertThatThrownBy(() -> client.put("key", VALUE)).hasMessageContaining("too large");
+        assertThatThrownBy(() -> leases.leaseGrant(grant)).hasMessageContaining("too many");
+        assertThatThrownBy(() -> kv.txn(scan.build())).hasMessageContaining("keys");
+
+        reload(server, Map.of());
+        client.put("key", VALUE);
+        var _ = leases.leaseGrant(grant);
+        var _ = kv.txn(scan.build());
+    }
+
+    @Test
+    void theVerdictShowsMixedSettingsUntilAllMembersHaveReloaded() throws Exception {
+        var servers = members.three();
+        var health = members.leader(servers).running().member().health();
+
+        for (var server : servers) {
+            reload(server, Map.of("limits.leases_max", "7", "limits.request_bytes_max", "9000"));
+            members.advance(Duration.ofSeconds(10));
+
+            assertThat(health.verdict().toString().contains("limits.leases_max"))
+                    .isEqualTo(server != servers.getLast());
+            assertThat(health.verdict().toString()).doesNotContain("request_bytes_max");
+        }
+    }
+
+    /// A larger command would not fit the Raft node's limits.
+    @Test
+    void theSizeOfARequestStays() throws Exception {
+        var server = members.alone(Map.of("limits.request_bytes_max", "1000"));
+
+        reload(server, Map.of("limits.request_bytes_max", "100000"));
+
+        assertThatThrownBy(() -> new StoreClient(members, server).put("key", VALUE))
+                .hasMessageContaining("too large");
+    }
+
+    @Test
+    void backupsFollowANewInterval() throws Exception {
+        var server = members.alone(Map.of("backup.dir", "backups"));
+        var backups = server.running().member().backups();
+        members.await(() -> backups.newest() != null);
+        var first = backups.newest();
+
+        reload(server, Map.of("backup.dir", "backups", "backup.interval_secs", "5"));
+
+        members.advance(Duration.ofSeconds(12));
+        assertThat(backups.newest()).isAfter(first);
+    }
+}
