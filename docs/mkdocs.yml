@@ -59,6 +59,7 @@ nav:
       - docs/operate/limits.md
       - docs/operate/security.md
       - docs/operate/operations.md
+      - Diagnostics: operate/debug.md
       - docs/operate/metrics.md
       - docs/operate/tracing.md
       - docs/operate/performance.md

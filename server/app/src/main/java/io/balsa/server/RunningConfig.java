@@ -1,14 +1,13 @@
 package io.balsa.server;
 
-import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.EffectiveSetting;
+import io.balsa.server.config.ServerConfig;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// The settings that a member runs with: those of its start, and what reloads have changed since.
 /// Thread-safe.
@@ -25,8 +24,12 @@ public final class RunningConfig {
         this.running = byKey(atStartup);
     }
 
-    public synchronized List<EffectiveSetting> settings() {
-        return List.copyOf(running.values());
+    /// One line for each setting, with its source.
+    public synchronized String text() {
+        var text = new StringBuilder();
+        running.forEach((key, setting) ->
+                text.append("%s = %s # %s\n".formatted(key, value(running, key), setting.place())));
+        return text.toString();
     }
 
     /// Takes over the settings that can be reloaded. The others stay pending, in later calls too.
@@ -38,7 +41,8 @@ public final class RunningConfig {
         var changes = new Changes(new ArrayList<>(), new ArrayList<>());
         for (var key : keys) {
             var isReloadable =
-                    ServerConfig.RELOADABLE.contains(key) && (hasSameBackups || !key.startsWith("backup."));
+                    ServerConfig.RELOADABLE.contains(key)
+                            && (hasSameBackups || !key.startsWith("backup."));
             if (!value(running, key).equals(value(wanted, key))) {
                 (isReloadable ? changes.reloaded : changes.pending)
                         .add(

@@ -9,6 +9,7 @@ import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
+import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
@@ -57,7 +58,8 @@ public final class Server implements AutoCloseable {
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
 
-    private Server(OpenResources parts, StartupSequence startup, OpenedMember opened, Path dataDirectory) {
+    private Server(
+            OpenResources parts, StartupSequence startup, OpenedMember opened, Path dataDirectory) {
         this.startup = startup;
         this.parts = parts;
         this.clientPorts = opened.clientPorts();
@@ -83,7 +85,16 @@ public final class Server implements AutoCloseable {
     /// Starts a member that opens only the given ports.
     ///
     /// @throws StartException if it cannot start; everything it opened has been closed
-    public static Server start(ServerConfig configured, OpenPorts ports) throws StartException {
+    public static Server start(ServerConfig config, OpenPorts ports) throws StartException {
+        return start(config, ports, Diagnostics.NONE);
+    }
+
+    /// Starts a member that owns its process.
+    ///
+    /// @param process what `balsa debug` gets in addition to the member's metrics
+    /// @throws StartException if it cannot start; everything it opened has been closed
+    public static Server start(ServerConfig configured, OpenPorts ports, Diagnostics process)
+            throws StartException {
         var config = MemberIdentity.resolve(configured);
         var tracing =
                 config.tracing().enabled()
@@ -94,7 +105,7 @@ public final class Server implements AutoCloseable {
             if (tracing != null) {
                 parts.add(tracing);
             }
-            var startup = new StartupSequence(config, parts, tracing, ports);
+            var startup = new StartupSequence(config, parts, tracing, ports, process);
             var server = new Server(parts, startup, startup.open(), config.node().dataDirectory());
             server.watch(startup.failure());
             server.closeWhenRejoining();

@@ -1,12 +1,12 @@
 package io.balsa.server;
 
-import io.balsa.server.config.ServerConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.EffectiveSetting;
 import io.balsa.server.config.Overrides;
+import io.balsa.server.config.ServerConfig;
 
 import org.junit.jupiter.api.Test;
 
@@ -31,9 +31,9 @@ class RunningConfigTest {
         assertThat(first.reloaded()).containsExactly("logging.level: \"info\" -> \"debug\"");
         assertThat(second.reloaded()).isEmpty();
         assertThat(second.pending()).containsExactly("raft.priority: 100 -> 5");
-        assertThat(running.settings())
-                .extracting(setting -> setting.key() + "=" + setting.value())
-                .contains("logging.level=\"debug\"", "raft.priority=100");
+        assertThat(running.text())
+                .contains(
+                        "logging.level = \"debug\" # test:1\n", "raft.priority = 100 # default\n");
     }
 
     @Test
@@ -59,8 +59,6 @@ class RunningConfigTest {
 
         assertThat(keys.map(key -> key.group(1)))
                 .containsExactlyInAnyOrderElementsOf(ServerConfig.RELOADABLE);
-        assertThat(read(""))
-                .extracting(EffectiveSetting::key)
-                .containsAll(ServerConfig.RELOADABLE);
+        assertThat(read("")).extracting(EffectiveSetting::key).containsAll(ServerConfig.RELOADABLE);
     }
 }

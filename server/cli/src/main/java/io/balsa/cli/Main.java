@@ -11,6 +11,7 @@ import io.balsa.cli.cluster.StatusCommand;
 import io.balsa.cli.completion.CompletionCommand;
 import io.balsa.cli.config.ConfigCommand;
 import io.balsa.cli.data.DataCommand;
+import io.balsa.cli.debug.DebugCommand;
 import io.balsa.cli.demo.DemoCommand;
 import io.balsa.cli.keys.CasCommand;
 import io.balsa.cli.keys.CompactCommand;
@@ -117,6 +118,7 @@ public final class Main {
                     Map.entry("user", UserCommand.class),
                     Map.entry("role", RoleCommand.class),
                     Map.entry("status", StatusCommand.class),
+                    Map.entry("debug", DebugCommand.class),
                     Map.entry("bench", BenchCommand.class),
                     Map.entry("simulate", SimulateCommand.class),
                     Map.entry("completion", CompletionCommand.class));

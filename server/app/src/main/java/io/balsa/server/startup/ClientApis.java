@@ -3,6 +3,7 @@ package io.balsa.server.startup;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.api.admin.AdminService;
+import io.balsa.server.api.admin.DebugService;
 import io.balsa.server.api.admin.ErrorDetailInterceptor;
 import io.balsa.server.api.admin.KvService;
 import io.balsa.server.api.admin.LeaseService;
@@ -37,6 +38,8 @@ import io.balsa.server.net.http.HttpRoutes;
 import io.balsa.server.net.http.LocalMember;
 import io.balsa.server.net.http.RequestIds;
 import io.balsa.server.net.http.WebOrigins;
+import io.balsa.server.service.debug.DebugRequests;
+import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.lock.ClientElections;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.pipeline.Endpoints;
@@ -85,13 +88,15 @@ public final class ClientApis implements AutoCloseable {
     }
 
     /// Creates the gRPC services. Call it once.
-    public List<BindableService> grpc() {
+    public List<BindableService> grpc(Diagnostics diagnostics) {
         var pipeline = member.pipeline();
         var grpc = new ArrayList<>(etcd);
         grpc.add(new KvService(member.requests(), errors, responseTimeoutNanos()).bind(pipeline));
         grpc.add(new LeaseService(member.leases(), errors).bind(pipeline));
         grpc.replaceAll(this::traced);
         grpc.add(admin.bind(pipeline));
+        var debug = new DebugRequests(diagnostics, member.login(), member.environment().runtime());
+        grpc.add(new DebugService(debug, errors).bind(pipeline));
         grpc.add(GrpcService.requirePublic(GrpcHealth.of(member.readiness())));
         grpc.add(GrpcService.requirePublic(ProtoReflectionServiceV1.newInstance()));
         return grpc;

@@ -1,6 +1,5 @@
 package io.balsa.server.startup;
 
-import java.util.TreeMap;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.KvStore;
@@ -17,6 +16,7 @@ import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.MemberSettings;
 
 import java.util.Map;
+import java.util.TreeMap;
 
 /// Starts a [Member] as its configuration says, on real or simulated hardware.
 public record MemberStarter(ServerConfig config) {

@@ -16,6 +16,7 @@ import io.balsa.server.process.BackupFiles;
 import io.balsa.server.process.ProbeFile;
 import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.process.TokenFile;
+import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
@@ -23,6 +24,7 @@ import io.balsa.server.service.member.Tuning;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.server.service.store.WriteTracer;
+import io.balsa.server.telemetry.debug.MetricsDiagnostics;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
@@ -47,6 +49,7 @@ public final class StartupSequence {
     private final OpenResources parts;
     private final @Nullable Tracing tracing;
     private final OpenPorts ports;
+    private final Diagnostics process;
 
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
@@ -55,11 +58,16 @@ public final class StartupSequence {
 
     /// @param tracing null if writes are not traced
     public StartupSequence(
-            ServerConfig config, OpenResources parts, @Nullable Tracing tracing, OpenPorts ports) {
+            ServerConfig config,
+            OpenResources parts,
+            @Nullable Tracing tracing,
+            OpenPorts ports,
+            Diagnostics process) {
         this.config = config;
         this.parts = parts;
         this.tracing = tracing;
         this.ports = ports;
+        this.process = process;
     }
 
     /// Completes with the cause as soon as any component can no longer serve.
@@ -177,7 +185,7 @@ public final class StartupSequence {
                         peer -> transport.clientAddress(peer).map(Address::of));
         var clientPorts = parts.add(new OpenResources());
         var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
-        var grpc = apis.grpc();
+        var grpc = apis.grpc(new MetricsDiagnostics(metrics, process));
         var handlers = handlers(apis, grpc, metrics);
         var accepts = member.readyForConnections();
         var opener = new ClientPortOpener(config, clientPorts, failure, accepts, reloads);

@@ -87,7 +87,7 @@ record DemoSecurity(Pki pki) {
 
           cd $BALSA_TLS_DIR
           curl --cacert ca.pem --cert cert.pem --key key.pem https://%3$s/kv/greeting
-          etcdctl --cacert ca.pem --cert cert.pem --key key.pem --endpoints https://%3$s get greeting
+          etcdctl --cacert ca.pem --cert cert.pem --key key.pem --endpoints %3$s get greeting
 
         Ctrl-C stops all members.
         """

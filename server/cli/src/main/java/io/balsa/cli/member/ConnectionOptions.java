@@ -1,6 +1,7 @@
 package io.balsa.cli.member;
 
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.ClientOptions.Backoff;
 import io.balsa.client.ClientOptions.Limits;
@@ -71,6 +72,11 @@ public final class ConnectionOptions {
     /// The user's credentials, or null.
     public @Nullable Login login() {
         return security.login();
+    }
+
+    /// The admin token, or null.
+    public @Nullable AdminToken adminToken() {
+        return security.adminToken();
     }
 
     /// The transport security settings.

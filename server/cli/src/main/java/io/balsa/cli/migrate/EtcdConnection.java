@@ -1,12 +1,10 @@
 package io.balsa.cli.migrate;
 
 import io.balsa.cli.member.ChannelBuilders;
-import io.balsa.cli.member.SecurityOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
-import io.balsa.tls.netty.NettyTls;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthenticateRequest;
 import io.balsa.wire.etcd.KVGrpc;
@@ -165,16 +163,9 @@ final class EtcdConnection implements AutoCloseable {
     }
 
     private ManagedChannel open(Endpoint endpoint) {
-        var builder = ChannelBuilders.to(endpoint).maxInboundMessageSize(Integer.MAX_VALUE);
-        return switch (security) {
-            case ConnectionSecurity.Plaintext() -> builder.usePlaintext().build();
-            case ConnectionSecurity.Tls files -> {
-                var tls =
-                        NettyTls.forClient(
-                                SecurityOptions.credentials(files), List.of(NettyTls.HTTP_2));
-                yield builder.sslContext(tls.context()).build();
-            }
-        };
+        return ChannelBuilders.to(endpoint, security)
+                .maxInboundMessageSize(Integer.MAX_VALUE)
+                .build();
     }
 
     private static Channel authenticate(ManagedChannel channel, Login login) {

@@ -1,14 +1,14 @@
 package io.balsa.cli.serve;
 
-import org.jspecify.annotations.Nullable;
-import io.balsa.server.config.ServerConfig;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.server.RunningConfig;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader.Reading;
+import io.balsa.server.config.ServerConfig;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

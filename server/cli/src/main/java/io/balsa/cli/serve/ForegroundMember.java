@@ -14,7 +14,10 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ConfigReader.Reading;
 import io.balsa.server.config.Overrides;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;
+import io.balsa.server.telemetry.debug.ProcessDiagnostics;
+import io.balsa.server.telemetry.debug.RecentLog;
 import io.balsa.server.telemetry.logging.LibraryLogging;
 
 import org.jspecify.annotations.Nullable;
@@ -64,11 +67,12 @@ record ForegroundMember(
         System.getProperties().putIfAbsent("jdk.tls.server.disableExtensions", "server_name");
         var reading = readAtStartup();
         var running = new RunningConfig(reading.settings());
-        configure(reading.config(), preparation);
+        var process = new ProcessDiagnostics(running::text, new RecentLog());
+        configure(reading.config(), process.log(), preparation);
         var reload = new ConfigReload(this::read, running);
         hangups.forEach(reload);
         try {
-            while (serve(reload.follow(start(reading.config())))) {
+            while (serve(reload.follow(start(reading.config(), process)))) {
                 LoggerFactory.getLogger(Server.class).info("starting again");
             }
             return ExitCode.OK;
@@ -152,13 +156,14 @@ record ForegroundMember(
         }
     }
 
-    private void configure(ServerConfig configuration, Preparation preparation) {
+    private void configure(ServerConfig configuration, RecentLog log, Preparation preparation) {
         try {
             var logging = configuration.logging();
             Logging.audit(logging.audit());
             Logging.applyToServer(logging.level().name(), logging.format().name());
             Logging.redirect(logging.outputs(), logging.rotation());
             LibraryLogging.install();
+            log.attach();
             suggestTraining();
             preparation.run(configuration);
         } catch (StartException failure) {
@@ -166,13 +171,13 @@ record ForegroundMember(
         }
     }
 
-    private Server start(ServerConfig configuration) {
+    private Server start(ServerConfig configuration, ProcessDiagnostics process) {
         var isUp = new AtomicBoolean();
         if (DataDirectory.exists(configuration.node().dataDirectory())) {
             explain(configuration.node().dataDirectory(), isUp);
         }
         try {
-            return Server.start(configuration);
+            return Server.start(configuration, OpenPorts.ALL, process);
         } catch (StartException failure) {
             throw cannotStart(failure);
         } finally {

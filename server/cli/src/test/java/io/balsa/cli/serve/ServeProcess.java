@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -37,9 +38,15 @@ final class ServeProcess implements AutoCloseable {
 
     /// Any command that runs a member.
     static ServeProcess of(String... arguments) throws IOException {
+        return of(Map.of(), arguments);
+    }
+
+    static ServeProcess of(Map<String, String> variables, String... arguments) throws IOException {
         var command = new ArrayList<>(CliProcess.command());
         command.addAll(List.of(arguments));
-        var serve = new ServeProcess(new ProcessBuilder(command).redirectErrorStream(true).start());
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().putAll(variables);
+        var serve = new ServeProcess(builder.start());
         var output = serve.process.inputReader(UTF_8);
         Thread.ofVirtual().start(() -> serve.follow(output));
         return serve;

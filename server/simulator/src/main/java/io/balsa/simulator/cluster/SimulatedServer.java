@@ -27,6 +27,7 @@ import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
+import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.join.ClusterDiscovery;
 import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.join.PeerNetwork;
@@ -102,6 +103,7 @@ public final class SimulatedServer {
     private @Nullable MembershipWatchdog watchdog;
     private Supplier<@Nullable ServerMetrics> metrics = () -> null;
     private @Nullable Tracing tracing;
+    private Diagnostics diagnostics = Diagnostics.NONE;
     private @Nullable Incarnation incarnation;
     private int installedVersion;
     private int runningVersion;
@@ -150,6 +152,11 @@ public final class SimulatedServer {
     /// Records spans from the next start on.
     public void traceWith(Tracing spans) {
         tracing = spans;
+    }
+
+    /// Serves these diagnostics from its next start on.
+    public void diagnoseWith(Diagnostics source) {
+        diagnostics = source;
     }
 
     // ---- Life cycle ----
@@ -287,7 +294,7 @@ public final class SimulatedServer {
         }
         var apis = new ClientApis(config, member, urls(), tracing);
         var _ = member.publish(urls().attributes());
-        var services = apis.grpc().stream().map(CallErrorInterceptor::around).toList();
+        var services = apis.grpc(diagnostics).stream().map(CallErrorInterceptor::around).toList();
         var started =
                 new Incarnation(
                         process, member, replica, apis, member.joinRequests(), stores.repairs());

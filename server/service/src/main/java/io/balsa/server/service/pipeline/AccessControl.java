@@ -39,10 +39,20 @@ public record AccessControl(
     }
 
     /// Whether this member's auth state is recent enough to authorize calls of the endpoint.
-    boolean canDecide(Endpoint endpoint) {
+    boolean canDecide(Endpoint endpoint, Identity client) {
         return store.hasCaughtUp()
                 || (endpoint.access() == Endpoint.Access.BOOTSTRAP
-                        && NotAMember.isBlank(store.state()));
+                        && NotAMember.isBlank(store.state()))
+                || (endpoint.access() == Endpoint.Access.DIAGNOSIS && isAlwaysAdmin(client));
+    }
+
+    /// Whether only the configuration proves that the client is an administrator. While
+    /// authentication is enabled, the user `root` exists and has the role `root`.
+    private boolean isAlwaysAdmin(Identity client) {
+        return client.token() != Identity.Token.USER
+                && client.principal() instanceof Principal.User(var name, _)
+                && name.equals(AuthState.ROOT)
+                && adminPolicy.rejection(client) == null;
     }
 
     /// Why the client may not make a request, according to this member's state; null if it may.
@@ -53,7 +63,7 @@ public record AccessControl(
             case PUBLIC, LOGIN -> null;
             case USER -> rejection(users, client, PermissionCheck.USER, ofRequest);
             case ROOT -> rejection(users, client, PermissionCheck.ROOT, ofRequest);
-            case ADMIN, BOOTSTRAP ->
+            case ADMIN, BOOTSTRAP, DIAGNOSIS ->
                     users.isEnabled()
                             ? rejection(users, client, PermissionCheck.ROOT, ofRequest)
                             : adminPolicy.rejection(client);

@@ -28,7 +28,11 @@ public record Endpoint(
         ADMIN,
 
         /// Like [#ADMIN], and also served by a member that has never been part of a cluster.
-        BOOTSTRAP
+        BOOTSTRAP,
+
+        /// Like [#ADMIN], and also served by a member that has not caught up, to a caller that is
+        /// permitted whatever the users are: `root` by the admin token or by its certificate.
+        DIAGNOSIS
     }
 
     /// The state that a request is authorized against.

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 /// missing here.
 ///
 /// The routes under `/v3` only translate: each request calls an RPC, whose row applies. `/state`
-/// includes key-values only for a caller that may read all of them.
+/// includes key-values only for a caller that may read all of them. `CollectWithPassword` verifies
+/// the password of a user with the role `root` itself.
 public final class Endpoints {
     /// The columns are those of [Endpoint].
     private static final String TABLE =
@@ -80,6 +81,8 @@ public final class Endpoints {
             balsa.v1.AdminService/Transfer              ADMIN      LATEST  ADMINISTRATION  CHANGE
             balsa.v1.AdminService/RotateTokenKey        ADMIN      LATEST  ADMINISTRATION  CHANGE
             balsa.v1.AdminService/Snapshot              ADMIN      LOCAL   ADMINISTRATION  CHANGE
+            balsa.v1.DebugService/Collect               DIAGNOSIS  LOCAL   WAITING         CHANGE
+            balsa.v1.DebugService/CollectWithPassword   LOGIN      LOCAL   WAITING         CHANGE
             grpc.health.v1.Health/Check                 PUBLIC     LOCAL   PROBE           NONE
             grpc.health.v1.Health/Watch                 PUBLIC     LOCAL   PROBE           NONE
             grpc.reflection.v1.ServerReflection/ServerReflectionInfo  PUBLIC  LOCAL  READ  NONE

@@ -138,7 +138,7 @@ public final class Pipeline {
         if (endpoint.access() == Endpoint.Access.PUBLIC) {
             return completedFuture(null);
         }
-        if (!access.canDecide(endpoint)) {
+        if (!access.canDecide(endpoint, call.identity())) {
             return authorizeOnLatest(call, request, null);
         }
         var rejection = access.rejection(endpoint, call.identity(), request.requirement());

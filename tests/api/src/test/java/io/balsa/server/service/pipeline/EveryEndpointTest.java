@@ -41,7 +41,11 @@ class EveryEndpointTest {
                     """);
 
     private static final Set<String> BEFORE_LOGIN =
-            names("etcdserverpb.Auth/Authenticate, etcdserverpb.Auth/AuthStatus");
+            names(
+                    """
+                    etcdserverpb.Auth/Authenticate, etcdserverpb.Auth/AuthStatus,
+                    balsa.v1.DebugService/CollectWithPassword
+                    """);
 
     private static final Set<String> FOR_EVERY_USER =
             names(

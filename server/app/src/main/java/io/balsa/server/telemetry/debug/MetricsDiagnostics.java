@@ -1,0 +1,43 @@
+package io.balsa.server.telemetry.debug;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.server.service.debug.Diagnostics;
+import io.balsa.server.telemetry.metrics.RecentMetrics.Recording;
+import io.balsa.server.telemetry.metrics.ServerMetrics;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Adds a member's current and recent metrics to the diagnostics of its process.
+public record MetricsDiagnostics(ServerMetrics metrics, Diagnostics process)
+        implements Diagnostics {
+    @Override
+    public Map<String, byte[]> collect(@Nullable Runnable profilePeriod) {
+        var files = new TreeMap<>(process.collect(profilePeriod));
+        // The apply thread may be what is stuck.
+        metrics.refresh().exceptionally(_ -> false).completeOnTimeout(false, 1, SECONDS).join();
+        files.put("metrics.txt", metrics.scrape().getBytes(UTF_8));
+        files.put("metrics-recent.csv", csv(metrics.recent().recording()).getBytes(UTF_8));
+        return files;
+    }
+
+    /// All series have the same length, and the oldest sample comes first.
+    private static String csv(Recording recent) {
+        var text = new StringBuilder("time," + String.join(",", recent.series().keySet()) + "\n");
+        var rows = recent.series().values().stream().mapToInt(row -> row.length).min().orElse(0);
+        for (var row = 0; row < rows; row++) {
+            var age = (rows - 1 - row) * recent.intervalMillis();
+            text.append(Instant.ofEpochMilli(recent.endMillis() - age));
+            for (var values : recent.series().values()) {
+                text.append(',').append(Double.isNaN(values[row]) ? "" : (float) values[row]);
+            }
+            text.append('\n');
+        }
+        return text.toString();
+    }
+}

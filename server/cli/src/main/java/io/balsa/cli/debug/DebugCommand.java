@@ -1,0 +1,208 @@
+package io.balsa.cli.debug;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.ZoneOffset.UTC;
+
+import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.member.FailureAdvice;
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.DurationConverter;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.Table;
+import io.balsa.client.ClientOptions;
+import io.balsa.client.Endpoint;
+import io.balsa.server.service.debug.DebugRequests;
+import io.balsa.wire.v1.MemberAddress;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/// `balsa debug`.
+@Command(
+        name = "debug",
+        description = {
+            "Collects diagnostics from all members into one archive, for a bug report.",
+            "It has their status, settings, recent log and metrics, threads and a profile,",
+            "but no secrets and no values. Needs the role root, but no quorum.",
+            "Exits with 0 if at least one member has sent its diagnostics."
+        })
+public final class DebugCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Mixin private ClientCommandOptions options = new ClientCommandOptions();
+
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "The ZIP archive to write (default: balsa-debug-TIME.zip).")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--profile",
+            defaultValue = "5s",
+            converter = DurationConverter.class,
+            paramLabel = "DURATION",
+            description = "Duration of the profile, up to 1m; 0s for none (default: 5s).")
+    private Duration profile = Duration.ZERO;
+
+    @Override
+    public Integer call() throws InterruptedException, ExecutionException {
+        if (profile.compareTo(DebugRequests.PROFILE_MAX) > 0) {
+            throw CommandLineFailure.usage("--profile must be at most 1m");
+        }
+        var connection = options.connection();
+        var calls =
+                new MemberProbe.Options(
+                        connection.security(),
+                        connection.adminToken(),
+                        connection.login(),
+                        options.timeout());
+        var time = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(UTC);
+        var name = "balsa-debug-" + time.format(Instant.now());
+        var archive = file == null ? Path.of(name + ".zip") : file;
+        try {
+            // Created first, so that a wrong path fails early. Only its owner can read it.
+            var unfinished =
+                    Files.createTempFile(archive.toAbsolutePath().getParent(), ".", ".tmp");
+            unfinished.toFile().deleteOnExit();
+            var reports =
+                    concurrently(discover(calls), each -> () -> each.completed(calls, profile));
+            write(unfinished, name, reports);
+            Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
+            return print(archive, reports);
+        } catch (IOException failure) {
+            throw CommandLineFailure.failed(
+                    "cannot write %s: %s".formatted(archive, failure), failure);
+        }
+    }
+
+    /// The status of the endpoints, and of the other members that these know; one for each member.
+    private List<MemberReport> discover(MemberProbe.Options calls)
+            throws InterruptedException, ExecutionException {
+        var given = options.connection().endpoints().stream().map(Endpoint::toString).distinct();
+        var reports =
+                concurrently(given.toList(), address -> () -> MemberReport.of(address, calls));
+        if (reports.stream().allMatch(report -> report.status() == null)) {
+            throw FailureAdvice.noResponse(
+                    reports.stream().map(each -> each.address() + ": " + each.problem()).toList());
+        }
+        reports.addAll(concurrently(others(reports), other -> () -> status(other, calls)));
+        var seen = new HashSet<String>();
+        return reports.stream()
+                .filter(each -> seen.add(each.status() == null ? each.address() : each.member()))
+                .toList();
+    }
+
+    private static List<MemberAddress> others(List<MemberReport> reports) {
+        var others = new TreeMap<Long, MemberAddress>();
+        var statuses = reports.stream().map(MemberReport::status).filter(s -> s != null).toList();
+        for (var status : statuses) {
+            for (var member : status.getMembership().getMembersList()) {
+                others.merge(
+                        member.getAddress().getId(),
+                        member.getAddress(),
+                        (known, next) -> known.getClientAddress().isEmpty() ? next : known);
+            }
+        }
+        statuses.forEach(status -> others.remove(status.getSelf().getId()));
+        var tried = reports.stream().map(MemberReport::address).toList();
+        return others.values().stream()
+                .filter(other -> !tried.contains(other.getClientAddress()))
+                .limit(ClientOptions.ENDPOINTS_MAX)
+                .toList();
+    }
+
+    private static MemberReport status(MemberAddress member, MemberProbe.Options calls) {
+        return member.getClientAddress().isEmpty()
+                ? MemberReport.missing(
+                        "member " + member.getId(), "its address is unknown: add it to --endpoints")
+                : MemberReport.of(member.getClientAddress(), calls);
+    }
+
+    private static <T> List<MemberReport> concurrently(
+            List<T> inputs, Function<T, Callable<MemberReport>> task)
+            throws InterruptedException, ExecutionException {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var reports = new ArrayList<MemberReport>();
+            for (var report : threads.invokeAll(inputs.stream().map(task).toList())) {
+                reports.add(report.get());
+            }
+            return reports;
+        }
+    }
+
+    private static void write(Path archive, String directory, List<MemberReport> reports)
+            throws IOException {
+        var files = new TreeMap<String, byte[]>();
+        files.put("summary.txt", table(reports).getBytes(UTF_8));
+        for (var report : reports) {
+            report.files().forEach((name, bytes) -> files.put(report.member() + "/" + name, bytes));
+        }
+        try (var zip = new ZipOutputStream(Files.newOutputStream(archive))) {
+            for (var entry : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(directory + "/" + entry.getKey()));
+                zip.write(entry.getValue());
+            }
+        }
+    }
+
+    private int print(Path archive, List<MemberReport> reports) {
+        var out = spec.commandLine().getOut();
+        if (options.output(OutputFormat.TABLE) == OutputFormat.JSON) {
+            var json = Json.object().put("file", archive.toString());
+            var members = json.putArray("members");
+            reports.forEach(report ->
+                    members.addObject()
+                            .put("endpoint", report.address())
+                            .put("member", report.member())
+                            .put("problem", report.problem()));
+            out.println(Json.text(json));
+        } else {
+            out.printf("%s%nwrote %s%n", table(reports), archive);
+        }
+        out.flush();
+        if (reports.stream().noneMatch(MemberReport::hasDiagnostics)) {
+            throw CommandLineFailure.failed("the archive has only what any client may read")
+                    .hint("Authenticate as root with --tls-dir, --admin-token-file or --user.");
+        }
+        return ExitCode.OK;
+    }
+
+    private static String table(List<MemberReport> reports) {
+        var table = new Table("endpoint", "member", "collected", "problem");
+        for (var report : reports) {
+            var little = report.status() == null ? "nothing" : "public only";
+            table.row(
+                    report.address(),
+                    report.member(),
+                    report.hasDiagnostics() ? "diagnostics" : little,
+                    report.problem());
+        }
+        return table.text();
+    }
+}
