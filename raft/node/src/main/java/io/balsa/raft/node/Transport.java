@@ -2,6 +2,7 @@ package io.balsa.raft.node;
 
 import io.balsa.raft.core.MemberId;
 
+import java.util.Set;
 import java.util.SortedMap;
 
 /// Carries messages between members.
@@ -41,6 +42,10 @@ public interface Transport extends AutoCloseable {
         /// @param addresses the addresses as they were given when each member was added, including
         ///   this member; ignore invalid ones
         default void members(SortedMap<MemberId, String> addresses) {}
+
+        /// Replaces the set of members that were removed from the group. They may still be sent
+        /// messages, but it is no problem if they are unreachable. Never blocks.
+        default void removed(Set<MemberId> members) {}
 
         /// Sends `message`, best effort. Never blocks, and never throws if a member is unreachable:
         /// the message is dropped, and [Receiver#onUnreachable] reports it. Messages that are too

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.raft.transport.protocol.CloseReason;
+import io.balsa.raft.transport.protocol.OutboundChannel;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.TransportProtocol.OutboundStream;
 import io.balsa.raft.transport.protocol.TransportProtocol.StreamListener;
@@ -106,7 +107,8 @@ final class OutboundCall extends ClientCall.Listener<byte[]> implements Outbound
         if (cause == null) {
             return description;
         }
-        var message = Objects.requireNonNullElse(cause.getMessage(), description);
-        return TlsFailures.explain(cause).orElse(message);
+        return cause.getMessage() == null
+                ? TlsFailures.explain(cause).orElse(description)
+                : OutboundChannel.reason(cause);
     }
 }

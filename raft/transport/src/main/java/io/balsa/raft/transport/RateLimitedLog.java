@@ -47,6 +47,11 @@ public final class RateLimitedLog {
         return new RateLimitedLog(log, System::nanoTime, TimeUnit.MINUTES.toNanos(1));
     }
 
+    /// The time on its clock.
+    public long nanoTime() {
+        return nanoClock.getAsLong();
+    }
+
     public Logger log() {
         return log;
     }

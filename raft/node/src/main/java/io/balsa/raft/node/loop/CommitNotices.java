@@ -8,6 +8,7 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.Transport;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -121,6 +122,11 @@ final class CommitNotices implements Transport.Link {
         }
         hasNotice = false;
         hasEntries = false;
+    }
+
+    @Override
+    public void removed(Set<MemberId> ids) {
+        link.removed(ids);
     }
 
     @Override

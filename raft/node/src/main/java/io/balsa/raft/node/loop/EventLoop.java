@@ -237,6 +237,7 @@ final class EventLoop<R> {
             addressesEntry = effective;
             var addresses = raft.addresses();
             if (!addresses.isEmpty()) {
+                link.removed(raft.membership().retired());
                 link.members(addresses);
             }
         }

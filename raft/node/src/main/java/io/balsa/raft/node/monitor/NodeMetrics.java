@@ -17,6 +17,7 @@ import io.balsa.raft.node.metrics.RaftCounter;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
 
@@ -159,6 +160,11 @@ public final class NodeMetrics {
 
         private CountedLink(Transport.Link link) {
             this.link = link;
+        }
+
+        @Override
+        public void removed(Set<MemberId> ids) {
+            link.removed(ids);
         }
 
         @Override

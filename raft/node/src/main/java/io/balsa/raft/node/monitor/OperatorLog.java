@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -44,7 +45,8 @@ public final class OperatorLog {
         this.self = self;
         this.timeoutNanos = timing.electionMinNanos();
         this.log = log;
-        unprovenVoters = new UnprovenVoterWarnings(self, timing.electionMaxNanos(), log);
+        // The members of a new group seldom start within one election timeout.
+        unprovenVoters = new UnprovenVoterWarnings(self, 10 * timing.electionMaxNanos(), log);
     }
 
     /// Called in every iteration with a change, so unchanged values cost only a few comparisons.
@@ -57,7 +59,7 @@ public final class OperatorLog {
             log.info(
                     "member {}: the membership is now {} (entry {})",
                     self,
-                    committed.membership(),
+                    describe(committed.membership()),
                     committed.id());
         }
         if (before.membershipStatus() != after.membershipStatus()
@@ -67,6 +69,21 @@ public final class OperatorLog {
         if (before.logTrust() != after.logTrust()) {
             onLogTrust(before.logTrust(), after.logTrust());
         }
+    }
+
+    /// Such as `voters 1, 2, 3; learners 4`.
+    private static String describe(Membership membership) {
+        var voters =
+                membership.voterSets().stream()
+                        .map(OperatorLog::list)
+                        .collect(Collectors.joining(", changing to ", "voters ", ""));
+        return membership.learners().isEmpty()
+                ? voters
+                : voters + "; learners " + list(membership.learners());
+    }
+
+    private static String list(Set<MemberId> members) {
+        return members.stream().map(MemberId::toString).collect(Collectors.joining(", "));
     }
 
     private void onRole(RaftState before, RaftState after, long now) {

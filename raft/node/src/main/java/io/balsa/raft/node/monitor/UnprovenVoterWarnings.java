@@ -13,9 +13,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Warns, on the leader, about voters that have not counted toward quorums for longer than an
-/// election timeout. It logs once, and once more when they count again. Runs on the event loop
-/// only.
+/// Warns, on the leader, about voters that have not counted toward quorums for longer than a
+/// timeout. It logs once, and once more when they count again. Runs on the event loop only.
 final class UnprovenVoterWarnings {
     private final MemberId self;
     private final long timeoutNanos;

@@ -65,7 +65,7 @@ class OperatorLogTest {
         assertThat(lines.take())
                 .singleElement()
                 .asString()
-                .startsWith("INFO member 2: the membership is now voters=[")
+                .startsWith("INFO member 2: the membership is now voters 1 (")
                 .endsWith(" (entry " + new EntryId(1, 2) + ")");
     }
 

@@ -20,11 +20,15 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /// A connection to another member, with TLS if configured, for protocols without a client of their
 /// own. Frames may be written before it is established. The end of the connection is reported once.
 /// Runs on the event loop only.
 public final class OutboundChannel {
+    private static final Pattern NETTY_DETAILS =
+            Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: |(: getsockopt)?: \\S*/\\S+:\\d+$");
+
     /// Writes frames to a connection.
     public interface FrameWriter {
         /// The connection is established, and no frame was written yet.
@@ -148,6 +152,14 @@ public final class OutboundChannel {
     /// Describes why a socket failed.
     public static String reason(Throwable cause) {
         return TlsFailures.explain(cause)
-                .orElse(requireNonNullElse(cause.getMessage(), cause.toString()));
+                .orElseGet(() -> plain(requireNonNullElse(cause.getMessage(), cause.toString())));
+    }
+
+    /// Removes the system call and the address that Netty adds to the operating system's message.
+    private static String plain(String message) {
+        var text = NETTY_DETAILS.matcher(message).replaceAll("");
+        return text.length() > 1 && Character.isLowerCase(text.charAt(1))
+                ? Character.toLowerCase(text.charAt(0)) + text.substring(1)
+                : text;
     }
 }

@@ -30,6 +30,7 @@ final class AddressBook {
     private final RateLimitedLog rateLimitedLog;
     private final Set<GroupId> joined = new TreeSet<>(AddressBook::compare);
     private final Map<GroupId, SortedMap<MemberId, String>> memberships = new HashMap<>();
+    private final Map<GroupId, Set<MemberId>> removed = new HashMap<>();
 
     @SuppressWarnings("serial")
     private final Map<MemberId, PeerAddress> callers =
@@ -62,6 +63,7 @@ final class AddressBook {
     void leave(GroupId group) {
         joined.remove(group);
         memberships.remove(group);
+        removed.remove(group);
     }
 
     /// The addresses in the log of `group` have changed.
@@ -79,6 +81,22 @@ final class AddressBook {
     boolean names(MemberId member) {
         return configured.containsKey(member)
                 || memberships.values().stream().anyMatch(known -> known.containsKey(member));
+    }
+
+    void setRemoved(GroupId group, Set<MemberId> members) {
+        removed.put(group, Set.copyOf(members));
+    }
+
+    /// Whether `member` was removed from a group, and belongs to no other.
+    boolean isRemoved(MemberId member) {
+        return removed.keySet().stream().anyMatch(group -> isRemoved(member, group))
+                && memberships.entrySet().stream()
+                        .filter(group -> group.getValue().containsKey(member))
+                        .allMatch(group -> isRemoved(member, group.getKey()));
+    }
+
+    private boolean isRemoved(MemberId member, GroupId group) {
+        return removed.getOrDefault(group, Set.of()).contains(member);
     }
 
     /// The hosts in the logs and in the configuration.

@@ -151,6 +151,7 @@ final class MemberRoutes {
                 after.put(member, stays ? known : open(member, possible));
             }
         });
+        after.forEach((member, route) -> route.reachability.setRemoved(book.isRemoved(member)));
         routes = after;
         unknown.clear();
         before.forEach((member, route) -> {

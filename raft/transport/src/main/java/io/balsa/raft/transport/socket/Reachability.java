@@ -15,13 +15,28 @@ import org.slf4j.Logger;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /// Tracks whether a member is reachable. It logs once when the member becomes unreachable, and once
 /// when it is back and stays connected. A change in the cause of an outage is logged too,
 /// rate-limited. Runs on the event loop only.
+///
+/// Some outages are normal, and cause no warning: those of a member that was removed and, for half
+/// a minute, those of a member that has not started yet or has announced its shutdown.
 final class Reachability {
     /// A host name has 253 characters at most (RFC 1035 §2.3.4), and a port follows.
     private static final int ADDRESS_CHARACTERS_MAX = 260;
+
+    /// The end of the reason with which a member closes its connections when it shuts down.
+    static final String SHUTTING_DOWN = " is shutting down";
+
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /// The reasons that a member which has not started yet causes.
+    private static final Pattern NOT_STARTED =
+            Pattern.compile(
+                    "connection refused|attempt timed out|cannot resolve|no route to host"
+                            + "|no such file");
 
     private final MemberId member;
     private final PossibleAddresses addresses;
@@ -39,7 +54,12 @@ final class Reachability {
 
     private volatile int applicationVersion = -1;
 
+    private volatile boolean isRemoved;
+
     private long changes;
+    private long graceEndsAt;
+    private boolean hasShutDown;
+    private boolean isAwaited;
 
     Reachability(
             MemberId member,
@@ -54,6 +74,12 @@ final class Reachability {
         this.receivers = receivers;
         this.rateLimitedLog = rateLimitedLog;
         this.log = rateLimitedLog.log();
+        this.graceEndsAt = rateLimitedLog.nanoTime() + GRACE_NANOS;
+    }
+
+    /// Sets whether it was removed. Can be called on any thread.
+    void setRemoved(boolean isRemoved) {
+        this.isRemoved = isRemoved;
     }
 
     /// Records the member's application version and client address. They are accepted only on an
@@ -89,6 +115,7 @@ final class Reachability {
         connected.add(traffic);
         broken.remove(traffic);
         if (connected.size() == TrafficKind.values().length) {
+            graceEndsAt = rateLimitedLog.nanoTime();
             var seen = changes;
             var _ = loop.schedule(() -> onSteady(seen), steadyNanos, TimeUnit.NANOSECONDS);
         }
@@ -96,10 +123,16 @@ final class Reachability {
 
     /// A flapping connection is one incident.
     private void onSteady(long seen) {
-        if (seen == changes && loggedReason != null) {
-            loggedReason = null;
-            log.info("member {} at {} is reachable again", member, addresses);
+        if (seen != changes) {
+            return;
         }
+        if (loggedReason != null) {
+            log.info("member {} at {} is reachable again", member, addresses);
+        } else if (isAwaited) {
+            log.info("member {} at {} is up", member, addresses);
+        }
+        loggedReason = null;
+        isAwaited = false;
     }
 
     /// @param reason may contain text from the other side
@@ -130,7 +163,14 @@ final class Reachability {
 
     private void report(String reason) {
         var subject = "unreachable " + member;
-        if (loggedReason == null) {
+        if (isRemoved) {
+            log.debug("former member {} at {} is unreachable: {}", member, addresses, reason);
+        } else if (loggedReason == null && isExpected(reason)) {
+            if (!isAwaited) {
+                isAwaited = true;
+                log.info("waiting for member {} at {}: {}", member, addresses, reason);
+            }
+        } else if (loggedReason == null) {
             log.warn("member {} at {} is unreachable: {}", member, addresses, reason);
             rateLimitedLog.suppress(subject);
             loggedReason = reason;
@@ -143,6 +183,15 @@ final class Reachability {
         } else {
             log.debug("member {} at {} is still unreachable: {}", member, addresses, reason);
         }
+    }
+
+    private boolean isExpected(String reason) {
+        var now = rateLimitedLog.nanoTime();
+        if (reason.contains(SHUTTING_DOWN) && now - graceEndsAt >= 0) {
+            hasShutDown = true;
+            graceEndsAt = now + GRACE_NANOS;
+        }
+        return now - graceEndsAt < 0 && (hasShutDown || NOT_STARTED.matcher(reason).find());
     }
 
     /// A message was dropped because the queue is full, for the first time since it was empty.

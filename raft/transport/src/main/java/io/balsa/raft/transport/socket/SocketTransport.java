@@ -296,6 +296,13 @@ public final class SocketTransport implements Transport {
         }
 
         @Override
+        public void removed(Set<MemberId> members) {
+            if (isOpen.get()) {
+                routes.learn(book -> book.setRemoved(group, members));
+            }
+        }
+
+        @Override
         public void send(MemberId to, PeerMessage message) {
             check(!to.equals(identity.member()), "a member sends nothing to itself");
             if (isOpen.get() && !receivers.isSeparatedFrom(to)) {

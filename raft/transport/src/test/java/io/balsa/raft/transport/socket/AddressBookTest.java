@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 class AddressBookTest {
@@ -20,6 +21,21 @@ class AddressBookTest {
 
     private final AddressBook book =
             new AddressBook(MemberId.of(3), new RateLimitedLog(NOPLogger.NOP_LOGGER, () -> 0));
+
+    @Test
+    void aMemberIsRemovedOnceNoGroupHasIt() {
+        var leaving = MemberId.of(7);
+        var addresses = new TreeMap<>(Map.of(leaving, "10.0.0.7:2380"));
+        book.setMembership(GroupId.FIRST, addresses);
+        book.setMembership(OTHER, addresses);
+        assertThat(book.isRemoved(leaving)).isFalse();
+
+        book.setRemoved(GroupId.FIRST, Set.of(leaving));
+        assertThat(book.isRemoved(leaving)).isFalse();
+        book.setRemoved(OTHER, Set.of(leaving));
+
+        assertThat(book.isRemoved(leaving)).isTrue();
+    }
 
     @Test
     void usesTheConfigurationUntilThereIsALog() {

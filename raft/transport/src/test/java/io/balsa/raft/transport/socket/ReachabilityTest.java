@@ -11,6 +11,7 @@ import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.TransportLimits;
 import io.balsa.raft.transport.TransportTiming;
+import io.balsa.raft.transport.protocol.OutboundChannel;
 import io.balsa.raft.transport.protocol.SocketEventLoop;
 import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
@@ -18,11 +19,14 @@ import io.balsa.raft.transport.protocol.TrafficKind;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 import org.slf4j.event.SubstituteLoggingEvent;
 import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.helpers.SubstituteLogger;
 
+import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -102,6 +106,7 @@ class ReachabilityTest {
     /// At the start the others may not run yet, and the later reason is the useful one.
     @Test
     void reportsAnotherReasonOnceSomeTimeHasPassed() throws Exception {
+        now.addAndGet(TimeUnit.SECONDS.toNanos(30));
         onLoop(() -> {
             reachability.onBroken(TrafficKind.LEADERSHIP, "connection refused");
             now.addAndGet(TimeUnit.SECONDS.toNanos(29));
@@ -122,6 +127,73 @@ class ReachabilityTest {
                         text.startsWith(
                                 "member 2 at 127.0.0.1:1 is still unreachable: it rejected"
                                         + " the presented certificate"));
+    }
+
+    @Test
+    void warnsAboutAMemberThatHasNotStartedOnlyAfterHalfAMinute() throws Exception {
+        failTwice("connection refused");
+        assertThat(levels()).containsExactly(Level.INFO);
+
+        now.addAndGet(TimeUnit.SECONDS.toNanos(30));
+        failTwice("connection refused");
+
+        assertThat(levels()).containsExactly(Level.INFO, Level.WARN);
+    }
+
+    @Test
+    void warnsAtOnceAboutARejectionAtTheStart() throws Exception {
+        failTwice("it rejected the presented certificate");
+
+        assertThat(levels()).containsExactly(Level.WARN);
+    }
+
+    @Test
+    void aRestartIsNoCauseForAWarningUnlessItTakesLong() throws Exception {
+        now.addAndGet(TimeUnit.HOURS.toNanos(1));
+        failTwice("member 2 of cluster 1 is shutting down");
+        failTwice("connection reset by peer");
+        assertThat(levels()).containsExactly(Level.INFO);
+
+        now.addAndGet(TimeUnit.SECONDS.toNanos(30));
+        failTwice("connection refused");
+
+        assertThat(levels()).containsExactly(Level.INFO, Level.WARN);
+    }
+
+    @Test
+    void saysNothingAboutARemovedMember() throws Exception {
+        now.addAndGet(TimeUnit.HOURS.toNanos(1));
+        reachability.setRemoved(true);
+
+        failTwice("connection refused");
+
+        assertThat(levels()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "finishConnect(..) failed with error(-111): Connection refused: /127.0.0.1:2380",
+                "connect(..) failed: Connection refused: two.example/[0:0:0:0:0:0:0:1]:2380",
+                "Connection refused: localhost/127.0.0.1:2380"
+            })
+    void reasonsOmitTheSystemCallAndTheAddress(String message) {
+        assertThat(OutboundChannel.reason(new ConnectException(message)))
+                .isEqualTo("connection refused");
+    }
+
+    private void failTwice(String reason) throws Exception {
+        onLoop(() -> {
+            reachability.onBroken(TrafficKind.LEADERSHIP, reason);
+            reachability.onBroken(TrafficKind.REPLICATION, reason);
+        });
+    }
+
+    private List<Level> levels() {
+        return lines.stream()
+                .map(SubstituteLoggingEvent::getLevel)
+                .filter(level -> level != Level.DEBUG)
+                .toList();
     }
 
     private static String text(SubstituteLoggingEvent line) {

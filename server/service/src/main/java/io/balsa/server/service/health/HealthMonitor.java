@@ -162,7 +162,7 @@ public final class HealthMonitor {
             if (verdict != null) {
                 report.setVerdict(verdict);
             }
-            transport.broadcast(state.member(), report.build());
+            transport.broadcast(state, report.build());
         }
     }
 

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Transport;
 import io.balsa.wire.v1.HealthReport;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 
 /// The transport of one Raft node, which also carries health reports. Thread-safe.
@@ -22,7 +24,10 @@ public final class ReportTransport implements Transport {
     private final Transport transport;
 
     private volatile @Nullable Link link;
+
+    /// The current and former members that the transport has addresses of.
     private volatile List<MemberId> members = List.of();
+
     private volatile @Nullable PeerReports reports;
 
     public ReportTransport(Transport transport) {
@@ -34,11 +39,13 @@ public final class ReportTransport implements Transport {
     }
 
     /// Sends a report to all other members, best effort.
-    void broadcast(MemberId self, HealthReport report) {
+    void broadcast(RaftState state, HealthReport report) {
         var joined = link;
         var message = new PeerMessage.Application(ByteBuffer.wrap(report.toByteArray()));
         for (var member : members) {
-            if (joined != null && !member.equals(self)) {
+            if (joined != null
+                    && !member.equals(state.member())
+                    && state.membership().isMember(member)) {
                 joined.send(member, message);
             }
         }
@@ -49,6 +56,11 @@ public final class ReportTransport implements Transport {
         var joined = transport.join(group, new ReportReceiver(node));
         link = joined;
         return new Link() {
+            @Override
+            public void removed(Set<MemberId> ids) {
+                joined.removed(ids);
+            }
+
             @Override
             public void members(SortedMap<MemberId, String> addresses) {
                 joined.members(addresses);
