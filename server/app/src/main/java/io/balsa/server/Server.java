@@ -7,8 +7,10 @@ import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.transport.socket.SocketTransport;
+import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
+import io.balsa.server.process.Build;
 import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.member.Member;
@@ -109,14 +111,7 @@ public final class Server implements AutoCloseable {
             var server = new Server(parts, startup, startup.open(), config.node().dataDirectory());
             server.watch(startup.failure());
             server.closeWhenRejoining();
-            LOG.info(
-                    "member {} of cluster \"{}\" is up: clients at {}, peers at {},"
-                            + " data in {}",
-                    config.node().id(),
-                    config.cluster().name(),
-                    place(server.clientAddress),
-                    place(server.peerAddress),
-                    config.node().dataDirectory());
+            server.logStart(config, ports);
             StartupWarnings.logAll(config, server.node);
             server.member.onListening();
             return server;
@@ -149,6 +144,36 @@ public final class Server implements AutoCloseable {
     /// this to skip the election timeout.
     public void campaign() {
         node.trigger().elect(false);
+    }
+
+    private void logStart(ServerConfig config, OpenPorts ports) {
+        var quota = member.store().initialQuota();
+        var listeners =
+                config.listeners().stream()
+                        .filter(each -> isOpen(each.purpose(), ports))
+                        .map(each -> each.url() + " (" + each.purpose() + ")")
+                        .toList();
+        LOG.info(
+                "member {} of cluster \"{}\" is up: clients at {}, peers at {}, data in {}; Balsa"
+                        + " {}, heap {} MiB, quota {} MiB, index quota {} MiB; listeners: {}",
+                config.node().id(),
+                config.cluster().name(),
+                place(clientAddress),
+                place(peerAddress),
+                config.node().dataDirectory(),
+                Build.VERSION,
+                Runtime.getRuntime().maxMemory() >> 20,
+                quota.bytes() >> 20,
+                quota.indexBytes() >> 20,
+                listeners.isEmpty() ? "none" : String.join(", ", listeners));
+    }
+
+    private static boolean isOpen(Purpose purpose, OpenPorts ports) {
+        return switch (purpose) {
+            case METRICS -> true;
+            case PEERS -> ports != OpenPorts.NONE;
+            case CLIENTS, HTTP_CLIENTS -> ports == OpenPorts.ALL;
+        };
     }
 
     private static String place(Address address) {
@@ -214,6 +239,7 @@ public final class Server implements AutoCloseable {
 
     private void shutDown(boolean transfersLeadership) {
         if (isClosing.compareAndSet(false, true)) {
+            LOG.info("member {} is shutting down", node.state().member());
             member.shutDown(
                     transfersLeadership, new BlockingShutdown(clientPorts, this::closeParts));
         }
@@ -254,6 +280,7 @@ public final class Server implements AutoCloseable {
                             "cannot delete the data in %s: %s".formatted(dataDirectory, problem),
                             problem));
         }
+        LOG.info("member {} has stopped", node.state().member());
         if (failure.isDone()) {
             termination.completeExceptionally(failure.join());
         } else {

@@ -78,7 +78,9 @@ record ClientPortOpener(
         var clientPort = 0;
         for (var listener : listeners) {
             var url = listen(port, listener, requireNonNull(handlers.get(listener.purpose())), tls);
-            LOG.info("listening on {} for {}", url, listener.purpose());
+            if (!url.equals(listener.url())) { // The start line has the configured URLs.
+                LOG.info("listening on {} for {}", url, listener.purpose());
+            }
             if (clientPort == 0 && listener.purpose() == Purpose.CLIENTS && !url.isUnix()) {
                 clientPort = url.address().port();
             }

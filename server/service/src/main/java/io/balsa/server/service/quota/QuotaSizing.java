@@ -23,16 +23,12 @@ public final class QuotaSizing {
 
     private QuotaSizing() {}
 
-    /// The quota of this member at startup. Logs it, and warns if the disk cannot hold it.
+    /// The quota of this member at startup. Warns if the disk cannot hold it.
     ///
     /// @param configured its `bytes` are 0 for the default
     /// @param capacityBytes the free space plus the size of the revision files
     public static Quota fit(Quota configured, long capacityBytes) {
         var bytes = bytes(configured, capacityBytes, Quota.NONE);
-        LOG.info(
-                "the quota is {} MiB of data and history, and {} MiB of heap for their index",
-                bytes >> 20,
-                configured.indexBytes() >> 20);
         if (bytes > fittingBytes(capacityBytes)) {
             LOG.warn(
                     "the quota may not be met: it needs up to {} MiB of disk space, but {} MiB are"
