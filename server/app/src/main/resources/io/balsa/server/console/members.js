@@ -3,7 +3,7 @@ import {html, useRef, useState} from './preact.js';
 import {Change, Commands, Copy, download, quoted} from './actions.js';
 import {change, connection, stream} from './api.js';
 import {ofText, toArray} from './bytes.js';
-import {Health, MemberTable, loadMembers} from './overview.js';
+import {Health, MemberTable, loadCluster} from './overview.js';
 import {Dialog, Failure, Field, Title, useLive} from './components.js';
 import {size, t} from './i18n.js';
 
@@ -124,7 +124,8 @@ function Backup() {
 
 export default function Members() {
     const [dialog, open] = useState(null);
-    const {value: members, error, reload} = useLive(loadMembers, [], 3000);
+    const {value: cluster, error, reload} = useLive(loadCluster, [], 3000);
+    const members = cluster?.members;
     const close = () => open(null);
     const more = connection.changes ? [{
         name: '',
@@ -138,7 +139,7 @@ export default function Members() {
             <button onClick=${() => open('add')}>${t('Add a member')}</button>`} />
         <${Failure} error=${error} />
         ${members && html`
-            <${Health} members=${members} />
+            <${Health} verdict=${cluster.verdict} />
             <${MemberTable} members=${members} more=${more} />`}
         <${Backup} />
         ${dialog === 'add' && html`

@@ -77,7 +77,7 @@ class ConsoleLayoutIT {
         var server = TestMembers.leader(members.three());
         fill(server);
         var page = BROWSER.open(TestMembers.uri(server, "/console/"));
-        page.awaitText("All 3 members are reachable");
+        page.awaitText("It tolerates the failure of one member");
         screenshotAll(page, server, "en", 1280, "light");
         page.choose("Language", "中文");
         page.awaitText("概览");

@@ -34,14 +34,13 @@ class ConsoleMembersIT {
         var servers = members.three();
         var leader = TestMembers.leader(servers);
         var page = open(leader, "overview");
-        page.awaitText("All 3 members are reachable");
+        page.awaitText("The cluster is healthy. It tolerates the failure of one member.");
 
         leader.close();
 
         page.awaitText("Switched to");
-        page.awaitText(
-                "Member %s is unreachable. The cluster is available."
-                        .formatted(leader.state().member()));
+        page.awaitText("The cluster is degraded. It tolerates no member failure.");
+        page.awaitText("Member %s is unreachable at".formatted(leader.state().member()));
         page.awaitCount(".leader", 1);
         assertThat(page.errors()).isEmpty();
     }
@@ -280,7 +279,7 @@ class ConsoleMembersIT {
         page.awaitText("Version");
         page.await("!named('New key') && !named('Edit') && !named('Delete')");
         page.press("Members");
-        page.awaitText("The cluster is healthy, with one member.");
+        page.awaitText("The cluster is healthy.");
 
         assertThat(page.evaluate("Boolean(named('Add a member') || named('Remove 1'))").asBoolean())
                 .isFalse();
