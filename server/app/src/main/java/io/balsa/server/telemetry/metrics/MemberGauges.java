@@ -19,6 +19,8 @@ final class MemberGauges {
     private static final List<String> STATES =
             List.of("Leader", "Follower", "PreCandidate", "Candidate", "Learner", "Removed");
 
+    private static final String VOTES = "raft_vote_requests";
+
     private MemberGauges() {}
 
     static void bind(MeterRegistry registry, RaftNode<?> node, Supplier<KeyStats> keyStats) {
@@ -55,9 +57,8 @@ final class MemberGauges {
     }
 
     private static void bindCounters(MeterRegistry registry, RaftNode<?> node) {
-        var votes = "raft_vote_requests";
-        count(registry, node, votes, Tags.of("granted", "true"), RaftCounter.VOTES_GRANTED);
-        count(registry, node, votes, Tags.of("granted", "false"), RaftCounter.VOTES_REJECTED);
+        count(registry, node, VOTES, Tags.of("granted", "true"), RaftCounter.VOTES_GRANTED);
+        count(registry, node, VOTES, Tags.of("granted", "false"), RaftCounter.VOTES_REJECTED);
         count(registry, node, "storage_snapshots_built", Tags.empty(), RaftCounter.SNAPSHOTS_BUILT);
         count(
                 registry,
@@ -70,6 +71,7 @@ final class MemberGauges {
     private static void count(
             MeterRegistry registry, RaftNode<?> node, String name, Tags tags, RaftCounter counter) {
         FunctionCounter.builder(name, node, member -> member.counters().of(counter))
+                .description(name.equals(VOTES) ? "responses to vote requests" : counter.what())
                 .tags(tags)
                 .register(registry);
     }

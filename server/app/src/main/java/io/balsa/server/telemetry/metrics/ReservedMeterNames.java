@@ -18,10 +18,15 @@ final class ReservedMeterNames {
                             .formatted(String.join("|", NAMES.keySet())),
                     Pattern.MULTILINE);
 
+    /// Micrometer adds a gauge of the maximum to each histogram, which inherits its invalid unit.
+    private static final Pattern MAXIMUM =
+            Pattern.compile("^(# (HELP|TYPE) )?\\w+_ms_max[ {].*\n", Pattern.MULTILINE);
+
     private ReservedMeterNames() {}
 
     /// Replaces the internal names in a scrape with the exposed ones.
     static String restored(String text) {
-        return INSIDE.matcher(text).replaceAll(found -> found.group(1) + NAMES.get(found.group(2)));
+        return INSIDE.matcher(MAXIMUM.matcher(text).replaceAll(""))
+                .replaceAll(found -> found.group(1) + NAMES.get(found.group(2)));
     }
 }

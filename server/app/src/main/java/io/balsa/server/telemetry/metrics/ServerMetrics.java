@@ -27,6 +27,7 @@ import io.balsa.tls.Credentials;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
@@ -72,6 +73,8 @@ public final class ServerMetrics implements AutoCloseable {
         this.isExtensive = isExtensive;
         registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         registry.config().commonTags("node_id", member.toString());
+        // The library's histograms are counters with `le`. EtcdMetrics writes real ones.
+        registry.config().meterFilter(MeterFilter.deny(id -> id.getName().endsWith(".histogram")));
         snapshotMeters = new SnapshotMeters(registry);
         observer = new ProtocolMeters(registry, member, snapshotMeters, etcdSnapshots);
         storeMeters = new StoreMeters(registry);

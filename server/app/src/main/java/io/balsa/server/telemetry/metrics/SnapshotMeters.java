@@ -4,6 +4,7 @@ import io.balsa.raft.log.snapshot.SnapshotChain;
 import io.balsa.raft.node.metrics.SnapshotMerge;
 import io.balsa.raft.node.metrics.SnapshotMerge.Failure;
 import io.balsa.raft.node.metrics.SnapshotMerge.Trigger;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -26,13 +27,26 @@ final class SnapshotMeters {
     SnapshotMeters(MeterRegistry registry) {
         this.registry = registry;
         for (var trigger : Trigger.values()) {
-            registry.counter(SUCCESS, "trigger", trigger.label());
-            for (var failure :
-                    Failure.values()) { // Registered at zero, so that the first failure shows as
-                // an increase.
-                registry.counter(FAILED, failed(trigger, 0, failure));
+            var _ = successes(trigger);
+            // Registered at zero, so that the first failure shows as an increase.
+            for (var failure : Failure.values()) {
+                var _ = failures(failed(trigger, 0, failure));
             }
         }
+    }
+
+    private Counter successes(Trigger trigger) {
+        return Counter.builder(SUCCESS)
+                .description("successful snapshot merges")
+                .tag("trigger", trigger.label())
+                .register(registry);
+    }
+
+    private Counter failures(Tags labels) {
+        return Counter.builder(FAILED)
+                .description("failed attempts to merge snapshots")
+                .tags(labels)
+                .register(registry);
     }
 
     private static Tags failed(Trigger trigger, int retries, Failure failure) {
@@ -56,9 +70,9 @@ final class SnapshotMeters {
         var failure = merge.failure();
         (failure == null ? merges : failedMerges).incrementAndGet();
         if (failure == null) {
-            registry.counter(SUCCESS, "trigger", trigger.label()).increment();
+            successes(trigger).increment();
         } else {
-            registry.counter(FAILED, failed(trigger, merge.retries(), failure)).increment();
+            failures(failed(trigger, merge.retries(), failure)).increment();
         }
         var labels =
                 failure == null

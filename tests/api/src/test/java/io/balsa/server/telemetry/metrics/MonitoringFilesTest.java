@@ -6,12 +6,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
+import io.balsa.wire.v1.ClusterHealth.Problem.Kind;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -21,7 +24,7 @@ class MonitoringFilesTest {
     private static final Path DIRECTORY = Path.of("../..", "deploy", "monitoring");
 
     private static final Pattern METRIC =
-            Pattern.compile("\\b(raft|storage|watch|http|process|tls)_[a-z_]+\\b");
+            Pattern.compile("\\b(balsa|etcd|jvm|raft|storage|watch|http|process)_[a-z_]+\\b");
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
     private final VirtualHttpClient http = members.http();
@@ -33,12 +36,28 @@ class MonitoringFilesTest {
     }
 
     @Test
+    void everyKindOfProblemHasAnAlert() throws Exception {
+        // The first two make the cluster unavailable.
+        var others =
+                EnumSet.of(
+                        Kind.NO_LEADER,
+                        Kind.NOT_A_MEMBER,
+                        Kind.KIND_UNSPECIFIED,
+                        Kind.UNRECOGNIZED);
+
+        assertThat(Files.readString(DIRECTORY.resolve("alerts.yaml")))
+                .contains(
+                        EnumSet.complementOf(others).stream()
+                                .map(kind -> kind.name().toLowerCase(Locale.ROOT))
+                                .toList());
+    }
+
+    @Test
     void useOnlyExportedMetrics() throws Exception {
         var servers = members.three();
         var leader = members.leader(servers);
         http.post(leader, "/kv/a", "1");
-        // These exist only with TLS.
-        var shown = new TreeSet<>(Set.of("tls_certificate_expiry_seconds"));
+        var shown = new TreeSet<String>();
         members.await(() -> {
             shown.addAll(metrics(http.get(leader, "/metrics")));
             return shown.contains("raft_follower_counts");

@@ -8,6 +8,7 @@ import io.balsa.server.service.member.Member;
 import io.balsa.server.service.store.StoreUsage;
 import io.balsa.server.telemetry.metrics.etcd.Exposition.Labels;
 
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /// One member's metrics under etcd's names. Thread-safe.
@@ -58,6 +59,7 @@ public final class EtcdMetrics implements AutoCloseable {
         writeVersions(out);
         writeHealth(out);
         consensus.write(out, state);
+        writeEntryLatencies(out);
         apply.write(out);
         new StoreMetrics(member, usage).write(out);
         new PeerMetrics(state, sources.peers.get()).write(out);
@@ -73,6 +75,22 @@ public final class EtcdMetrics implements AutoCloseable {
                 .set(Labels.of("server_version", version), 1);
         out.gauge("etcd_cluster_version", "The etcd version, without its patch level.")
                 .set(Labels.of("cluster_version", version.replaceFirst("[.][^.]*$", "")), 1);
+    }
+
+    /// Not one of etcd's, but Micrometer cannot export a histogram that is recorded elsewhere.
+    private void writeEntryLatencies(Exposition out) {
+        var latencies =
+                out.histogram(
+                        "raft_entry_duration_seconds",
+                        Buckets.doubling("0.000016", 21),
+                        "Latency of entries up to a stage.");
+        member.node()
+                .stages()
+                .forEach((stage, times) ->
+                        latencies.set(
+                                Labels.of("stage", stage.name().toLowerCase(Locale.ROOT))
+                                        .and("node_id", member.node().state().member()),
+                                Distribution.seconds(times)));
     }
 
     private void writeHealth(Exposition out) {

@@ -86,12 +86,31 @@ final class Exposition {
         }
     }
 
+    /// A family of summaries.
+    static final class Summaries {
+        private final Family family;
+
+        private Summaries(Family family) {
+            this.family = family;
+        }
+
+        void set(Labels labels, long count, double sum) {
+            family.line("_sum", labels, sum);
+            family.line("_count", labels, (double) count);
+        }
+    }
+
     Family gauge(String name, String help) {
         return new Family(name, "gauge", help);
     }
 
     Family counter(String name, String help) {
         return new Family(name, "counter", help);
+    }
+
+    /// A summary without quantiles.
+    Summaries summary(String name, String help) {
+        return new Summaries(new Family(name, "summary", help));
     }
 
     Histograms histogram(String name, Buckets buckets, String help) {
