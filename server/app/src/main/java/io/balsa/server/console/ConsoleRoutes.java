@@ -104,12 +104,10 @@ public final class ConsoleRoutes {
             ConsoleMode mode, Supplier<? extends Collection<String>> members, Executor loader) {
         this.members = members;
         this.loader = loader;
-        var version = ConsoleRoutes.class.getPackage().getImplementationVersion();
         var settings =
                 JsonNodeFactory.instance
                         .objectNode()
                         .put("changes", mode == ConsoleMode.ON)
-                        .put("version", version == null ? "" : version)
                         .toString();
         files.put(
                 SETTINGS,
