@@ -76,7 +76,7 @@ class UnprovenVoterWarningsTest {
         assertThat(lines.take())
                 .singleElement()
                 .asString()
-                .endsWith("it is isolated until an operator readmits it");
+                .endsWith("it is isolated until it is replaced or readmitted");
     }
 
     @Test
