@@ -1,14 +1,19 @@
 package io.balsa.simulator.property.operator;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.network.CallObserver;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;
+import io.balsa.wire.v1.ClusterHealth;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +25,11 @@ import java.util.Map;
 /// - `grpc.health.v1` reports `SERVING` only if that has held at some time since the member
 ///   started.
 /// - The check of the apply thread does not pass while that thread is stuck.
+/// - Once the faults have ended, all members serve the leader's verdict, which calls exactly the
+///   running members up.
 public final class HealthChecksAreTruthful implements Property {
+    private static final long VERDICT_NANOS = SECONDS.toNanos(15);
+
     private final SimulatedCluster cluster;
     private final World world;
     private final Map<String, Long> committedAtStart = new HashMap<>();
@@ -50,6 +59,38 @@ public final class HealthChecksAreTruthful implements Property {
                 }
             }
         };
+    }
+
+    @Override
+    public void check() {
+        var deadline = world.now() + VERDICT_NANOS;
+        for (var wrong = wrongVerdict(); wrong != null; wrong = wrongVerdict()) {
+            if (world.now() > deadline) {
+                world.fail(getClass(), wrong);
+            }
+            world.runFor(MILLISECONDS.toNanos(100));
+        }
+    }
+
+    private @Nullable String wrongVerdict() {
+        var leader = cluster.leader();
+        if (leader == null) {
+            return "there is no leader";
+        }
+        var active = cluster.activeMembers();
+        var running = active.stream().map(member -> member.id().value()).sorted().toList();
+        for (var member : active) {
+            var verdict = member.running().member().health().verdict();
+            var up =
+                    verdict.getMembersList().stream()
+                            .filter(each -> each.getState() == ClusterHealth.Member.State.UP)
+                            .map(ClusterHealth.Member::getId)
+                            .toList();
+            if (verdict.getComputedBy() != leader.id().value() || !up.equals(running)) {
+                return "members %s are up, but %s reports %s".formatted(running, member, verdict);
+            }
+        }
+        return null;
     }
 
     /// Checks the readiness of a running member. The first probe may join one that began earlier,
