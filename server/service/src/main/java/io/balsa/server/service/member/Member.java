@@ -150,8 +150,7 @@ public final class Member implements AutoCloseable {
         this.admission = new AdmissionController(runtime, deadlines.timeoutNanos());
         var tokens = UserTokens.start(settings.access().tokens(), store, runtime);
         this.login = new Login(store, passwords(environment.tuning()), tokens, runtime.random());
-        this.pipeline =
-                new Pipeline(accessControl(tokens), admission, environment.audit(), runtime);
+        this.pipeline = pipeline(tokens);
         this.membership = membership(electionNanos);
         this.autopilot = autopilot(raft);
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
@@ -224,6 +223,11 @@ public final class Member implements AutoCloseable {
     private RequestDeadlines deadlines(long electionNanos) {
         var timeoutNanos = environment.tuning().baseTimeoutNanos() + 2 * electionNanos;
         return new RequestDeadlines(scheduler, timeoutNanos);
+    }
+
+    private Pipeline pipeline(UserTokens tokens) {
+        return new Pipeline(
+                accessControl(tokens), admission, environment.audit(), environment.runtime());
     }
 
     private AccessControl accessControl(UserTokens tokens) {
