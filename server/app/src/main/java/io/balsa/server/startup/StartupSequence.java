@@ -2,7 +2,6 @@ package io.balsa.server.startup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.balsa.raft.core.RaftOptions;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.OpenResources;
@@ -206,7 +205,7 @@ public final class StartupSequence {
                 clientAddress.get(),
                 peerAddress,
                 ready,
-                startAutopilot(member));
+                startWatchdog(member));
     }
 
     private Map<Purpose, Handlers> handlers(
@@ -224,17 +223,12 @@ public final class StartupSequence {
         return handlers;
     }
 
-    /// Most members never call another's peer port, and need no client for it.
-    private @Nullable MembershipWatchdog startAutopilot(Member member) throws StartException {
+    private @Nullable MembershipWatchdog startWatchdog(Member member) throws StartException {
         var applicant = MemberIdentity.applicant(config);
-        var callsPeers =
-                applicant != null || config.raft().options().priority() < RaftOptions.PRIORITY_MAX;
-        var peers =
-                callsPeers && ports != OpenPorts.NONE
-                        ? new PeerCalls(PeerPortOpener.openClient(config, parts))
-                        : null;
-        member.startAutopilot(peers);
-        return applicant == null || peers == null ? null : member.startWatchdog(peers, applicant);
+        return applicant == null
+                ? null
+                : member.startWatchdog(
+                        new PeerCalls(PeerPortOpener.openClient(config, parts)), applicant);
     }
 
     private Observer observer(ServerMetrics metrics) {

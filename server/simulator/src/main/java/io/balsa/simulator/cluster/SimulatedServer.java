@@ -197,11 +197,7 @@ public final class SimulatedServer {
     }
 
     private PeerNetwork peerNetwork() {
-        return new JoinNetwork(
-                cluster,
-                new SplittableRandom(world.now()),
-                hasJoinAddresses() ? JOIN_LOSS_RATE : 0,
-                this);
+        return new JoinNetwork(cluster, random.split(), JOIN_LOSS_RATE, this);
     }
 
     private void open() {
@@ -301,7 +297,7 @@ public final class SimulatedServer {
         incarnation = started;
         cluster.clientNetwork().listen(address(), process, services);
         member.onListening();
-        startAutopilot(started);
+        startWatchdog(started);
         world.whenDone(member.failure(), (cause, _) -> onFailure(started, cause));
         cluster.onStarted(this);
     }
@@ -326,11 +322,9 @@ public final class SimulatedServer {
         };
     }
 
-    private void startAutopilot(Incarnation started) {
-        var network = peerNetwork();
-        started.member().startAutopilot(network);
+    private void startWatchdog(Incarnation started) {
         var self = config.applicant("");
-        watchdog = self == null ? null : started.member().startWatchdog(network, self);
+        watchdog = self == null ? null : started.member().startWatchdog(peerNetwork(), self);
         if (watchdog != null) {
             world.whenDone(watchdog.mustRejoin(), (_, _) -> stop(true));
         }

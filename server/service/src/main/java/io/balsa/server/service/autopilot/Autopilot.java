@@ -2,7 +2,6 @@ package io.balsa.server.service.autopilot;
 
 import static io.balsa.raft.core.RaftOptions.PRIORITY_MAX;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
@@ -28,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.Map;
+import java.util.Comparator;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
 
 /// Does on the leader what an operator would: readmits members that return with an older copy of
 /// their data, removes dead members and the former selves of joining ones, and transfers leadership
@@ -51,8 +50,8 @@ import java.util.concurrent.CompletableFuture;
 public final class Autopilot {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(250);
 
-    /// How often a leader without the highest possible priority requests those of the others.
-    private static final long PRIORITY_CHECK_NANOS = SECONDS.toNanos(5);
+    /// A transfer that fails has held up writes, so it is not repeated sooner than this.
+    private static final long TRANSFER_PAUSE_NANOS = SECONDS.toNanos(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(Autopilot.class);
 
@@ -62,8 +61,8 @@ public final class Autopilot {
     private final FollowerHealth health;
 
     private Set<MemberId> promotable = Set.of();
-    private Set<MemberId> lastAsked = Set.of();
-    private long lastAskedNanos;
+    private long transferTerm;
+    private long transferNanos;
     private String lastProblem = "";
     private boolean isBusy;
 
@@ -77,13 +76,6 @@ public final class Autopilot {
             int priority,
             long electionNanos) {}
 
-    /// Requests the priority of another member.
-    @FunctionalInterface
-    public interface Priorities {
-        /// Completes within a few seconds; with -1 if the member does not respond.
-        CompletableFuture<Integer> of(MemberId member, String peerAddress);
-    }
-
     public Autopilot(AutopilotSettings settings, Subject member, Scheduler clock) {
         this.settings = settings;
         this.member = member;
@@ -92,7 +84,9 @@ public final class Autopilot {
     }
 
     /// Runs until the scheduler shuts down.
-    public void start(Priorities priorities) {
+    ///
+    /// @param priorities those of the other members; -1 if one is not known
+    public void start(ToIntFunction<MemberId> priorities) {
         if (settings.isEnabled() || member.priority < PRIORITY_MAX) {
             clock.repeat(() -> poll(priorities), PERIOD_NANOS);
         }
@@ -102,17 +96,12 @@ public final class Autopilot {
         return settings;
     }
 
-    /// This member's priority as leader.
-    public int priority() {
-        return member.priority;
-    }
-
     /// This member's minimum election timeout.
     public long electionNanos() {
         return member.electionNanos;
     }
 
-    private void poll(Priorities priorities) {
+    private void poll(ToIntFunction<MemberId> priorities) {
         var state = member.node.state();
         health.poll(state, PERIOD_NANOS);
         if (settings.isEnabled()) {
@@ -245,44 +234,28 @@ public final class Autopilot {
 
     /// A leader with priority 0 was elected only because it had to be, and does not wait for the
     /// stabilization time. Null if there is nothing to do.
-    private @Nullable CompletableFuture<?> yieldLeadership(RaftState state, Priorities priorities) {
-        if (member.priority == PRIORITY_MAX || !isSettled(state)) {
-            return null;
-        }
+    private @Nullable CompletableFuture<?> yieldLeadership(
+            RaftState state, ToIntFunction<MemberId> priorities) {
+        var isPausing =
+                state.term() == transferTerm
+                        && clock.nanoTime() - transferNanos < TRANSFER_PAUSE_NANOS;
         var nanosMin = member.priority == 0 ? 1 : Math.max(1, settings.stabilizationNanos());
-        var stable = state.membership().voters();
-        stable.removeIf(voter -> health.healthyNanos(voter) < nanosMin);
-        if (stable.equals(lastAsked) && clock.nanoTime() - lastAskedNanos < PRIORITY_CHECK_NANOS) {
+        var best =
+                state.membership().voters().stream()
+                        .filter(voter -> health.healthyNanos(voter) >= nanosMin)
+                        .filter(voter -> priorities.applyAsInt(voter) > member.priority)
+                        .max(Comparator.comparingInt(priorities))
+                        .orElse(null);
+        if (best == null || isPausing || !isSettled(state)) {
             return null;
         }
-        lastAsked = stable;
-        lastAskedNanos = clock.nanoTime();
-        var responses = new TreeMap<MemberId, CompletableFuture<Integer>>();
-        var addresses = state.membership().addresses();
-        stable.forEach(id -> responses.put(id, priorities.of(id, addresses.getOrDefault(id, ""))));
-        return CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))
-                .thenComposeAsync(_ -> transferToHighest(responses, state.term()), clock);
-    }
-
-    private CompletableFuture<?> transferToHighest(
-            Map<MemberId, CompletableFuture<Integer>> priorities, long term) {
-        var state = member.node.state();
-        var best = state.member();
-        var highest = member.priority;
-        for (var other : priorities.entrySet()) {
-            if (other.getValue().resultNow() > highest && health.healthyNanos(other.getKey()) > 0) {
-                best = other.getKey();
-                highest = other.getValue().resultNow();
-            }
-        }
-        if (best.equals(state.member()) || state.term() != term) {
-            return completedFuture(true);
-        }
+        transferTerm = state.term();
+        transferNanos = clock.nanoTime();
         LOG.info(
-                "autopilot: transferring leadership to {}: its"
-                        + " priority is {}, and this member's {}",
+                "autopilot: transferring leadership to {}: its priority is {}, and this"
+                        + " member's is {}",
                 describe(best, state),
-                highest,
+                priorities.applyAsInt(best),
                 member.priority);
         return member.node.membership().transferLeadership(best);
     }

@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 /// members serve that verdict for as long as they follow that leader. A member without one assesses
 /// the reports that reach it, and names itself as the source.
 ///
-/// Nothing here is persisted, and nothing is decided by it: a wrong verdict misleads an operator,
-/// but endangers no data.
+/// Nothing here is persisted, and nothing is decided by the verdict: a wrong one misleads an
+/// operator, but endangers no data.
 public final class HealthMonitor {
     private static final long POLL_NANOS = MILLISECONDS.toNanos(250);
     private static final int POLLS_PER_REPORT = 4;
@@ -77,7 +77,8 @@ public final class HealthMonitor {
             ReplicatedStore store,
             LeaderPresence leader,
             UpkeepTask upkeep,
-            @Nullable ScheduledBackups backups) {}
+            @Nullable ScheduledBackups backups,
+            int priority) {}
 
     private record Commit(long nanos, long index) {}
 
@@ -128,6 +129,12 @@ public final class HealthMonitor {
             }
         }
         return assess(state);
+    }
+
+    /// The priority of another member as leader; -1 if it has not reported recently.
+    public int priorityOf(MemberId member) {
+        var known = peers.of(member);
+        return known.isFresh() ? known.report().getPriority() : -1;
     }
 
     private ClusterHealth assess(RaftState state) {
@@ -192,6 +199,7 @@ public final class HealthMonitor {
                         .setSentUnixMs(runtime.wallClock().millis())
                         .setState(ownState(state))
                         .setAppliedIndex(state.appliedIndex())
+                        .setPriority(parts.priority)
                         .setDamagedFiles(damagedFiles);
         parts.store.divergedFrom().forEach(other -> report.addDivergedFrom(other.value()));
         if (parts.upkeep.space().isNearlyFull()) {

@@ -10,6 +10,7 @@ import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
+import io.balsa.wire.v1.JoinResponse.Newcomer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,11 +49,11 @@ import java.util.stream.Stream;
 public final class ClusterDiscovery {
     private static final long RETRY_NANOS = MILLISECONDS.toNanos(250);
 
-    private static final Comparator<JoinResponse> BOOTSTRAP_ORDER =
-            comparing(JoinResponse::getPriority)
+    private static final Comparator<Newcomer> BOOTSTRAP_ORDER =
+            comparing(Newcomer::getPriority)
                     .reversed()
-                    .thenComparing(each -> each.getNewcomer().getName())
-                    .thenComparing(each -> each.getNewcomer().getPeerAddress());
+                    .thenComparing(Newcomer::getName)
+                    .thenComparing(Newcomer::getPeerAddress);
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDiscovery.class);
 
@@ -84,10 +85,10 @@ public final class ClusterDiscovery {
         this.newCluster = newCluster;
         this.description =
                 JoinResponse.newBuilder()
-                        .setPriority(priority)
                         .setNewcomer(
-                                JoinResponse.Newcomer.newBuilder()
+                                Newcomer.newBuilder()
                                         .setName(self.name())
+                                        .setPriority(priority)
                                         .setPeerAddress(self.address().toString())
                                         .setExpectedVoters(self.expectedVoters()))
                         .build();
@@ -174,11 +175,10 @@ public final class ClusterDiscovery {
     private void found(Survey survey) {
         var all =
                 Stream.concat(Stream.of(description), survey.responses().stream())
-                        .sorted(BOOTSTRAP_ORDER)
                         .map(JoinResponse::getNewcomer)
+                        .sorted(BOOTSTRAP_ORDER)
                         .toList();
-        var expected =
-                all.stream().mapToInt(JoinResponse.Newcomer::getExpectedVoters).max().orElse(0);
+        var expected = all.stream().mapToInt(Newcomer::getExpectedVoters).max().orElse(0);
         var initialMembers = distinct(all);
         if (initialMembers.size() < expected) {
             retry(
@@ -200,10 +200,10 @@ public final class ClusterDiscovery {
     }
 
     /// The first process with each address and each name.
-    private static List<JoinResponse.Newcomer> distinct(List<JoinResponse.Newcomer> all) {
+    private static List<Newcomer> distinct(List<Newcomer> all) {
         var addresses = new HashSet<String>();
         var names = new HashSet<String>();
-        var initialMembers = new ArrayList<JoinResponse.Newcomer>();
+        var initialMembers = new ArrayList<Newcomer>();
         for (var each : all) {
             if (addresses.add(each.getPeerAddress())
                     && (each.getName().isEmpty() || names.add(each.getName()))) {
@@ -213,7 +213,7 @@ public final class ClusterDiscovery {
         return initialMembers;
     }
 
-    private static String describe(List<JoinResponse.Newcomer> initialMembers) {
+    private static String describe(List<Newcomer> initialMembers) {
         return String.join(
                 ", ",
                 initialMembers.stream()

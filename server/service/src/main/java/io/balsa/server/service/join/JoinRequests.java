@@ -128,7 +128,6 @@ public final class JoinRequests {
                         state.logTrust() == LogTrust.UNPROVEN && state.effective().index() == 1)
                 .setIsCallerRemoved(
                         retired.stream().anyMatch(id -> id.value() == request.getMemberId()))
-                .setPriority(autopilot.priority())
                 .build();
     }
 

@@ -1,6 +1,5 @@
 package io.balsa.server.service.join;
 
-import io.balsa.raft.transport.Identity;
 import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
@@ -19,12 +18,4 @@ public interface PeerNetwork {
     /// @return the calls by address: at least one, which fails if the name cannot be resolved
     CompletableFuture<SortedMap<String, CompletableFuture<JoinResponse>>> callEach(
             Address name, JoinRequest request);
-
-    /// The priority of a member as leader; -1 if it does not respond at this address.
-    default CompletableFuture<Integer> priorityOf(Identity member, Address address) {
-        return call(address, JoinRequest.getDefaultInstance())
-                .thenApply(
-                        response -> Survey.isFrom(response, member) ? response.getPriority() : -1)
-                .exceptionally(_ -> -1);
-    }
 }

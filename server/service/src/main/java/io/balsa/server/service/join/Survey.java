@@ -86,7 +86,7 @@ record Survey(List<JoinResponse> responses, SortedMap<String, String> problems) 
         return new Survey(others, problems);
     }
 
-    static boolean isFrom(JoinResponse response, Identity member) {
+    private static boolean isFrom(JoinResponse response, Identity member) {
         return response.getCluster() == member.cluster()
                 && response.getMemberId() == member.member().value();
     }

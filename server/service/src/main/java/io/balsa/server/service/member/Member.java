@@ -18,7 +18,6 @@ import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Subscription;
-import io.balsa.raft.transport.Identity;
 import io.balsa.server.service.admission.AdmissionController;
 import io.balsa.server.service.auth.AdminPolicy;
 import io.balsa.server.service.auth.Authenticator;
@@ -45,7 +44,6 @@ import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.join.PeerNetwork;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.lock.Locks;
-import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.MemberPublication;
 import io.balsa.server.service.pipeline.AccessControl;
@@ -205,6 +203,7 @@ public final class Member implements AutoCloseable {
             EarlySnapshots.start(member.store, node.trigger(), raft.snapshots().policy(), clock);
             var disk = member.upkeep.space();
             new QuotaReplication(member.store, () -> member.latest.quota(), disk, clock).start();
+            member.autopilot.start(member.health::priorityOf);
             return member;
         } catch (RuntimeException | Error failure) {
             node.close();
@@ -319,7 +318,8 @@ public final class Member implements AutoCloseable {
 
     private HealthMonitor startHealth(Core core) {
         return HealthMonitor.start(
-                new HealthMonitor.Parts(store, leaderPresence, upkeep, backups),
+                new HealthMonitor.Parts(
+                        store, leaderPresence, upkeep, backups, core.setup.options().priority()),
                 core.reports,
                 core.setup.timing(),
                 environment.runtime());
@@ -405,17 +405,6 @@ public final class Member implements AutoCloseable {
                 new JoinRequests.Services(store, membership.admin(), autopilot, scheduler),
                 policy,
                 new JoinAudit(environment.audit(), scheduler));
-    }
-
-    /// Starts what this member does by itself while it is the leader. Call it once.
-    ///
-    /// @param peers null if it need not know the priorities of the others
-    public void startAutopilot(@Nullable PeerNetwork peers) {
-        autopilot.start((id, address) ->
-                peers == null
-                        ? completedFuture(-1)
-                        : peers.priorityOf(
-                                new Identity(environment.cluster(), id), Address.parse(address)));
     }
 
     /// Starts to watch whether this member, which has join addresses, must join again.
