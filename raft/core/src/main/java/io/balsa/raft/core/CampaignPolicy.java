@@ -42,7 +42,13 @@ final class CampaignPolicy {
 
     /// Whether it campaigns when its election timeout expires.
     boolean campaignsAutomatically() {
-        return isEligible() && state.switches().elect() && priority() > 0;
+        return isEligible() && state.switches().elect();
+    }
+
+    /// Whether it leads only if another member cannot. A voter with a shorter log could never get
+    /// its vote, and the group may depend on that vote.
+    boolean isLastResort() {
+        return priority() == 0;
     }
 
     /// The time until the next campaign: randomized to avoid split votes (§5.2), and longer for a

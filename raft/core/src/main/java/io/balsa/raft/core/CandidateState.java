@@ -12,6 +12,7 @@ final class CandidateState implements RoleState {
     private final SortedSet<MemberId> provenSupporters = new TreeSet<>();
     private long retryAt;
     private boolean isBehind;
+    private boolean awaitsShorterLog;
 
     CandidateState(boolean isPreVote, long retryAt) {
         this.isPreVote = isPreVote;
@@ -20,6 +21,11 @@ final class CandidateState implements RoleState {
 
     boolean isPreVote() {
         return isPreVote;
+    }
+
+    /// While this is set, it does not win. See [CampaignPolicy#isLastResort].
+    void setAwaitsShorterLog(boolean awaits) {
+        awaitsShorterLog = awaits;
     }
 
     void addSupporter(MemberId voter, boolean isUnproven) {
@@ -33,8 +39,9 @@ final class CandidateState implements RoleState {
     /// lost its disk, either set includes a holder of every committed entry, which rejects a
     /// candidate that lacks it.
     boolean isWon(Membership membership) {
-        return membership.isQuorum(provenSupporters)
-                || (!membership.isEmpty() && supporters.containsAll(membership.voters()));
+        return !awaitsShorterLog
+                && (membership.isQuorum(provenSupporters)
+                        || (!membership.isEmpty() && supporters.containsAll(membership.voters())));
     }
 
     /// A voter has a longer log and should go first. This delays the next campaign once.

@@ -60,8 +60,10 @@ final class Election {
 
     private void onFailoverTurn() {
         failover.postpone();
-        if (state.campaignPolicy().campaignsAutomatically() && !hasLiveLeader()) {
-            campaign();
+        var policy = state.campaignPolicy();
+        var hasTurn = !policy.isLastResort() || failover.hasMovedUp();
+        if (policy.campaignsAutomatically() && hasTurn && !hasLiveLeader()) {
+            campaign(policy.isLastResort());
         }
     }
 
@@ -70,7 +72,7 @@ final class Election {
     /// other way to find out. They never proceed to an election.
     private void onElectionTimeout() {
         if (state.campaignPolicy().campaignsAutomatically()) {
-            campaign();
+            campaign(state.campaignPolicy().isLastResort());
             return;
         }
         var later = state.now() + state.campaignPolicy().electionTimeout();
@@ -85,9 +87,12 @@ final class Election {
     }
 
     /// Requests pre-votes from the other voters.
-    private void campaign() {
+    ///
+    /// @param isLastResort whether to proceed only if one that grants it has a shorter log
+    private void campaign(boolean isLastResort) {
         var retryAt = state.now() + state.campaignPolicy().electionTimeout();
         var candidateState = new CandidateState(true, retryAt);
+        candidateState.setAwaitsShorterLog(isLastResort && state.membership().voters().size() > 1);
         candidateState.addSupporter(state.self(), state.ballot().unproven());
         state.become(candidateState);
         if (candidateState.isWon(state.membership())) {
@@ -108,9 +113,17 @@ final class Election {
             return;
         }
         if (preVote) {
-            campaign();
+            campaign(false);
         } else {
             startElection(false);
+        }
+    }
+
+    /// A new group needs no election timeout. A member with priority 0 lets the others go first, in
+    /// case they bootstrap too.
+    void onBootstrapped() {
+        if (!state.campaignPolicy().isLastResort() || state.membership().voters().size() == 1) {
+            onRequested(true);
         }
     }
 
@@ -192,6 +205,9 @@ final class Election {
             observeTerm(response.term());
         } else if (candidateState.isPreVote()) {
             if (response.granted() && response.term() == state.term() + 1) {
+                if (response.lastEntry().compareTo(state.log().lastEntry()) < 0) {
+                    candidateState.setAwaitsShorterLog(false);
+                }
                 support(candidateState, voter, response.unproven());
             } else if (!response.granted()) {
                 considerLongerLog(candidateState, response.lastEntry());

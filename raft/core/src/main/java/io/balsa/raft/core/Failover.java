@@ -18,6 +18,7 @@ final class Failover {
     private final CoreState state;
     private long term;
     private long campaignAt = NEVER;
+    private boolean hasMovedUp;
     private long endsAt = CoreState.NEVER;
 
     Failover(CoreState state) {
@@ -30,6 +31,7 @@ final class Failover {
     /// @param start now, or the end of this member's leader stickiness
     void begin(long start) {
         term = state.term();
+        hasMovedUp = false;
         endsAt = start + state.timing().electionMaxNanos();
         campaignAt = start + turnNanos() + delay();
     }
@@ -51,7 +53,12 @@ final class Failover {
     /// A candidate needs this member's vote, but has a shorter log. So priorities cannot be
     /// honored.
     void moveUp() {
+        hasMovedUp = true;
         campaignAt = Math.min(campaignAt, state.now() + rank() * turnNanos());
+    }
+
+    boolean hasMovedUp() {
+        return hasMovedUp;
     }
 
     /// Whether this member goes first if `rival` requests pre-votes at the same time, with a log

@@ -277,7 +277,7 @@ public final class Raft {
     private void onBootstrapped(Membership membership) {
         if (bootstrapRejection(membership) == null) {
             state.begin(membership);
-            election.onRequested(true);
+            election.onBootstrapped();
         }
     }
 

@@ -36,15 +36,33 @@ class LeaderPriorityTest {
     }
 
     @Test
-    void aMemberWithPriorityZeroCampaignsOnlyOnRequest() {
+    void aMemberWithPriorityZeroStartsAnElectionOnlyForAVoterWithAShorterLog() {
+        var member = withPriority(0);
+        member.campaign();
+
+        member.receive(TWO, new PreVote(2, true, false, FIRST));
+        assertThat(member.raft().role()).isEqualTo(new Role.PreCandidate());
+
+        member.receive(THREE, new PreVote(2, true, true, EntryId.NONE));
+        assertThat(member.raft().role()).isEqualTo(new Role.Candidate());
+    }
+
+    @Test
+    void aMemberWithPriorityZeroCampaignsOnRequest() {
         var member = withPriority(0);
 
-        member.campaign();
-        assertThat(member.raft().role()).isEqualTo(new Role.Follower(null));
-
         member.step(new Event.ElectionRequested(true));
-        assertThat(member.raft().role()).isEqualTo(new Role.PreCandidate());
-        member.campaign();
+        member.receive(TWO, new PreVote(2, true, false, FIRST));
+
+        assertThat(member.raft().role()).isEqualTo(new Role.Candidate());
+    }
+
+    @Test
+    void aMemberWithPriorityZeroDoesNotCampaignWhenItBootstraps() {
+        var member = new LoneMember(RaftOptions.DEFAULT.withPriority(0), PersistedState.NONE);
+
+        member.step(new Event.Bootstrapped(ExampleGroups.voters(SELF, TWO, THREE)));
+
         assertThat(member.raft().role()).isEqualTo(new Role.Follower(null));
     }
 
