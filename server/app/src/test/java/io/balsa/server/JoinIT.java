@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.wire.etcd.ClusterGrpc;
+import io.balsa.wire.etcd.MemberRemoveRequest;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 
 /// Members get their ids over real peer ports.
 class JoinIT {
@@ -49,6 +52,42 @@ class JoinIT {
 
         assertThat(named.state().member()).isEqualTo(MemberId.of(2));
         assertThat(clusterOf(explicit)).isEqualTo(clusterOf(initial));
+    }
+
+    @Test
+    void membersCreateAClusterAndARemovedOneJoinsAgain() throws Exception {
+        var at = FreePorts.choose(2).stream().map(port -> "127.0.0.1:" + port).toList();
+        var shared =
+                Map.of(
+                        "cluster.join_addrs",
+                        String.join(",", at),
+                        "cluster.expected_voters",
+                        "2",
+                        "autopilot.stabilization_secs",
+                        "0");
+        var b = new HashMap<>(shared);
+        b.putAll(Map.of("node.name", "b", "node.data_dir", members.directory().toString()));
+        var a = new HashMap<>(shared);
+        a.put("node.name", "a");
+        a.put("cluster.strict_reconfig_check", "false");
+        var starting = new FutureTask<>(() -> start(at.get(1), b));
+        Thread.ofPlatform().start(starting);
+        var first = start(at.get(0), a);
+        var second = starting.get();
+        first.ready().get();
+        second.ready().get();
+
+        var removal = MemberRemoveRequest.newBuilder().setID(2).build();
+        ClusterGrpc.newBlockingStub(members.channel(first)).memberRemove(removal);
+        second.close();
+        var stale = start(at.get(1), b);
+        stale.termination().get();
+
+        assertThat(stale.isRejoining()).isTrue();
+        var rejoined = start(at.get(1), b);
+        rejoined.ready().get();
+        assertThat(rejoined.state().membership().voters())
+                .containsExactly(MemberId.of(1), MemberId.of(3));
     }
 
     private static long clusterOf(String directory) throws IOException {

@@ -45,9 +45,15 @@ final class Preflight {
         return directory;
     }
 
-    /// A member that adds itself and then cannot listen would leave a useless learner behind.
+    /// A member that adds itself and then cannot listen would leave a useless learner behind. One
+    /// whose directory has data but no owner must not claim to be empty.
     static void checkBeforeJoining(ServerConfig config) throws StartException {
         var preflight = new Preflight(config, System::nanoTime);
+        try {
+            DataDirectory.rejectUnknownFiles(config.node().dataDirectory());
+        } catch (IOException failure) {
+            preflight.problems.add(StartExceptions.data(config.node().dataDirectory(), failure));
+        }
         config.listeners().forEach(preflight::tryPort);
         if (!preflight.problems.isEmpty()) {
             throw StartExceptions.all(preflight.problems);

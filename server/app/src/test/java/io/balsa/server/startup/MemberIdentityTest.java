@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -68,6 +69,15 @@ class MemberIdentityTest {
         assertThat(resolved.node().id()).isEqualTo(MemberId.of(5));
         assertThat(ClusterId.effective(resolved)).isEqualTo(77);
         assertThat(resolved.cluster().bootstrap()).isFalse();
+    }
+
+    @Test
+    void aDirectoryWithDataButNoOwnerDoesNotCountAsEmpty() throws Exception {
+        Files.createDirectory(directory.resolve("log"));
+        var config = config("a", "cluster.join_addrs=127.0.0.1:2380 cluster.expected_voters=1");
+
+        assertThatThrownBy(() -> MemberIdentity.resolve(config))
+                .hasMessageContaining("no FORMAT file");
     }
 
     @Test

@@ -137,8 +137,11 @@ public final class DataDirectory implements AutoCloseable {
         return Optional.of(new Owner(found.clusterId, MemberId.of(found.member)));
     }
 
-    private static void rejectUnknownFiles(Path path) throws IOException {
-        if (Files.exists(path.resolve(FORMAT)) || isDiscarded(path)) {
+    /// Checks that [#open] would not reject a directory for its content. Changes nothing.
+    ///
+    /// @throws IOException when it has files, but no owner
+    public static void rejectUnknownFiles(Path path) throws IOException {
+        if (!Files.exists(path) || Files.exists(path.resolve(FORMAT)) || isDiscarded(path)) {
             return;
         }
         var unknown = content(path);

@@ -36,6 +36,21 @@ class DataDirectoryTest {
     }
 
     @Test
+    void aDiscardedDirectoryKeepsOtherFilesAndTakesANewOwner() throws IOException {
+        openAndClose();
+        Files.createDirectories(path.resolve("log").resolve("segment"));
+        Files.writeString(path.resolve("backup"), "kept");
+
+        DataDirectory.discard(path, List.of("log", "missing"));
+
+        assertThat(DataDirectory.isDiscarded(path)).isTrue();
+        assertThat(DataDirectory.ownerOf(path)).isEmpty();
+        DataDirectory.open(path, CLUSTER, MemberId.of(9)).close();
+        assertThat(DataDirectory.content(path))
+                .containsExactly(path.resolve("FORMAT"), path.resolve("backup"));
+    }
+
+    @Test
     void recordsItsMemberAndCanBeReopened() throws IOException {
         openAndClose();
         openAndClose();

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
@@ -231,6 +232,20 @@ public final class Autopilot {
     }
 
     // ---- Priorities ----
+
+    /// The healthy voter with the highest priority, for a leader that shuts down. Null if all have
+    /// the same, so that the longest log decides. Thread-safe.
+    public @Nullable MemberId successor(ToIntFunction<MemberId> priorities) {
+        var state = member.node.state();
+        var healthy = new TreeMap<Integer, MemberId>();
+        for (var voter : state.membership().voters()) {
+            var priority = priorities.applyAsInt(voter);
+            if (priority >= 0 && health.isHealthy(state, voter)) {
+                healthy.putIfAbsent(priority, voter);
+            }
+        }
+        return healthy.size() > 1 ? healthy.lastEntry().getValue() : null;
+    }
 
     /// A leader with priority 0 was elected only because it had to be, and does not wait for the
     /// stabilization time. Null if there is nothing to do.

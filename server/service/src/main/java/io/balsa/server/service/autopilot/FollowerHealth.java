@@ -11,7 +11,7 @@ import java.util.Map;
 /// For how long a leader has seen each follower healthy, or not heard from it.
 ///
 /// Time is counted in polls, and from the start of the term. So neither a pause of this process nor
-/// an election is held against a follower. Not thread-safe.
+/// an election is held against a follower. Only [#responds] and [#isHealthy] are thread-safe.
 final class FollowerHealth {
     private final long responseNanosMax;
     private final Map<MemberId, Long> healthyNanos = new HashMap<>();
@@ -49,7 +49,7 @@ final class FollowerHealth {
                 || (follower != null && follower.contactAgeNanos() <= responseNanosMax);
     }
 
-    private boolean isHealthy(RaftState state, MemberId member) {
+    boolean isHealthy(RaftState state, MemberId member) {
         var follower = state.followers().get(member);
         return follower != null
                 && responds(state, member)

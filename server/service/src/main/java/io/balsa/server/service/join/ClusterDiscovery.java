@@ -47,7 +47,11 @@ import java.util.stream.Stream;
 /// Nothing is stored before the result, so a crash at any time only repeats the discovery. State is
 /// confined to the scheduler thread.
 public final class ClusterDiscovery {
-    private static final long RETRY_NANOS = MILLISECONDS.toNanos(250);
+    private static final long RETRY_NANOS_MIN = MILLISECONDS.toNanos(250);
+    private static final long RETRY_NANOS_MAX = MILLISECONDS.toNanos(1_000);
+
+    /// The reason for waiting may change with every attempt.
+    private static final int ATTEMPTS_PER_LOG_LINE = 4;
 
     private static final Comparator<Newcomer> BOOTSTRAP_ORDER =
             comparing(Newcomer::getPriority)
@@ -67,6 +71,7 @@ public final class ClusterDiscovery {
     /// The members of the last cluster that was seen to have formed.
     private List<Address> knownMembers = List.of();
 
+    private long attempts;
     private String logged = "";
 
     /// Who the process is.
@@ -223,10 +228,11 @@ public final class ClusterDiscovery {
     }
 
     private void retry(String why) {
-        if (!why.equals(logged)) {
+        if (attempts++ % ATTEMPTS_PER_LOG_LINE == 0 && !why.equals(logged)) {
             logged = why;
             LOG.info("waiting to join a cluster: {}", PrintableText.of(why));
         }
-        clock.schedule(this::survey, RETRY_NANOS);
+        var slowdown = 1 + attempts / 20;
+        clock.schedule(this::survey, Math.min(slowdown * RETRY_NANOS_MIN, RETRY_NANOS_MAX));
     }
 }

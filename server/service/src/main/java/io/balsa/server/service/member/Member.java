@@ -459,13 +459,15 @@ public final class Member implements AutoCloseable {
         if (settings.transferNanos() == 0 || !isNeeded || node.termination().isDone()) {
             return completedFuture(true);
         }
+        var successor = autopilot.successor(health::priorityOf);
+        var transfer =
+                successor == null
+                        ? node.membership().transferLeadershipIfLeader()
+                        : node.membership().transferLeadership(successor);
         var problem =
-                node.membership()
-                        .transferLeadershipIfLeader()
-                        .handle((_, failure) ->
-                                Optional.ofNullable(failure)
-                                        .map(cause ->
-                                                "failed: " + FailureCauses.of(cause).getMessage()));
+                transfer.handle((_, failure) ->
+                        Optional.ofNullable(failure)
+                                .map(cause -> "failed: " + FailureCauses.of(cause).getMessage()));
         var timeout = Optional.of("did not complete within raft.transfer_timeout_ms");
         return scheduler
                 .completeOnTimeout(problem, timeout, settings.transferNanos())
