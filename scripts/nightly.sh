@@ -19,6 +19,7 @@ chaos           | root ip nft go   | chaos -Dchaos.seconds=300 -Dchaos.members=5
 applications    | root ip nft      | tests tests/scenarios HostileApplicationsIT -Dapplications.seconds=300 -Dapplications.seed=$RANDOM
 simulation      |                  | tests tests/simulation SoakTest -Psoak -Dsim.seeds=10000
 server-seeds    |                  | ./balsa simulate --seeds 20000
+autopilot-seeds |                  | ./balsa simulate --autopilot --seeds 2000
 exhaustive      |                  | tests tests/simulation ExhaustiveSoakTest -Psoak -Dcheck.bounds=3,3,1,1,0,false,false,PROPOSALS_ONLY
 mutants         |                  | tests tests/simulation MutantsTest -Pmutants -Dmutants.every=20
 fuzz            |                  | tests server/app Mutated*Test,Malformed*Test -Dmutations.seconds=30

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.simulator.fault.FaultKind;
 import io.balsa.simulator.fault.Incident;
+import io.balsa.simulator.world.Choice;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +35,8 @@ public record Plan(
     private static final Delay SHORT_OUTAGE = new Delay(0, MILLISECONDS.toNanos(400));
     private static final Delay LONG_OUTAGE = new Delay(0, MILLISECONDS.toNanos(2_000));
 
+    private static final int AUTOPILOT_SLOWDOWN = 4;
+
     public Plan {
         workloads = Collections.unmodifiableSortedMap(new TreeMap<>(workloads));
         incidents = List.copyOf(incidents);
@@ -51,15 +54,29 @@ public record Plan(
                     default -> 3;
                 };
         var faultyNanos = FAULTY_NANOS_MIN + MORE_FAULTY_TIME.draw(random);
-        var incidents = drawIncidents(random.split(), faultyNanos);
+        var incidents = drawIncidents(random.split(), faultyNanos, 1);
         return new Plan(seed, members, faultyNanos, drawWorkloads(random), incidents);
     }
 
+    /// The plan of a seed for a cluster that runs itself. It is longer, and has fewer faults per
+    /// second, because replacing a member takes seconds.
+    public static Plan ofAutopilot(long seed) {
+        var random = new SplittableRandom(seed);
+        var members = Choice.any(List.of(1, 2, 3, 3, 3, 3, 3, 3, 5, 5), random);
+        var faultyNanos = AUTOPILOT_SLOWDOWN * (FAULTY_NANOS_MIN + MORE_FAULTY_TIME.draw(random));
+        var workloads = new TreeMap<WorkloadKind, Integer>();
+        workloads.put(WorkloadKind.AUTOPILOT, random.nextInt(1, 4));
+        workloads.put(WorkloadKind.KEYS, 1);
+        var incidents = drawIncidents(random.split(), faultyNanos, AUTOPILOT_SLOWDOWN);
+        return new Plan(seed, members, faultyNanos, workloads, incidents);
+    }
+
     private static SortedMap<WorkloadKind, Integer> drawWorkloads(SplittableRandom random) {
-        var kinds = WorkloadKind.values();
+        var kinds = new ArrayList<>(List.of(WorkloadKind.values()));
+        kinds.remove(WorkloadKind.AUTOPILOT);
         var workloads = new TreeMap<WorkloadKind, Integer>();
         for (var count = random.nextInt(2, 6); count > 0; count--) {
-            workloads.put(kinds[random.nextInt(kinds.length)], random.nextInt(1, 5));
+            workloads.put(kinds.get(random.nextInt(kinds.size())), random.nextInt(1, 5));
         }
         if (workloads.containsKey(WorkloadKind.BACKUPS) && random.nextBoolean()) {
             // Otherwise too few runs have a removed member to request a backup from.
@@ -68,10 +85,11 @@ public record Plan(
         return workloads;
     }
 
-    private static List<Incident> drawIncidents(SplittableRandom random, long faultyNanos) {
+    private static List<Incident> drawIncidents(
+            SplittableRandom random, long faultyNanos, int slowdown) {
         var all = FaultKind.values();
         var kinds = random.ints(random.nextInt(1, 7), 0, all.length).toArray();
-        var pause = new Delay(0, MILLISECONDS.toNanos(random.nextLong(200, 1_000)));
+        var pause = new Delay(0, slowdown * MILLISECONDS.toNanos(random.nextLong(200, 1_000)));
         var incidents = new ArrayList<Incident>();
         for (var at = pause.draw(random); at < faultyNanos; at += pause.draw(random)) {
             var outage = random.nextInt(4) == 0 ? LONG_OUTAGE : SHORT_OUTAGE;
@@ -106,6 +124,11 @@ public record Plan(
         var kinds = incidents.stream().map(Incident::kind).toList();
         return "Members: %d. Clients by workload: %s. Faults: %s."
                 .formatted(members, workloads, kinds.isEmpty() ? "none" : kinds);
+    }
+
+    /// Whether its members find their cluster by themselves.
+    public boolean isOfAutopilot() {
+        return workloads.containsKey(WorkloadKind.AUTOPILOT);
     }
 
     boolean has(FaultKind kind) {

@@ -6,9 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 
 /// Runs consecutive seeds on several threads, until one fails or there were enough.
 public final class SeedRunner {
+    private final LongFunction<Plan> plans;
     private final long firstSeed;
     private final long seedsMax;
 
@@ -18,7 +20,8 @@ public final class SeedRunner {
     private long passed;
     private @Nullable SeedReport failure;
 
-    public SeedRunner(long firstSeed, long seedsMax) {
+    public SeedRunner(LongFunction<Plan> plans, long firstSeed, long seedsMax) {
+        this.plans = plans;
         this.firstSeed = firstSeed;
         this.seedsMax = seedsMax;
     }
@@ -32,7 +35,7 @@ public final class SeedRunner {
             if (seed.isEmpty()) {
                 return;
             }
-            record(ServerSimulation.run(Plan.of(seed.getAsLong())));
+            record(ServerSimulation.run(plans.apply(seed.getAsLong())));
         }
     }
 

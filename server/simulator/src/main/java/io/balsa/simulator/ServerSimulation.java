@@ -148,9 +148,11 @@ public final class ServerSimulation {
         }
         plan.workloads().forEach(this::addWorkload);
         properties.add(new BudgetsReturnToZero(cluster));
-        addStorage();
-        for (var id = 1; id <= plan.members(); id++) {
-            cluster.add(settings.of(id, 0));
+        if (!plan.isOfAutopilot()) {
+            addStorage();
+            for (var id = 1; id <= plan.members(); id++) {
+                cluster.add(settings.of(id, 0));
+            }
         }
         cluster.members().forEach(SimulatedServer::start);
         workloads.forEach(Workload::start);

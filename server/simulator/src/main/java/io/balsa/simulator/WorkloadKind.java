@@ -2,6 +2,7 @@ package io.balsa.simulator;
 
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
+import io.balsa.simulator.workload.autopilot.AutopilotWorkload;
 import io.balsa.simulator.workload.backup.BackupsWorkload;
 import io.balsa.simulator.workload.keys.AlarmWorkload;
 import io.balsa.simulator.workload.keys.CompactionWorkload;
@@ -57,7 +58,11 @@ public enum WorkloadKind {
     UPGRADE(UpgradeWorkload::new),
 
     /// Scheduled and downloaded backups, and a restore of one.
-    BACKUPS(BackupsWorkload::new);
+    BACKUPS(BackupsWorkload::new),
+
+    /// Machines without ids or an operator. The other workloads rely on both, so only
+    /// [Plan#ofAutopilot] has this one.
+    AUTOPILOT(AutopilotWorkload::new);
 
     @SuppressWarnings("ImmutableEnumChecker") // A constructor reference has no state.
     private final Function<WorkloadContext, Workload> factory;

@@ -76,6 +76,15 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--story", description = "Print every event of --seed, without shrinking it.")
     private boolean tellsStory;
 
+    @Option(
+            names = "--autopilot",
+            description = "Run clusters whose members have only names and join addresses.")
+    private boolean isOfAutopilot;
+
+    private Plan plan(long number) {
+        return isOfAutopilot ? Plan.ofAutopilot(number) : Plan.of(number);
+    }
+
     @Override
     public Integer call() throws CommandLineFailure, InterruptedException {
         validate();
@@ -83,14 +92,17 @@ public final class SimulateCommand implements Callable<Integer> {
         var first = seed != null ? seed : ThreadLocalRandom.current().nextLong(RANDOM_SEED_MAX);
         var out = spec.commandLine().getOut();
         if (tellsStory) {
-            var report = ServerSimulation.narrate(Plan.of(first));
+            var report = ServerSimulation.narrate(plan(first));
             out.print(new Story(report).whole());
             out.flush();
             return report.violation() == null ? ExitCode.OK : ExitCode.FAILED;
         }
         var isOneSeed = seed != null && duration == null;
         var runner =
-                new SeedRunner(first, requireNonNullElse(seeds, isOneSeed ? 1 : Long.MAX_VALUE));
+                new SeedRunner(
+                        this::plan,
+                        first,
+                        requireNonNullElse(seeds, isOneSeed ? 1 : Long.MAX_VALUE));
         var progress = new ProgressLine(spec.commandLine().getErr(), runner);
         run(runner, progress);
         out.print(
@@ -154,8 +166,8 @@ public final class SimulateCommand implements Callable<Integer> {
             cause.printStackTrace(out);
         }
         out.printf(
-                "%nTo reproduce it: balsa simulate --seed %d; add --story for the whole run.%n",
-                failed);
+                "%nTo reproduce it: balsa simulate %s--seed %d; add --story for the whole run.%n",
+                failure.plan().isOfAutopilot() ? "--autopilot " : "", failed);
         out.flush();
     }
 }

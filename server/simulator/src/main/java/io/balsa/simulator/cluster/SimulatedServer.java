@@ -619,6 +619,11 @@ public final class SimulatedServer {
         return isStopping;
     }
 
+    /// Whether it is up, or looking for its cluster.
+    public boolean hasProcess() {
+        return isUp() || discovery != null;
+    }
+
     public boolean isUp() {
         return incarnation != null;
     }

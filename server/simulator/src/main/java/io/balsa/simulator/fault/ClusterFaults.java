@@ -36,6 +36,7 @@ public final class ClusterFaults {
     private boolean hasDeposedALeader;
     private boolean hasSetAWallClock;
     private boolean hasEnded;
+    private long suspendedUntil;
 
     public ClusterFaults(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -49,7 +50,7 @@ public final class ClusterFaults {
                 .at(
                         incident.atNanos(),
                         () -> {
-                            var repair = hasEnded ? null : inject(incident);
+                            var repair = hasEnded || isSuspended() ? null : inject(incident);
                             if (repair != null) {
                                 world.count("fault " + incident.kind());
                                 repairAfter(incident.nanos(), repair);
@@ -62,7 +63,7 @@ public final class ClusterFaults {
     /// at once, because a leader steps down about when its followers start to campaign.
     public void deposeLeaderUnnoticed(long nanos) {
         var leader = cluster.leader();
-        if (hasEnded || leader == null || !cluster.isHealthy()) {
+        if (hasEnded || isSuspended() || leader == null || !cluster.isHealthy()) {
             return;
         }
         var voters = leader.state().membership().voters();
@@ -151,6 +152,20 @@ public final class ClusterFaults {
             loseDisk(member).run();
         }
         return isPossible;
+    }
+
+    /// Skips the faults of the plan for a while, unless one is in progress.
+    ///
+    /// @return false if one is
+    public boolean trySuspend(long nanos) {
+        if (repairs.isEmpty()) {
+            suspendedUntil = world.now() + nanos;
+        }
+        return repairs.isEmpty();
+    }
+
+    public boolean isSuspended() {
+        return world.now() < suspendedUntil;
     }
 
     public boolean hasEnded() {

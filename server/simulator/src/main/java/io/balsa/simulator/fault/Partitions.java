@@ -19,66 +19,70 @@ final class Partitions {
     private final SimulatedCluster cluster;
     private final List<Cut> cuts = new ArrayList<>();
 
-    private record Cut(List<MemberId> from, List<MemberId> to) {}
+    /// Between machines, because a machine with join addresses may get another id meanwhile.
+    private record Cut(List<SimulatedServer> from, List<SimulatedServer> to) {}
 
     Partitions(SimulatedCluster cluster) {
         this.cluster = cluster;
+        cluster.cutJoinRequests((from, to) ->
+                cuts.stream().anyMatch(cut -> cut.from.contains(from) && cut.to.contains(to)));
+        cluster.onStart(_ -> apply());
     }
 
     Runnable isolate(SimulatedServer member) {
-        return separate(List.of(member.id()));
+        return separate(List.of(member));
     }
 
     Runnable split(SimulatedServer victim, SplittableRandom random) {
         return random.nextBoolean()
                 ? isolate(victim)
-                : separate(ids().filter(_ -> random.nextBoolean()).toList());
+                : separate(machines().filter(_ -> random.nextBoolean()).toList());
     }
 
-    private Runnable separate(List<MemberId> side) {
-        var others = ids().filter(id -> !side.contains(id)).toList();
+    private Runnable separate(List<SimulatedServer> side) {
+        var others = machines().filter(each -> !side.contains(each)).toList();
         return cut(
-                "members %s are cut off from %s".formatted(side, others),
+                "%s are cut off from %s".formatted(side, others),
                 List.of(new Cut(side, others), new Cut(others, side)));
     }
 
     Runnable cutOneWay(SimulatedServer victim, SplittableRandom random) {
-        var one = List.of(victim.id());
-        var others = ids().filter(id -> !one.contains(id)).toList();
+        var one = List.of(victim);
+        var others = machines().filter(each -> !one.contains(each)).toList();
         var cut =
                 switch (random.nextInt(3)) {
                     case 0 -> new Cut(one, others);
                     case 1 -> new Cut(others, one);
                     default -> new Cut(one, others.stream().limit(1).toList());
                 };
-        return cut("members %s cannot send to %s".formatted(cut.from, cut.to), List.of(cut));
+        return cut("%s cannot send to %s".formatted(cut.from, cut.to), List.of(cut));
     }
 
     /// Sometimes messages still pass, as if they had been delayed.
     Runnable refuse(SimulatedServer victim, long nanos, SplittableRandom random) {
-        var one = List.of(victim.id());
+        var one = List.of(victim);
         var refused =
-                ids().filter(id -> !one.contains(id))
+                machines()
+                        .filter(each -> !one.contains(each))
                         .limit(random.nextBoolean() ? 1 : Long.MAX_VALUE)
                         .toList();
-        refused.forEach(id -> cluster.peers().refuse(id, victim.id(), nanos));
+        refused.forEach(each -> cluster.peers().refuse(each.id(), victim.id(), nanos));
         return cut(
-                "members %s cannot connect to %s".formatted(refused, one),
+                "%s cannot connect to %s".formatted(refused, one),
                 random.nextInt(4) > 0
                         ? List.of(new Cut(one, refused), new Cut(refused, one))
                         : List.of());
     }
 
     /// The others still hear these members.
-    Runnable deafen(List<MemberId> side) {
-        var others = ids().filter(id -> !side.contains(id)).toList();
-        return cut(
-                "members %s cannot send to %s".formatted(others, side),
-                List.of(new Cut(others, side)));
+    Runnable deafen(List<MemberId> members) {
+        var side = machines().filter(each -> members.contains(each.id())).toList();
+        var others = machines().filter(each -> !side.contains(each)).toList();
+        return cut("%s cannot send to %s".formatted(others, side), List.of(new Cut(others, side)));
     }
 
-    private Stream<MemberId> ids() {
-        return cluster.members().stream().map(SimulatedServer::id);
+    private Stream<SimulatedServer> machines() {
+        return cluster.members().stream();
     }
 
     private Runnable cut(String what, List<Cut> more) {
@@ -95,7 +99,7 @@ final class Partitions {
     private void apply() {
         cluster.peers().heal();
         for (var cut : cuts) {
-            cut.from.forEach(from -> cut.to.forEach(to -> cluster.peers().cut(from, to)));
+            cut.from.forEach(from -> cut.to.forEach(to -> cluster.peers().cut(from.id(), to.id())));
         }
     }
 

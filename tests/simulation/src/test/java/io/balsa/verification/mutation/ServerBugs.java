@@ -9,8 +9,15 @@ final class ServerBugs {
 
     /// Asserts that a seed of a normal build violates `property` once the bug is planted.
     static void assertFound(PlantedBug bug, Class<?> property) throws Exception {
-        var patched = PatchedClassLoader.of(bug).loadClass(ServerSeeds.class.getName());
-        @SuppressWarnings("unchecked") // ServerSeeds implements it.
+        assertFound(bug, property, ServerSeeds.class);
+    }
+
+    /// @param runner runs a seed, and returns its violation or an empty string
+    static void assertFound(
+            PlantedBug bug, Class<?> property, Class<? extends LongFunction<String>> runner)
+            throws Exception {
+        var patched = PatchedClassLoader.of(bug).loadClass(runner.getName());
+        @SuppressWarnings("unchecked") // The copy implements it too.
         var seeds = (LongFunction<String>) patched.getConstructor().newInstance();
         var others = new TreeMap<Long, String>();
         for (var seed = 1L; seed <= ServerSeeds.IN_A_BUILD; seed++) {

@@ -115,7 +115,10 @@ final class RequiredSituations {
 
     static Stream<String> all() {
         var faults = Stream.of(FaultKind.values()).map(kind -> "fault " + kind);
-        var workloads = Stream.of(WorkloadKind.values()).map(kind -> "workload " + kind);
+        var workloads =
+                Stream.of(WorkloadKind.values())
+                        .filter(kind -> kind != WorkloadKind.AUTOPILOT)
+                        .map(kind -> "workload " + kind);
         return Stream.of(faults, workloads, OF_WORKLOADS.lines().filter(line -> !line.isBlank()))
                 .flatMap(each -> each);
     }

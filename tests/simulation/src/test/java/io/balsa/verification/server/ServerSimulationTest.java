@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ServerSimulationTest {
     private static final int PARTS = 10;
 
-    private static final SeedRunner RUNNER = new SeedRunner(1, ServerSeeds.IN_A_BUILD);
+    private static final SeedRunner RUNNER = new SeedRunner(Plan::of, 1, ServerSeeds.IN_A_BUILD);
 
     /// In parts, because the timeout of a test is meant for a hang, not for the sum of all seeds.
     @RepeatedTest(value = PARTS, failureThreshold = 1)

@@ -1,0 +1,255 @@
+package io.balsa.server.service.autopilot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Role;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.JoinNetwork;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedServer;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+/// Members that all have the same join addresses, and no operator.
+class AutopilotTest {
+    private static final Duration A_WHILE = Duration.ofSeconds(8);
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    private final Map<String, String> shared =
+            new HashMap<>(
+                    Map.of(
+                            "cluster.join_addrs",
+                            JoinNetwork.DNS_NAME.toString(),
+                            "cluster.expected_voters",
+                            "3",
+                            "autopilot.stabilization_secs",
+                            "2"));
+
+    private SimulatedServer add(String name, int priority) {
+        var number = members.cluster().members().size() + 1;
+        var settings = new HashMap<>(shared);
+        settings.put("node.name", name);
+        settings.put("node.listen_addr", SimulatedCluster.peerAddress(number));
+        settings.put("http.listen_addr", SimulatedCluster.clientAddress(number));
+        settings.put("raft.priority", Integer.toString(priority));
+        return members.add(settings);
+    }
+
+    private List<SimulatedServer> add(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(_ -> add("m" + members.cluster().members().size(), 100))
+                .toList();
+    }
+
+    private List<SimulatedServer> start(List<SimulatedServer> servers) {
+        servers.forEach(SimulatedServer::switchOn);
+        awaitVoters(members.cluster().members().size());
+        return servers;
+    }
+
+    private void awaitVoters(int count) {
+        members.await(() -> {
+            var leader = members.cluster().leader();
+            return leader != null
+                    && members.cluster().isHealthy()
+                    && members.cluster().activeMembers().size() == count
+                    && leader.state().membership().voters().size() == count
+                    && leader.running()
+                            .member()
+                            .store()
+                            .members()
+                            .keySet()
+                            .equals(leader.state().membership().voters());
+        });
+    }
+
+    private static void wipe(SimulatedServer server) {
+        server.crash();
+        server.wipe();
+        server.start();
+    }
+
+    @Test
+    void createsNoClusterUntilEveryAddressResponds() {
+        var servers = add(4);
+        servers.subList(0, 3).forEach(SimulatedServer::start);
+        members.advance(A_WHILE);
+        assertThat(servers).allMatch(server -> server.identity() == null);
+
+        start(servers);
+    }
+
+    @Test
+    void promotesALearnerAfterTheStabilizationTime() {
+        start(add(3));
+        var learner = add(1).getFirst();
+        learner.start();
+        members.await(() -> learner.isUp() && learner.state().logTrust() == LogTrust.PROVEN);
+        var caughtUp = members.now();
+
+        members.await(() -> learner.state().membership().isVoter(learner.id()));
+
+        assertThat(members.now().minus(caughtUp))
+                .isBetween(Duration.ofMillis(1_900), Duration.ofSeconds(3));
+    }
+
+    @Test
+    void aWipedMemberReplacesItsFormerSelf() {
+        var wiped = start(add(3)).getFirst();
+
+        wipe(wiped);
+
+        awaitVoters(3);
+        assertThat(wiped.id()).isEqualTo(MemberId.of(4));
+    }
+
+    @Test
+    void anOlderCopyCatchesUpUnderItsId() {
+        var follower = members.followers(start(add(3))).getFirst();
+        var id = follower.id();
+        var copy = follower.copyData();
+        start(add(1));
+
+        follower.crash();
+        copy.run();
+        follower.start();
+
+        members.await(() -> follower.state().logTrust() != LogTrust.PROVEN);
+        awaitVoters(4);
+        assertThat(follower.id()).isEqualTo(id);
+    }
+
+    @Test
+    void aSecondProcessTakesANameOnlyOnceItsHolderIsGone() {
+        var holder = start(add(3)).getLast();
+        var twin = add(holder.config().name(), 100);
+        twin.start();
+        members.advance(A_WHILE);
+        assertThat(twin.identity()).isNull();
+
+        holder.crash();
+        members.await(twin::isUp);
+        var former = holder.identity();
+        holder.start();
+        members.advance(A_WHILE);
+
+        assertThat(members.cluster().activeMembers()).contains(twin).hasSize(3);
+        assertThat(holder.identity()).as("it keeps its data").isEqualTo(former);
+    }
+
+    @Test
+    void keepsDeadMembersByDefault() {
+        var servers = start(add(4));
+        servers.getLast().switchOff();
+
+        members.advance(Duration.ofSeconds(30));
+
+        assertThat(servers.getFirst().state().membership().voters()).hasSize(4);
+    }
+
+    @Test
+    void scalesDownAndUpAgainWithStaleData() {
+        shared.put("autopilot.remove_dead_after_secs", "3");
+        var first = start(add(3)).getFirst();
+        var more = start(add(2));
+
+        more.forEach(SimulatedServer::switchOff);
+        awaitVoters(3);
+        first.crash();
+        members.advance(A_WHILE);
+        assertThat(members.cluster().leader().state().membership().voters()).hasSize(3);
+
+        first.start();
+        start(more);
+        assertThat(more).map(each -> each.id().value()).containsExactlyInAnyOrder(6L, 7L);
+    }
+
+    @Test
+    void aMemberThatAnOperatorRemovesStaysOutUntilItIsRestarted() {
+        var servers = start(add(4));
+        var leader = members.leader(servers);
+        var removed = members.followers(servers).getFirst();
+        members.advance(Duration.ofSeconds(2));
+        members.await(leader.running().member().node().membership().remove(removed.id()));
+        members.advance(A_WHILE);
+        assertThat(leader.state().membership().members()).hasSize(3);
+
+        members.restart(removed);
+
+        awaitVoters(4);
+    }
+
+    @Test
+    void theDataOfAnotherClusterIsKept() {
+        var servers = start(add(4));
+        var stale = servers.getLast();
+        var identity = stale.identity();
+        stale.switchOff();
+        servers.subList(0, 3).forEach(SimulatedServer::crash);
+        servers.subList(0, 3).forEach(AutopilotTest::wipe);
+        members.await(() ->
+                servers.stream()
+                        .limit(3)
+                        .allMatch(
+                                each -> each.isUp() && each.state().logTrust() == LogTrust.PROVEN));
+
+        stale.switchOn();
+        members.advance(A_WHILE);
+
+        assertThat(stale.identity()).isEqualTo(identity);
+    }
+
+    @Test
+    void leadershipReturnsToTheHighestPriorityAndAvoidsTheArbiter() {
+        var arbiter = add("arbiter", 0);
+        var standby = add("standby", 50);
+        var main = add("main", 100);
+        var arbiterTerms = new AtomicInteger();
+        members.cluster()
+                .world()
+                .afterEachEvent(() -> {
+                    if (arbiter.isUp() && arbiter.state().role() instanceof Role.Leader) {
+                        arbiterTerms.incrementAndGet();
+                    }
+                });
+        start(List.of(arbiter, standby, main));
+        assertThat(members.cluster().leader()).isEqualTo(main);
+        members.advance(Duration.ofSeconds(2));
+
+        members.stop(main);
+        members.await(() -> standby.equals(members.cluster().leader()));
+        main.start();
+
+        members.await(() -> main.equals(members.cluster().leader()));
+        assertThat(arbiterTerms).hasValue(0);
+    }
+
+    @Test
+    void anArbiterThatAloneHasTheLastEntryLeadsBriefly() {
+        var arbiter = add("arbiter", 0);
+        var standby = add("standby", 100);
+        var main = add("main", 100);
+        start(List.of(arbiter, standby, main));
+        standby.crash();
+        members.restart(main);
+        members.await(() ->
+                main.equals(members.cluster().leader())
+                        && main.state().lastEntry().equals(arbiter.state().lastEntry()));
+
+        main.crash();
+        standby.start();
+
+        members.await(() -> standby.equals(members.cluster().leader()));
+    }
+}

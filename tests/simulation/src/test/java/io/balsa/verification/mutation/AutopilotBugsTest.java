@@ -1,0 +1,68 @@
+package io.balsa.verification.mutation;
+
+import io.balsa.simulator.property.EveryoneIsServed;
+import io.balsa.simulator.property.autopilot.LearnersStabilize;
+import io.balsa.simulator.property.autopilot.NamesAreUnique;
+import io.balsa.simulator.property.autopilot.OnlyOneCluster;
+import io.balsa.simulator.property.autopilot.RemovalsAreJustified;
+import io.balsa.verification.mutation.PlantedBug.Change;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The simulation finds bugs in the creation and the repair of a cluster.
+@Tag("nightly")
+class AutopilotBugsTest {
+    private static void assertFound(String what, String file, Change change, Class<?> property)
+            throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inService(what, file, change), property, AutopilotSeeds.class);
+    }
+
+    @Test
+    void theExpectedNumberIsEnoughForANewCluster() throws Exception {
+        assertFound(
+                "an address that does not respond counts as empty",
+                "join/ClusterDiscovery",
+                new Change("!survey.isComplete()", "false"),
+                OnlyOneCluster.class);
+    }
+
+    @Test
+    void deadMembersAreRemovedBelowTheMinimum() throws Exception {
+        assertFound(
+                "the minimum of voters is one too low",
+                "autopilot/Autopilot",
+                new Change("> settings.votersMin()", ">= settings.votersMin()"),
+                RemovalsAreJustified.class);
+    }
+
+    @Test
+    void aNameIsGivenTwice() throws Exception {
+        assertFound(
+                "only the address identifies a former self",
+                "join/JoinCheck",
+                new Change("else if (hasName(id))", "else if (false)"),
+                NamesAreUnique.class);
+    }
+
+    @Test
+    void aLearnerIsPromotedAtOnce() throws Exception {
+        ServerBugs.assertFound(
+                PlantedBug.inCore(
+                        "a learner is promoted at once",
+                        "LearnerCatchUp",
+                        new Change("state.now()) > since", "state.now()) > state.now()")),
+                LearnersStabilize.class,
+                AutopilotSeeds.class);
+    }
+
+    @Test
+    void anOlderCopyStaysIsolated() throws Exception {
+        assertFound(
+                "the leader readmits no member",
+                "autopilot/Autopilot",
+                new Change("allowNextRevert(id, true)", "allowNextRevert(id, false)"),
+                EveryoneIsServed.class);
+    }
+}
