@@ -30,20 +30,7 @@ record Fleet(
         var size = context.settings().size();
         var hasDns = !context.oneIn(3);
         var hidesDown = hasDns && context.oneIn(3);
-        var list =
-                IntStream.rangeClosed(1, size)
-                        .mapToObj(SimulatedCluster::peerAddress)
-                        .collect(joining(","));
-        var shared =
-                Map.of(
-                        "cluster.join_addrs",
-                        hasDns ? JoinNetwork.DNS_NAME.toString() : list,
-                        "cluster.expected_voters",
-                        Integer.toString(size),
-                        "autopilot.stabilization_secs",
-                        "1",
-                        "autopilot.remove_dead_after_secs",
-                        context.oneIn(3) ? "0" : "2");
+        var shared = drawShared(context, hasDns);
         var arbiter = size > 1 && context.oneIn(2) ? context.random().nextInt(1, size + 1) : 0;
         var all =
                 IntStream.rangeClosed(1, size + (hidesDown ? 0 : SPARES))
@@ -69,6 +56,23 @@ record Fleet(
             context.cluster().listInDns(SimulatedServer::hasProcess);
         }
         return new Fleet(all.subList(0, size), all.subList(size, all.size()), twins, hidesDown);
+    }
+
+    private static Map<String, String> drawShared(WorkloadContext context, boolean hasDns) {
+        var size = context.settings().size();
+        var list =
+                IntStream.rangeClosed(1, size)
+                        .mapToObj(SimulatedCluster::peerAddress)
+                        .collect(joining(","));
+        return Map.of(
+                "cluster.join_addrs",
+                hasDns ? JoinNetwork.DNS_NAME.toString() : list,
+                "cluster.expected_voters",
+                Integer.toString(size),
+                "autopilot.stabilization_secs",
+                "1",
+                "autopilot.remove_dead_after_secs",
+                context.oneIn(3) ? "0" : "2");
     }
 
     private static SimulatedServer add(
