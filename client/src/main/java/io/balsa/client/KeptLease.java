@@ -1,5 +1,7 @@
 package io.balsa.client;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.client.call.BlockingCalls;
 import io.balsa.client.call.Listeners;
 import io.balsa.client.call.Results;
@@ -11,6 +13,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /// A lease that the client renews every third of its TTL, until it is closed or lost. Thread-safe.
@@ -30,23 +34,50 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
     /// Completed on the control thread, so users never see it: see [#end].
     private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    /// Not this object's monitor, which user code could hold while the control thread needs it.
-    private final Object lock = new Object();
+    /// Not guarded by a lock: the control thread would wait behind a virtual thread that has polled
+    /// the state, and then found no carrier.
+    private final AtomicReference<Period> period;
 
-    // The fields below are guarded by the lock.
-    private long renewedAt;
-    private long ttlNanos;
-    private boolean hasBegun;
-    private boolean hasEnded;
-    private LeaseState signalled = LeaseState.HELD;
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
+    private final AtomicReference<LeaseState> signalled = new AtomicReference<>(LeaseState.HELD);
+
+    /// The time since the last renewal.
+    ///
+    /// @param isOver set by whoever first sees the loss, so that no late renewal undoes it
+    private record Period(long renewedAt, long ttlNanos, boolean hasBegun, boolean isOver) {
+        /// Two renewals were due by then.
+        long doubtAge() {
+            return ttlNanos / 3 * 2;
+        }
+
+        /// The last tenth is a margin for clock drift, and for the holder to stop.
+        long lostAge() {
+            return ttlNanos / 10 * 9;
+        }
+
+        Period at(long now) {
+            return isOver || now - renewedAt < lostAge()
+                    ? this
+                    : new Period(renewedAt, ttlNanos, hasBegun, true);
+        }
+
+        /// Responses from two members may be reordered. etcd's service reports whole seconds, so
+        /// the TTL stays the one that was granted.
+        Period renewed(long sentAt, Duration ttl) {
+            return isOver || (hasBegun && sentAt - renewedAt <= 0)
+                    ? this
+                    : new Period(sentAt, hasBegun ? ttlNanos : ttl.toNanos(), true, false);
+        }
+    }
 
     /// @param timeout the timeout of the first renewal
     KeptLease(long id, AsyncLeases leases, Duration timeout, Consumer<LeaseState> listener) {
         this.id = id;
         this.leases = leases;
         this.runtime = leases.runtime();
-        this.renewedAt = runtime.nanoTime();
-        this.ttlNanos = timeout.toNanos();
+        this.period =
+                new AtomicReference<>(
+                        new Period(runtime.nanoTime(), timeout.toNanos(), false, false));
         this.listeners = new Listeners<>(runtime, this::state);
         this.ownListener = listeners.onChangeFrom(LeaseState.HELD, listener);
     }
@@ -58,30 +89,19 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
 
     /// The granted time to live.
     public Duration ttl() {
-        synchronized (lock) {
-            return Duration.ofNanos(ttlNanos);
-        }
+        return Duration.ofNanos(ttlNanos());
     }
 
     /// The current state, by the local clock.
     public LeaseState state() {
-        synchronized (lock) {
-            var age = runtime.nanoTime() - renewedAt;
-            if (hasEnded || age >= lostAge()) {
-                return LeaseState.LOST;
-            }
-            return age >= doubtAge() ? LeaseState.IN_DOUBT : LeaseState.HELD;
+        var now = runtime.nanoTime();
+        var current = period.updateAndGet(last -> last.at(now));
+        if (hasEnded() || current.isOver) {
+            return LeaseState.LOST;
         }
-    }
-
-    /// Two renewals were due by then.
-    private long doubtAge() {
-        return ttlNanos / 3 * 2;
-    }
-
-    /// The last tenth is a margin for clock drift, and for the holder to stop.
-    private long lostAge() {
-        return ttlNanos / 10 * 9;
+        return now - current.renewedAt >= current.doubtAge()
+                ? LeaseState.IN_DOUBT
+                : LeaseState.HELD;
     }
 
     /// Completes normally when the lease is closed, and with a [CallFailure] when it is lost. The
@@ -124,11 +144,7 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
 
     /// Returns false if it had ended before.
     private boolean markEnded() {
-        synchronized (lock) {
-            var isFirst = !hasEnded;
-            hasEnded = true;
-            return isFirst;
-        }
+        return !hasEnded.getAndSet(true);
     }
 
     /// Revokes the lease, which deletes its keys. If that call times out, the lease is left to
@@ -153,50 +169,40 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
 
     /// Whether it is closed, or lost with a known reason.
     boolean hasEnded() {
-        synchronized (lock) {
-            return hasEnded;
-        }
+        return hasEnded.get();
+    }
+
+    private Period period() {
+        return requireNonNull(period.get());
     }
 
     long ttlNanos() {
-        synchronized (lock) {
-            return ttlNanos;
-        }
+        return period().ttlNanos;
     }
 
     /// The time until the next renewal is due; not positive if it is due now.
     long nanosUntilRenewal() {
-        synchronized (lock) {
-            return hasBegun ? renewedAt + ttlNanos / 3 - runtime.nanoTime() : 0;
-        }
+        var current = period();
+        return current.hasBegun ? current.renewedAt + current.ttlNanos / 3 - runtime.nanoTime() : 0;
     }
 
     /// The time until the state changes if there is no renewal.
     long nanosUntilChange() {
-        synchronized (lock) {
-            var age = runtime.nanoTime() - renewedAt;
-            return (age < doubtAge() ? doubtAge() : lostAge()) - age;
-        }
+        var current = period();
+        var age = runtime.nanoTime() - current.renewedAt;
+        return (age < current.doubtAge() ? current.doubtAge() : current.lostAge()) - age;
     }
 
     /// Records a successful renewal. Does nothing if the lease is already lost.
     ///
     /// @param sentAt when the renewal was sent, by the client's clock
     void renewed(long sentAt, Duration ttl) {
-        synchronized (lock) {
-            if (state() == LeaseState.LOST) {
-                return;
-            }
-            if (!hasBegun
-                    || sentAt - renewedAt > 0) { // Responses from two members may be reordered.
-                renewedAt = sentAt;
-                // etcd's service reports whole seconds, so keep the TTL that was granted.
-                ttlNanos = hasBegun ? ttlNanos : ttl.toNanos();
-            }
-            if (!hasBegun) {
-                hasBegun = true;
-                runtime.start(() -> begin.complete(this));
-            }
+        if (state() == LeaseState.LOST) {
+            return;
+        }
+        var before = period.getAndUpdate(last -> last.renewed(sentAt, ttl));
+        if (!before.hasBegun && !before.isOver) {
+            runtime.start(() -> begin.complete(this));
         }
         notifyListener();
     }
@@ -212,12 +218,9 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
 
     /// Signals the listeners if the state has changed.
     void notifyListener() {
-        synchronized (lock) {
-            var now = state();
-            if (hasBegun && now != signalled) {
-                signalled = now;
-                listeners.signal();
-            }
+        var now = state();
+        if (period().hasBegun && signalled.getAndSet(now) != now) {
+            listeners.signal();
         }
     }
 }

@@ -69,6 +69,11 @@ public final class CallQueue<P> {
     /// @param call receives its permit, and what is left of its timeout
     <A> CompletableFuture<A> submit(
             Duration time, BiFunction<P, Duration, CompletableFuture<A>> call) {
+        return runtime.enter(() -> admit(time, call));
+    }
+
+    private <A> CompletableFuture<A> admit(
+            Duration time, BiFunction<P, Duration, CompletableFuture<A>> call) {
         P permit;
         synchronized (this) {
             permit = waiting.isEmpty() ? limit.tryAcquire() : null;

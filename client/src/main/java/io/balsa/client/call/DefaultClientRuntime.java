@@ -11,11 +11,14 @@ import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// The clock of this process, and the threads of one client.
@@ -23,11 +26,14 @@ import java.util.random.RandomGenerator;
 /// All are platform threads, which the operating system preempts. Virtual threads and the common
 /// pool are shared with the application, which can keep them busy for longer than a lease lasts.
 ///
-/// - The *control* thread runs the timers, renews leases and reads watch streams. It runs no user
-///   code.
+/// - The *control* thread runs the timers and renews leases. It runs no user code.
 /// - *Workers* complete futures and call listeners. Their pool has no queue: if all are busy, it
 ///   starts another one, so that no task ever waits for user code.
 /// - The *log* thread calls the application's log appenders, which may block too.
+///
+/// A virtual thread must not even wait for a lock of the client. A released lock wakes one waiter,
+/// and if that one finds no free carrier, the platform threads behind it wait as long. So virtual
+/// threads hand their work to the *entrance*, a lock-free queue that a worker drains.
 ///
 /// Threads start on demand, and end when they are idle.
 public final class DefaultClientRuntime implements ClientRuntime {
@@ -46,6 +52,8 @@ public final class DefaultClientRuntime implements ClientRuntime {
             pool("worker", Integer.MAX_VALUE, new SynchronousQueue<>());
     private final ThreadPoolExecutor log =
             pool("log", 1, new LinkedBlockingQueue<>(QUEUED_LINES_MAX));
+
+    private final SerialExecutor entrance = new SerialExecutor(this);
 
     public DefaultClientRuntime() {
         control.setKeepAliveTime(IDLE_MILLIS, MILLISECONDS);
@@ -82,7 +90,48 @@ public final class DefaultClientRuntime implements ClientRuntime {
 
     @Override
     public void controlAfter(long nanos, Runnable task) {
-        Results.ignore(control.schedule(() -> runLogged(task), nanos, NANOSECONDS));
+        onPlatformThread(
+                () -> Results.ignore(control.schedule(() -> runLogged(task), nanos, NANOSECONDS)));
+    }
+
+    /// Java 17 has no `Thread.isVirtual`.
+    private static boolean isOnVirtualThread() {
+        return Thread.currentThread().getClass().getName().endsWith("VirtualThread");
+    }
+
+    private void onPlatformThread(Runnable step) {
+        if (isOnVirtualThread()) {
+            entrance.execute(step);
+        } else {
+            step.run();
+        }
+    }
+
+    @Override
+    public <T> CompletableFuture<T> enter(Supplier<CompletableFuture<T>> operation) {
+        if (!isOnVirtualThread()) {
+            return operation.get();
+        }
+        var result = new CompletableFuture<T>();
+        entrance.execute(() -> {
+            var outcome = CompletableFuture.completedFuture(operation).thenCompose(Supplier::get);
+            Results.ignore(
+                    outcome.whenCompleteAsync(
+                            (value, thrown) -> Results.complete(result, value, thrown),
+                            avoiding(Thread.currentThread())));
+        });
+        return result;
+    }
+
+    /// Runs tasks in place, except on this thread.
+    private Executor avoiding(Thread thread) {
+        return task -> {
+            if (thread.equals(Thread.currentThread())) {
+                start(task);
+            } else {
+                task.run();
+            }
+        };
     }
 
     /// The executor would keep a failure in a future that nobody reads.
@@ -97,9 +146,13 @@ public final class DefaultClientRuntime implements ClientRuntime {
     @Override
     public void start(Runnable task) {
         try {
-            workers.execute(task);
+            if (!isOnVirtualThread()) {
+                workers.execute(task);
+            } else if (!workers.getQueue().offer(task)) { // Growing the pool takes its lock.
+                workers.getThreadFactory().newThread(() -> start(task)).start();
+            }
         } catch (OutOfMemoryError noThread) { // The task may be the signal that a lock is lost.
-            startAfter(THREAD_RETRY_NANOS, task);
+            Results.ignore(control.schedule(() -> start(task), THREAD_RETRY_NANOS, NANOSECONDS));
         }
     }
 
@@ -116,7 +169,8 @@ public final class DefaultClientRuntime implements ClientRuntime {
     /// The logger is looked up lazily, so a client that logs nothing does not initialize logging.
     @Override
     public void log(Level level, String line, @Nullable Throwable failure) {
-        log.execute(() -> System.getLogger("io.balsa.client").log(level, line, failure));
+        Runnable append = () -> System.getLogger("io.balsa.client").log(level, line, failure);
+        onPlatformThread(() -> log.execute(append));
     }
 
     /// The pools are not shut down, because the failures of the last calls are yet to be delivered.

@@ -7,6 +7,8 @@ import io.grpc.Deadline;
 import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger.Level;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// The clock, threads, randomness and log of a client. A simulator replaces them to run all
@@ -27,6 +29,12 @@ public interface ClientRuntime {
 
     /// Like [#start], after a delay.
     void startAfter(long nanos, Runnable task);
+
+    /// Begins an operation for the application. The operation must not block, but may take locks
+    /// that the client's own threads need. It runs in place, unless this thread may starve.
+    default <T> CompletableFuture<T> enter(Supplier<CompletableFuture<T>> operation) {
+        return operation.get();
+    }
 
     /// The source of backoff jitter and of session and instance ids, which must not repeat.
     RandomGenerator random();

@@ -39,9 +39,9 @@ public final class Candidacy implements AutoCloseable {
     /// Not this object's monitor, which the task could hold when it has to be interrupted.
     private final Object lock = new Object();
 
-    // The fields below are guarded by the lock.
+    // The fields below change under the lock. Polling does not take it.
     private @Nullable CompletableFuture<HeldLock> campaign;
-    private @Nullable HeldLock leadership;
+    private volatile @Nullable HeldLock leadership;
 
     private Candidacy(
             ClientRuntime runtime, Election election, String value, Consumer<HeldLock> task) {
@@ -62,9 +62,8 @@ public final class Candidacy implements AutoCloseable {
 
     /// Whether this process is the leader. False as soon as that is in doubt.
     public boolean isLeading() {
-        synchronized (lock) {
-            return leadership != null && leadership.state() == LeaseState.HELD;
-        }
+        var held = leadership;
+        return held != null && held.state() == LeaseState.HELD;
     }
 
     private void run() {
@@ -135,7 +134,8 @@ public final class Candidacy implements AutoCloseable {
     /// Interrupts only while the task runs, and never because of an earlier leadership.
     private void interruptIfOver() {
         synchronized (lock) {
-            if (leadership != null && isOver(leadership)) {
+            var held = leadership;
+            if (held != null && isOver(held)) {
                 thread.interrupt();
             }
         }

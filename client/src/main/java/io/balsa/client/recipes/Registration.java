@@ -35,8 +35,8 @@ public final class Registration implements Listenable<Boolean>, AutoCloseable {
     /// ended.
     private volatile @Nullable KeptLease abandonedLease;
 
-    // The fields below are guarded by this.
-    private @Nullable KeptLease lease;
+    // The fields below change under this object's monitor.
+    private volatile @Nullable KeptLease lease;
     private boolean isClosed;
 
     private Registration(
@@ -61,8 +61,9 @@ public final class Registration implements Listenable<Boolean>, AutoCloseable {
     }
 
     /// Whether the instance is registered, as far as this process knows.
-    public synchronized boolean isRegistered() {
-        return lease != null && lease.state() != LeaseState.LOST;
+    public boolean isRegistered() {
+        var current = lease;
+        return current != null && current.state() != LeaseState.LOST;
     }
 
     /// Reports [#isRegistered].

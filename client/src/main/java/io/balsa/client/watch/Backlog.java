@@ -106,12 +106,12 @@ final class Backlog {
         fail(cause);
     }
 
+    /// Ends the delivery. Takes no lock, because the application's threads call it.
     void close() {
-        clear();
         end.complete(null);
     }
 
-    private synchronized void clear() {
+    synchronized void clear() {
         isClosed = true;
         responses.clear();
         count(-bytes);
@@ -154,7 +154,7 @@ final class Backlog {
 
     /// Null ends the delivery.
     private synchronized @Nullable WatchResponse take() {
-        if (demand == 0 || responses.isEmpty()) {
+        if (demand == 0 || responses.isEmpty() || end.isDone()) {
             isDelivering = false;
             endIfDrained();
             return null;

@@ -41,9 +41,12 @@ public final class Watch {
         this.backlog = backlog;
         this.next = request.getStartRevision();
         this.startNanos = multiplexer.callContext().runtime().nanoTime();
-        Results.ignore(
-                backlog.end()
-                        .whenComplete((nothing, failure) -> run(() -> multiplexer.remove(this))));
+        Results.ignore(backlog.end().whenComplete((nothing, failure) -> run(this::onEnd)));
+    }
+
+    private void onEnd() {
+        backlog.clear();
+        multiplexer.remove(this);
     }
 
     /// Completes normally when it is closed, or else with a failure after the last delivery.
@@ -53,7 +56,7 @@ public final class Watch {
 
     /// Lets the listener receive this many more responses.
     public void request(long count) {
-        backlog.request(count);
+        run(() -> backlog.request(count));
     }
 
     /// Requests a progress notification, until one arrives.
