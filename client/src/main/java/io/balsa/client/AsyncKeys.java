@@ -177,13 +177,11 @@ public final class AsyncKeys {
     /// @param listener may block, which delays the later changes of this watch only. If it throws,
     ///   the failure is logged and delivery goes on
     public KeyWatch watch(WatchQuery query, Consumer<KeyChanges> listener) {
-        return watch(query, listener, callContext.runtime()::start);
+        return watch(query, listener, Runnable::run);
     }
 
     /// Like [#watch(WatchQuery, Consumer)], with a listener that runs on an executor, one call at a
     /// time. If the executor rejects a task, the watch ends with that failure.
-    ///
-    /// @param executor must neither block nor run tasks in place: that would delay other watches
     public KeyWatch watch(WatchQuery query, Consumer<KeyChanges> listener, Executor executor) {
         return new KeyWatch(start(query, listener, executor, Long.MAX_VALUE, 0));
     }
@@ -191,8 +189,7 @@ public final class AsyncKeys {
     /// Watches the changes after a read, and fails if the cluster has lost its revision since.
     KeyWatch watchAfter(KeyRange range, long revision, Consumer<KeyChanges> listener) {
         var query = WatchQuery.of(range).from(revision + 1);
-        return new KeyWatch(
-                start(query, listener, callContext.runtime()::start, Long.MAX_VALUE, revision));
+        return new KeyWatch(start(query, listener, Runnable::run, Long.MAX_VALUE, revision));
     }
 
     private Watch start(
@@ -212,8 +209,7 @@ public final class AsyncKeys {
     /// Like [#watch], with backpressure. Each subscriber has its own watch, which closes when the
     /// subscription is cancelled.
     public Flow.Publisher<KeyChanges> changes(WatchQuery query) {
-        return new ChangePublisher(
-                listener -> start(query, listener, callContext.runtime()::start, 0, 0));
+        return new ChangePublisher(listener -> start(query, listener, Runnable::run, 0, 0));
     }
 
     /// Lists and watches a range: delivers a snapshot of its keys, and then every change, until it

@@ -70,7 +70,12 @@ public final class ExactlyOnceWriter {
     private <Q, A> CompletableFuture<A> send(
             CompletableFuture<Session> session, Write<Q, A> write, Duration time) {
         var start = callContext.runtime().nanoTime();
-        var opening = session.copy();
+        // If opening fails, so do many writes, whose callbacks must not wait for each other.
+        var opening =
+                session.isDone()
+                        ? session.copy()
+                        : session.whenCompleteAsync(
+                                (opened, thrown) -> {}, callContext.runtime()::start);
         // With the client's full timeout, opening times out first and reports the reason.
         if (!opening.isDone() && time.compareTo(callContext.options().timeout()) < 0) {
             callContext

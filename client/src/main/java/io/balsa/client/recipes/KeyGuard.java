@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /// Watches a holder's own key for as long as its lease lasts. Renewals do not notice that the key
 /// was deleted or overwritten, and notice a revocation only up to a third of the TTL later.
 ///
-/// @param onLoss may run on the control thread, and more than once
+/// @param onLoss may run more than once
 record KeyGuard(Recipes recipes, KeptLease lease, Bytes key, Consumer<Throwable> onLoss) {
     private static final long RETRY_NANOS = MILLISECONDS.toNanos(100);
 
@@ -48,7 +48,7 @@ record KeyGuard(Recipes recipes, KeptLease lease, Bytes key, Consumer<Throwable>
     /// @param revision one at which the key was attached to the lease
     void watchAfter(long revision) {
         var query = WatchQuery.of(KeyRange.of(key)).from(revision + 1);
-        var watch = recipes.keys().watch(query, this::onChanges, recipes.runtime()::control);
+        var watch = recipes.keys().watch(query, this::onChanges);
         Results.ignore(lease.end().whenComplete((nothing, loss) -> watch.close()));
         Results.ignore(
                 watch.end()

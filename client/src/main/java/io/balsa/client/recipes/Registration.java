@@ -52,7 +52,9 @@ public final class Registration implements Listenable<Boolean>, AutoCloseable {
     static CompletableFuture<Registration> begin(
             Recipes recipes, String key, ServiceInstance instance, BooleanSupplier isHealthy) {
         var registration = new Registration(recipes, key, instance, isHealthy);
-        var begun = registration.check().thenRun(registration::scheduleCheck);
+        var begun =
+                CompletableFuture.supplyAsync(registration::check, recipes.runtime()::start)
+                        .thenCompose(checked -> checked.thenRun(registration::scheduleCheck));
         return Waits.offer(begun.thenApply(nothing -> registration), Registration::abandon);
     }
 
@@ -131,18 +133,12 @@ public final class Registration implements Listenable<Boolean>, AutoCloseable {
                     if (thrown != null || !adopt(fresh)) {
                         revoke(fresh);
                     } else {
-                        new KeyGuard(recipes, fresh, key, why -> onKeyLost(fresh))
+                        new KeyGuard(recipes, fresh, key, why -> revoke(fresh))
                                 .watchAfter(put.origin().revision());
                         listeners.signal();
                     }
                 })
                 .thenAccept(Results::ignore);
-    }
-
-    /// Runs on the control thread, which makes no calls.
-    private void onKeyLost(KeptLease owner) {
-        owner.stop();
-        recipes.runtime().start(() -> revoke(owner));
     }
 
     /// A health check that hangs must not keep the instance registered.

@@ -126,10 +126,14 @@ final class Backlog {
         return response.getSerializedSize() + OVERHEAD_BYTES * (1 + response.getEventsCount());
     }
 
+    /// The executor is user code too, and may block or run the task in place.
     private void deliver() {
-        if (!beginDelivering()) {
-            return;
+        if (beginDelivering()) {
+            runtime.start(this::submit);
         }
+    }
+
+    private void submit() {
         try {
             executor.execute(this::deliverAll);
         } catch (RuntimeException rejection) {

@@ -59,7 +59,7 @@ public final class WatchMultiplexer {
     /// Starts a watch. Thread-safe.
     ///
     /// @param listener receives the responses with events, and the progress notifications
-    /// @param listenerExecutor must not run a task that may block on the calling thread
+    /// @param listenerExecutor is called on a worker thread
     /// @param demand how many responses the listener accepts before [Watch#request]
     /// @param seen a revision that the caller has read from the cluster, or 0
     public Watch watch(
