@@ -6,6 +6,7 @@ import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.FailureCauses;
+import io.balsa.client.call.Offer;
 import io.balsa.client.internal.ClientRuntime;
 import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
@@ -90,22 +91,26 @@ public final class AsyncLeases {
     ///   but never the latest. See [Listenable]
     public CompletableFuture<KeptLease> keepAlive(Duration ttl, Consumer<LeaseState> listener) {
         var start = runtime().nanoTime();
-        return grant(ttl)
-                .thenCompose(granted -> {
-                    var lease = new KeptLease(granted.id(), this, time, listener);
-                    if (runtime().nanoTime() - start < granted.ttl().toNanos() / 3) {
-                        lease.renewed(
-                                start,
-                                granted.ttl()); // The lease cannot be older than the request.
-                    }
-                    return keepAlive(lease, true);
-                });
+        var kept =
+                grant(ttl)
+                        .thenCompose(granted -> {
+                            var lease = new KeptLease(granted.id(), this, time, listener);
+                            if (runtime().nanoTime() - start < granted.ttl().toNanos() / 3) {
+                                lease.renewed(
+                                        start,
+                                        granted
+                                                .ttl()); // The lease cannot be older than the
+                                                         // request.
+                            }
+                            return keepAlive(lease, true);
+                        });
+        return Offer.of(kept, KeptLease::stop);
     }
 
     /// Keeps an existing lease alive, like [#keepAlive(Duration, Consumer)]. Closing the client
     /// does not revoke it.
     public CompletableFuture<KeptLease> keepAlive(long id, Consumer<LeaseState> listener) {
-        return keepAlive(new KeptLease(id, this, time, listener), false);
+        return Offer.of(keepAlive(new KeptLease(id, this, time, listener), false), KeptLease::stop);
     }
 
     ClientRuntime runtime() {

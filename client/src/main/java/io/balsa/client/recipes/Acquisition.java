@@ -17,6 +17,7 @@ import io.balsa.client.RangeQuery.SortBy;
 import io.balsa.client.Transaction;
 import io.balsa.client.WatchQuery;
 import io.balsa.client.call.FailureCauses;
+import io.balsa.client.call.Offer;
 import io.balsa.client.call.Results;
 
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,9 @@ final class Acquisition {
 
     /// Completes when all locks are held. Cancelling it abandons the acquisition.
     static CompletableFuture<HeldLock> begin(Recipes recipes, Request request) {
-        return new Acquisition(recipes, request, false).begin();
+        var acquisition = new Acquisition(recipes, request, false);
+        return Offer.of(
+                acquisition.begin(), held -> Results.ignore(held.release()), acquisition::abandon);
     }
 
     /// Completes with an empty result on timeout. With a timeout of zero, it waits for the
@@ -76,19 +79,20 @@ final class Acquisition {
     static CompletableFuture<Optional<HeldLock>> begin(
             Recipes recipes, Request request, Duration timeout) {
         var isSingleAttempt = timeout.compareTo(Duration.ZERO) <= 0;
-        var result = new Acquisition(recipes, request, isSingleAttempt).begin();
+        var acquisition = new Acquisition(recipes, request, isSingleAttempt);
+        var result = acquisition.result;
         if (!isSingleAttempt) {
             Waits.cancelAfter(recipes.runtime(), result, timeout);
         }
         var orEmpty =
-                result.thenApply(Optional::of)
+                acquisition
+                        .begin()
+                        .thenApply(Optional::of)
                         .exceptionallyCompose(thrown ->
                                 result.isCancelled()
                                         ? CompletableFuture.completedFuture(Optional.empty())
                                         : CompletableFuture.failedFuture(thrown));
-        var offered = Waits.offer(orEmpty, Acquisition::discard);
-        Results.ignore(offered.whenComplete((held, thrown) -> result.cancel(false)));
-        return offered;
+        return Offer.of(orEmpty, Acquisition::discard, acquisition::abandon);
     }
 
     /// Waits until all locks are held.
@@ -108,15 +112,20 @@ final class Acquisition {
         held.ifPresent(lock -> Results.ignore(lock.release()));
     }
 
+    /// After a failure, the revocation is on its way before any callback runs. One that blocks for
+    /// the same lock would otherwise wait behind this acquisition's keys forever.
     private CompletableFuture<HeldLock> begin() {
         var lease = recipes.leases().keepAlive(recipes.ttl(), state -> {});
         Results.ignore(lease.thenAccept(this::enter).exceptionally(this::fail));
-        Results.ignore(
-                result.exceptionally(failure -> {
-                    Results.ignore(lease.thenCompose(recipes::revoke));
-                    return null;
-                }));
-        return result;
+        return result.whenComplete((held, thrown) -> {
+            if (thrown != null) {
+                Results.ignore(lease.thenCompose(recipes::revoke));
+            }
+        });
+    }
+
+    private void abandon() {
+        result.cancel(false);
     }
 
     private @Nullable Void fail(Throwable thrown) {

@@ -6,6 +6,7 @@ import io.balsa.client.Bytes;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeptLease;
 import io.balsa.client.call.FailureCauses;
+import io.balsa.client.call.Offer;
 import io.balsa.client.internal.ClientRuntime;
 
 import java.time.Duration;
@@ -128,7 +129,7 @@ public final class Recipes {
     /// The non-blocking form of [#configuration].
     public <T> CompletableFuture<Configuration<T>> configurationAsync(
             String prefix, Function<Settings, T> reader) {
-        return Waits.offer(
+        return Offer.of(
                 Configuration.open(this, prefix, reader).thenApply(Configuration::checked),
                 Configuration::close);
     }

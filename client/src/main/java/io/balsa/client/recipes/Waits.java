@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.client.call.BlockingCalls;
-import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Results;
 import io.balsa.client.internal.ClientRuntime;
 
@@ -66,19 +65,5 @@ final class Waits {
             Results.ignore(resource.thenAccept(close));
             throw failure;
         }
-    }
-
-    /// A future for the caller, who may cancel it without leaking the resource.
-    static <T> CompletableFuture<T> offer(CompletableFuture<T> resource, Consumer<T> close) {
-        var offered = new CompletableFuture<T>();
-        Results.ignore(
-                resource.whenComplete((opened, thrown) -> {
-                    if (thrown != null) {
-                        offered.completeExceptionally(FailureCauses.of(thrown));
-                    } else if (!offered.complete(opened)) {
-                        close.accept(opened);
-                    }
-                }));
-        return offered;
     }
 }
