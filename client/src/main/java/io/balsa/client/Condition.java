@@ -4,12 +4,24 @@ import io.balsa.wire.etcd.Compare;
 import io.balsa.wire.etcd.Compare.CompareResult;
 import io.balsa.wire.etcd.Compare.CompareTarget;
 
+import java.util.List;
+import java.util.stream.Collectors;
+
 /// A guard of a [Transaction], on a key or on all keys in a range; etcd's `Compare`. Immutable.
 public final class Condition {
-    private final Compare compare;
+    private final List<Compare> compares;
 
     private Condition(Compare compare) {
-        this.compare = compare;
+        this(List.of(compare));
+    }
+
+    private Condition(List<Compare> compares) {
+        this.compares = compares;
+    }
+
+    /// All of these conditions hold.
+    public static Condition all(List<Condition> conditions) {
+        return new Condition(conditions.stream().flatMap(each -> each.compares.stream()).toList());
     }
 
     /// The numeric attribute of a key to compare. All are 0 for a key that does not exist.
@@ -98,12 +110,12 @@ public final class Condition {
                 .setResult(relation.toProto());
     }
 
-    Compare toProto() {
-        return compare;
+    List<Compare> toProto() {
+        return compares;
     }
 
     @Override
     public String toString() {
-        return compare.toString();
+        return compares.stream().map(Compare::toString).collect(Collectors.joining());
     }
 }

@@ -24,7 +24,7 @@ public final class Transaction {
     public static Transaction when(Condition... all) {
         var request = TxnRequest.newBuilder();
         for (var condition : all) {
-            request.addCompare(condition.toProto());
+            request.addAllCompare(condition.toProto());
         }
         return new Transaction(request);
     }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.balsa.client.call.Results;
@@ -46,7 +48,7 @@ public final class FencedFile {
             Results.ignore(tokens.lock()); // Released when the channel closes.
             StaleTokenException.check(fencingToken, highest(tokens), "" + file);
             var next = siblingOf(".next");
-            Files.write(next, content);
+            Files.write(next, content, CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
             tokens.write(ByteBuffer.wrap(text(fencingToken)), 0);
             tokens.force(true);
             Files.move(next, file, ATOMIC_MOVE);

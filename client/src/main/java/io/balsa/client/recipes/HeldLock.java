@@ -29,16 +29,16 @@ import java.util.function.Consumer;
 /// the protected resource must check the [#fencingToken] itself.
 public final class HeldLock implements Listenable<LeaseState>, AutoCloseable {
     private final Recipes recipes;
-    private final Bytes key;
+    private final List<Bytes> keys;
     private final long fencingToken;
     private final KeptLease lease;
 
     /// Set if the lock was lost while its lease was alive.
     private final AtomicReference<@Nullable Throwable> loss = new AtomicReference<>();
 
-    private HeldLock(Recipes recipes, Bytes key, long fencingToken, KeptLease lease) {
+    private HeldLock(Recipes recipes, List<Bytes> keys, long fencingToken, KeptLease lease) {
         this.recipes = recipes;
-        this.key = key;
+        this.keys = keys;
         this.fencingToken = fencingToken;
         this.lease = lease;
     }
@@ -46,7 +46,7 @@ public final class HeldLock implements Listenable<LeaseState>, AutoCloseable {
     /// @param revision one at which all keys were attached to the lease
     static HeldLock watching(
             Recipes recipes, List<Bytes> keys, long fencingToken, KeptLease lease, long revision) {
-        var held = new HeldLock(recipes, keys.get(0), fencingToken, lease);
+        var held = new HeldLock(recipes, keys, fencingToken, lease);
         keys.forEach(key -> new KeyGuard(recipes, lease, key, held::lose).watchAfter(revision));
         return held;
     }
@@ -70,12 +70,13 @@ public final class HeldLock implements Listenable<LeaseState>, AutoCloseable {
     /// A condition that holds as long as this process holds the lock. Guard a
     /// [io.balsa.client.Transaction] with it, and the cluster itself rejects a former holder.
     public Condition stillHeld() {
-        return KeyGuard.attachment(key, lease);
+        return Condition.all(keys.stream().map(key -> KeyGuard.attachment(key, lease)).toList());
     }
 
-    /// The key that exists for as long as this process holds the lock.
+    /// The key that exists for as long as this process holds the lock. Of several locks, that of
+    /// the first in name order.
     public Bytes key() {
-        return key;
+        return keys.get(0);
     }
 
     /// Whether the lock is still held. It is [LeaseState#LOST] after a release too.

@@ -61,7 +61,13 @@ public final class Recipes {
     /// A copy with a different lease TTL: the time until others may take over from a process that
     /// has died or is disconnected; 15 s by default. Leases cannot be renewed during a leader
     /// election, so choose at least several seconds.
+    ///
+    /// @throws IllegalArgumentException if `ttl` is shorter than a millisecond
     public Recipes withTtl(Duration ttl) {
+        if (ttl.toMillis() < 1) {
+            throw new IllegalArgumentException(
+                    "invalid TTL %s: must be at least 1 ms".formatted(ttl));
+        }
         return new Recipes(this, ttl);
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
+import io.balsa.client.KeyChanges;
+import io.balsa.client.KeyFollower;
 import io.balsa.client.KeyRange;
 import io.balsa.client.KeyValue;
 import io.balsa.client.recipes.LiveView;
@@ -138,6 +140,36 @@ class LiveViewsTest {
         members.advance(LiveView.LAG_MAX);
 
         assertThat(cache.isCurrent()).isFalse();
+    }
+
+    @Test
+    void aFollowerThatItsCallerNoLongerWaitsForIsClosed() {
+        var seen = new ArrayList<KeyChanges>();
+        var listener =
+                new KeyFollower.Listener() {
+                    @Override
+                    public void onSnapshot(List<KeyValue> keyValues, long revision) {}
+
+                    @Override
+                    public void onChanges(KeyChanges changes) {
+                        seen.add(changes);
+                    }
+                };
+
+        client.asyncKeys().follow(KeyRange.ALL, listener).cancel(false);
+        members.advance(MOMENT);
+        put("a", "");
+
+        assertThat(seen).isEmpty();
+    }
+
+    @Test
+    void theCallerOfARegistrationDoesNotRunItsHealthCheck() {
+        var checks = new ArrayList<Boolean>();
+
+        var _ = recipes.registry("a").registerAsync("web", "", Map.of(), () -> checks.add(true));
+
+        assertThat(checks).isEmpty();
     }
 
     private static long size(Settings settings) {

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -120,10 +121,7 @@ class LockRecipesTest {
     void severalLocksAreLostWithAnyOfThem() {
         var held = acquire(Kind.SEVERAL_LOCKS, "x");
 
-        members.await(client.asyncKeys().delete(KeyRange.startingWith("x-2/")));
-        members.advance(MOMENT);
-
-        assertThat(held.state()).isEqualTo(LeaseState.LOST);
+        assertLostAtOnce(held, client.asyncKeys().delete(KeyRange.startingWith("x-2/")));
     }
 
     @Test
@@ -223,6 +221,51 @@ class LockRecipesTest {
         members.advance(MOMENT);
 
         assertThat(count("x/")).isZero();
+    }
+
+    /// Time passes within the callback, as it would if that blocked.
+    @Test
+    void anAttemptLeavesTheQueueBeforeItsCallbacksRun() {
+        acquire(Kind.LOCK, "x");
+
+        var keysLeft = recipes.lock("x").tryAcquireAsync(Duration.ZERO).thenApply(_ -> keysLeft());
+
+        assertThat(members.await(keysLeft)).isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWaiterThatItsCallerEndsLeavesTheQueueBeforeItsCallbacksRun(Kind kind) {
+        acquire(Kind.LOCK, "x");
+        request(Kind.LOCK, "x");
+        var waiter = request(kind, "x");
+        var keysLeft = waiter.handle((_, _) -> keysLeft());
+
+        waiter.completeExceptionally(new TimeoutException());
+
+        assertThat(keysLeft).isCompletedWithValue(2L);
+    }
+
+    private long keysLeft() {
+        members.advance(MOMENT);
+        return count("x/");
+    }
+
+    @Test
+    void aLeaseThatItsCallerNoLongerWaitsForIsNotRenewed() {
+        var ttl = Duration.ofSeconds(10);
+
+        client.asyncLeases().keepAlive(ttl, _ -> {}).cancel(false);
+        recipes.withTtl(ttl).lock("x").tryAcquireAsync(TTL).complete(Optional.empty());
+        members.advance(ttl.multipliedBy(2));
+
+        assertThat(members.await(client.asyncLeases().list())).isEmpty();
+    }
+
+    @Test
+    void aTtlMustBePositive() {
+        assertThatThrownBy(() -> recipes.withTtl(Duration.ZERO))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @ParameterizedTest
