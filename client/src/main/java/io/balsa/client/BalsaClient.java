@@ -15,7 +15,10 @@ import io.balsa.client.users.AsyncUsers;
 import io.balsa.client.users.Users;
 import io.balsa.client.watch.WatchMultiplexer;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A client for one Balsa or etcd cluster. Thread-safe; one instance per process is enough.
 ///
@@ -26,6 +29,12 @@ public final class BalsaClient implements AutoCloseable {
     private final LeaseRenewals renewals;
     private final WatchMultiplexer watches;
     private final Recipes recipes;
+
+    /// The running tasks of leaders, by the id of their lease.
+    private final Map<Long, CompletableFuture<Void>> leaderTasks = new ConcurrentHashMap<>();
+
+    private final AtomicBoolean isClosing = new AtomicBoolean();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
     /// Whether a client reaches its cluster. It says nothing about a lock or a lease, which have
     /// their own [LeaseState].
@@ -53,12 +62,7 @@ public final class BalsaClient implements AutoCloseable {
         this.writer = new ExactlyOnceWriter(callContext);
         this.renewals = new LeaseRenewals(callContext);
         this.watches = new WatchMultiplexer(callContext);
-        this.recipes =
-                new Recipes(
-                        asyncKeys(),
-                        asyncLeases(),
-                        callContext.runtime(),
-                        callContext.connections()::isClosed);
+        this.recipes = new Recipes(asyncKeys(), asyncLeases(), callContext, leaderTasks);
     }
 
     /// Creates a client with default options.
@@ -161,21 +165,30 @@ public final class BalsaClient implements AutoCloseable {
 
     /// Releases the client's locks, leaderships, registrations and leases, fails its calls and
     /// watches with [FailureReason#CLOSED], and ends its threads. Holders are signalled before they
-    /// are released. If the cluster does not respond for 2 s, the leases are left to expire.
+    /// are released, and a leader's task returns first. If that or the cluster takes more than 2 s,
+    /// the leases are left to expire.
     @Override
     public void close() {
-        release().join();
-        disconnect();
+        closeAsync().join();
     }
 
     /// The non-blocking form of [#close].
     public CompletableFuture<Void> closeAsync() {
-        return release().thenRunAsync(this::disconnect, callContext.runtime()::start);
+        var runtime = callContext.runtime();
+        if (!isClosing.getAndSet(true)) {
+            Results.ignore(
+                    runtime.enter(() -> renewals.close(this::release))
+                            .thenRunAsync(this::disconnect, runtime::start)
+                            .whenComplete(
+                                    (done, thrown) -> Results.complete(closed, done, thrown)));
+        }
+        return closed.isDone() ? closed.copy() : closed.thenRunAsync(() -> {}, runtime::start);
     }
 
-    private CompletableFuture<Void> release() {
-        var leases = asyncLeases();
-        return renewals.close(lease -> Results.ignore(leases.revoke(lease)));
+    private void release(long lease) {
+        var task = leaderTasks.getOrDefault(lease, CompletableFuture.completedFuture(null));
+        renewals.finishBeforeClosing(
+                lease, task.thenCompose(returned -> asyncLeases().revoke(lease)));
     }
 
     private void disconnect() {

@@ -7,7 +7,6 @@ import io.balsa.client.FailureReason;
 import io.balsa.client.LeaseState;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Results;
-import io.balsa.client.internal.ClientRuntime;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +27,7 @@ public final class Candidacy implements AutoCloseable {
     /// The delay before the next campaign after a failed call or a failed task.
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private final ClientRuntime runtime;
+    private final Recipes recipes;
     private final Election election;
     private final String value;
     private final Consumer<HeldLock> task;
@@ -43,9 +42,8 @@ public final class Candidacy implements AutoCloseable {
     private @Nullable CompletableFuture<HeldLock> campaign;
     private volatile @Nullable HeldLock leadership;
 
-    private Candidacy(
-            ClientRuntime runtime, Election election, String value, Consumer<HeldLock> task) {
-        this.runtime = runtime;
+    private Candidacy(Recipes recipes, Election election, String value, Consumer<HeldLock> task) {
+        this.recipes = recipes;
         this.election = election;
         this.value = value;
         this.task = task;
@@ -54,8 +52,8 @@ public final class Candidacy implements AutoCloseable {
     }
 
     static Candidacy begin(
-            ClientRuntime runtime, Election election, String value, Consumer<HeldLock> task) {
-        var candidacy = new Candidacy(runtime, election, value, task);
+            Recipes recipes, Election election, String value, Consumer<HeldLock> task) {
+        var candidacy = new Candidacy(recipes, election, value, task);
         candidacy.thread.start();
         return candidacy;
     }
@@ -69,7 +67,9 @@ public final class Candidacy implements AutoCloseable {
     private void run() {
         while (!isClosed()) {
             var hasFailed = false;
+            var returned = new CompletableFuture<Void>();
             try (var won = campaign().join()) {
+                recipes.holdUntil(won, returned);
                 hasFailed = !lead(won);
             } catch (CancellationException closed) {
                 return;
@@ -78,8 +78,11 @@ public final class Candidacy implements AutoCloseable {
                     return;
                 }
                 var level = FailureCauses.isTransient(failure) ? Level.DEBUG : Level.WARNING;
-                runtime.log(level, "campaign failed: " + FailureCauses.of(failure).getMessage());
+                recipes.runtime()
+                        .log(level, "campaign failed: " + FailureCauses.of(failure).getMessage());
                 hasFailed = true;
+            } finally {
+                returned.complete(null);
             }
             if (hasFailed) {
                 pause();
@@ -116,7 +119,8 @@ public final class Candidacy implements AutoCloseable {
             return true;
         } catch (Throwable failure) {
             if (!isOver(won) || !(failure instanceof CallFailure)) {
-                runtime.log(Level.WARNING, "the leader's task failed: " + failure, failure);
+                recipes.runtime()
+                        .log(Level.WARNING, "the leader's task failed: " + failure, failure);
             }
             return false;
         } finally {

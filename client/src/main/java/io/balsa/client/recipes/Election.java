@@ -30,7 +30,7 @@ public final class Election {
     ///
     /// @param value published while this process is the leader, such as its address
     public Candidacy run(String value, Consumer<HeldLock> task) {
-        return Candidacy.begin(recipes.runtime(), this, value, task);
+        return Candidacy.begin(recipes, this, value, task);
     }
 
     /// Waits indefinitely until this process is the leader. Close the result to resign.

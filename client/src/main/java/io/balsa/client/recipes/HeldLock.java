@@ -79,6 +79,10 @@ public final class HeldLock implements Listenable<LeaseState>, AutoCloseable {
         return keys.get(0);
     }
 
+    long leaseId() {
+        return lease.id();
+    }
+
     /// Whether the lock is still held. It is [LeaseState#LOST] after a release too.
     public LeaseState state() {
         return lease.state();

@@ -5,8 +5,10 @@ import io.balsa.client.AsyncLeases;
 import io.balsa.client.Bytes;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeptLease;
+import io.balsa.client.call.CallContext;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Offer;
+import io.balsa.client.call.Results;
 import io.balsa.client.internal.ClientRuntime;
 
 import java.time.Duration;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// Locks, elections, service discovery and dynamic configuration: see
@@ -29,8 +30,8 @@ public final class Recipes {
 
     private final AsyncKeys keys;
     private final AsyncLeases leases;
-    private final ClientRuntime runtime;
-    private final BooleanSupplier isClosed;
+    private final CallContext callContext;
+    private final Map<Long, CompletableFuture<Void>> leaderTasks;
     private final RevisionProbe probe;
     private final Duration ttl;
     private final Map<JavaLock.Owner, JavaLock.Hold> threadHolds;
@@ -38,12 +39,15 @@ public final class Recipes {
     /// @hidden use [io.balsa.client.BalsaClient#recipes]
     @SuppressWarnings("exports") // Only the client calls it.
     public Recipes(
-            AsyncKeys keys, AsyncLeases leases, ClientRuntime runtime, BooleanSupplier isClosed) {
+            AsyncKeys keys,
+            AsyncLeases leases,
+            CallContext callContext,
+            Map<Long, CompletableFuture<Void>> leaderTasks) {
         this.keys = keys;
         this.leases = leases;
-        this.runtime = runtime;
-        this.isClosed = isClosed;
-        this.probe = new RevisionProbe(keys, runtime);
+        this.callContext = callContext;
+        this.leaderTasks = leaderTasks;
+        this.probe = new RevisionProbe(keys, callContext.runtime());
         this.ttl = TTL;
         this.threadHolds = new ConcurrentHashMap<>();
     }
@@ -51,8 +55,8 @@ public final class Recipes {
     private Recipes(Recipes other, Duration ttl) {
         this.keys = other.keys;
         this.leases = other.leases;
-        this.runtime = other.runtime;
-        this.isClosed = other.isClosed;
+        this.callContext = other.callContext;
+        this.leaderTasks = other.leaderTasks;
         this.probe = other.probe;
         this.ttl = ttl;
         this.threadHolds = other.threadHolds;
@@ -110,7 +114,7 @@ public final class Recipes {
 
     /// A barrier that blocks processes until it is released.
     public DistributedBarrier barrier(String name) {
-        return new DistributedBarrier(keys, runtime, name);
+        return new DistributedBarrier(keys, runtime(), name);
     }
 
     /// An atomic counter.
@@ -165,7 +169,7 @@ public final class Recipes {
 
     /// Whether the client is closed.
     boolean isClosed() {
-        return isClosed.getAsBoolean();
+        return callContext.connections().isClosed();
     }
 
     AsyncKeys keys() {
@@ -177,7 +181,14 @@ public final class Recipes {
     }
 
     ClientRuntime runtime() {
-        return runtime;
+        return callContext.runtime();
+    }
+
+    /// Keeps a closing client from releasing a leadership until its task has returned.
+    void holdUntil(HeldLock leadership, CompletableFuture<Void> returned) {
+        var lease = leadership.leaseId();
+        leaderTasks.put(lease, returned);
+        Results.ignore(returned.thenRun(() -> leaderTasks.remove(lease, returned)));
     }
 
     RevisionProbe probe() {
