@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 
 /// A barrier that blocks processes until it is released. Thread-safe.
 public final class DistributedBarrier {
+    private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
+
     private final AsyncKeys keys;
     private final ClientRuntime runtime;
     private final String name;
@@ -47,8 +49,12 @@ public final class DistributedBarrier {
 
     /// Waits until the barrier is released; returns immediately if it is not set.
     ///
+    /// @param timeout zero for one check, which waits for the cluster's response
     /// @return false on timeout
     public boolean await(Duration timeout) {
+        if (timeout.compareTo(Duration.ZERO) <= 0) {
+            return BlockingCalls.read(keys.get(name)).isEmpty();
+        }
         return Waits.await(runtime, awaitAsync(), timeout);
     }
 
@@ -74,9 +80,19 @@ public final class DistributedBarrier {
                             }
                         })
                         .exceptionally(thrown -> {
-                            released.completeExceptionally(FailureCauses.of(thrown));
+                            onFailure(released, seenAt, thrown);
                             return null;
                         }));
+    }
+
+    /// Once it has seen the barrier, a waiter outlasts any outage.
+    private void onFailure(CompletableFuture<Void> released, long seenAt, Throwable thrown) {
+        var passes = FailureCauses.isLostHistory(thrown) || FailureCauses.isTransient(thrown);
+        if (passes && seenAt != Long.MAX_VALUE && !released.isDone()) {
+            runtime.startAfter(RETRY_NANOS, () -> check(released, seenAt));
+        } else {
+            released.completeExceptionally(FailureCauses.of(thrown));
+        }
     }
 
     private void watch(CompletableFuture<Void> released, long revision) {
@@ -93,11 +109,7 @@ public final class DistributedBarrier {
         Results.ignore(
                 watch.end()
                         .exceptionally(thrown -> {
-                            if (FailureCauses.isLostHistory(thrown)) {
-                                check(released, revision - 1);
-                            } else {
-                                released.completeExceptionally(FailureCauses.of(thrown));
-                            }
+                            onFailure(released, revision - 1, thrown);
                             return null;
                         }));
     }

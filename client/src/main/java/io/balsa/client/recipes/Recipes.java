@@ -12,6 +12,7 @@ import io.balsa.client.call.Results;
 import io.balsa.client.internal.ClientRuntime;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,7 @@ public final class Recipes {
     private final RevisionProbe probe;
     private final Duration ttl;
     private final Map<JavaLock.Owner, JavaLock.Hold> threadHolds;
+    private final Map<String, List<DistributedCounter.Addition>> additions;
 
     /// @hidden use [io.balsa.client.BalsaClient#recipes]
     @SuppressWarnings("exports") // Only the client calls it.
@@ -50,6 +52,7 @@ public final class Recipes {
         this.probe = new RevisionProbe(keys, callContext.runtime());
         this.ttl = TTL;
         this.threadHolds = new ConcurrentHashMap<>();
+        this.additions = new HashMap<>();
     }
 
     private Recipes(Recipes other, Duration ttl) {
@@ -60,6 +63,7 @@ public final class Recipes {
         this.probe = other.probe;
         this.ttl = ttl;
         this.threadHolds = other.threadHolds;
+        this.additions = other.additions;
     }
 
     /// A copy with a different lease TTL: the time until others may take over from a process that
@@ -119,7 +123,7 @@ public final class Recipes {
 
     /// An atomic counter.
     public DistributedCounter counter(String name) {
-        return new DistributedCounter(keys, name);
+        return new DistributedCounter(keys, callContext, name, additions);
     }
 
     /// A service registry, with its keys under `name`.
