@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 /// whole cluster, or a compaction of changes that it has not seen yet. After such a compaction, and
 /// after the cluster was restored from a backup, it starts over with a new snapshot.
 public final class KeyFollower implements AutoCloseable {
-    /// The number of keys per range request.
+    /// The number of keys per range request, unless their values are too large for that.
     private static final int PAGE_KEYS = 2_000;
 
     private final AsyncKeys keys;
@@ -85,7 +85,7 @@ public final class KeyFollower implements AutoCloseable {
 
     private void copy() {
         Results.ignore(
-                page(range, 0, new ArrayList<>())
+                page(range, 0, PAGE_KEYS, new ArrayList<>())
                         .whenComplete((copied, thrown) -> {
                             if (thrown == null) {
                                 show(copied);
@@ -98,17 +98,24 @@ public final class KeyFollower implements AutoCloseable {
     private record Copy(List<KeyValue> keyValues, long revision) {}
 
     /// Reads the remaining pages, all at the revision of the first.
-    private CompletableFuture<Copy> page(KeyRange rest, long revision, List<KeyValue> keyValues) {
-        return keys.range(RangeQuery.of(rest).at(revision).limit(PAGE_KEYS))
-                .thenCompose(page -> {
+    private CompletableFuture<Copy> page(
+            KeyRange rest, long revision, int limit, List<KeyValue> keyValues) {
+        return keys.range(RangeQuery.of(rest).at(revision).limit(limit))
+                .handle((page, thrown) -> {
+                    if (thrown != null) {
+                        return limit > 1 && FailureCauses.isCall(thrown, FailureReason.TOO_LARGE)
+                                ? page(rest, revision, Math.max(1, limit / 8), keyValues)
+                                : CompletableFuture.<Copy>failedFuture(thrown);
+                    }
                     keyValues.addAll(page.keyValues());
                     var of = revision == 0 ? page.origin().revision() : revision;
                     if (!page.more()) {
                         return CompletableFuture.completedFuture(new Copy(keyValues, of));
                     }
                     var next = keyValues.get(keyValues.size() - 1).key().concat(KeyRange.ZERO);
-                    return page(new KeyRange(next, range.end()), of, keyValues);
-                });
+                    return page(new KeyRange(next, range.end()), of, limit, keyValues);
+                })
+                .thenCompose(copy -> copy);
     }
 
     private void show(Copy copy) {
@@ -131,8 +138,11 @@ public final class KeyFollower implements AutoCloseable {
         begin.complete(null);
     }
 
+    /// Unlike the changes of one revision, a snapshot can be read in pages.
     private void onEnd(@Nullable Throwable thrown) {
-        if (thrown != null) {
+        if (thrown != null && FailureCauses.isCall(thrown, FailureReason.TOO_LARGE)) {
+            callContext.runtime().startAfter(pauseNanos(), this::copy);
+        } else if (thrown != null) {
             onFailure(thrown);
         }
     }

@@ -13,7 +13,6 @@ import io.balsa.client.KeyValue;
 import io.balsa.client.Listenable;
 import io.balsa.client.RangeQuery;
 import io.balsa.client.Subscription;
-import io.balsa.client.call.BlockingCalls;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Listeners;
 import io.balsa.client.call.Offer;
@@ -228,12 +227,17 @@ public final class CachedPrefix implements LiveView<CachedPrefix.State> {
 
     /// Waits until the cache contains every write acknowledged before this call.
     ///
-    /// @return false on timeout
-    /// @throws io.balsa.client.CallFailure if the cluster is unavailable
+    /// @return false on timeout, even if no member responds
+    /// @throws CallFailure if the cluster is unavailable for the client's timeout, and that is
+    ///   shorter
     public boolean refresh(Duration timeout) {
-        var now = RangeQuery.of(range).with(RangeQuery.Content.COUNT);
-        var latest = BlockingCalls.read(keys.range(now)).origin().revision();
-        return await(latest, timeout);
+        var start = runtime.nanoTime();
+        var now = RangeQuery.of(KeyRange.of(range.first())).with(RangeQuery.Content.COUNT);
+        var read = keys.range(now);
+        return Waits.await(runtime, read.thenAccept(Results::ignore), timeout)
+                && await(
+                        read.join().origin().revision(),
+                        timeout.minusNanos(runtime.nanoTime() - start));
     }
 
     /// Completes when the cache is no longer updated: normally if it was closed, otherwise with the

@@ -99,6 +99,16 @@ class LockFaultsIT {
     }
 
     @Test
+    void theTimeoutOfARefreshHoldsWhileTheClientIsCutOff() throws Exception {
+        var proxy = proxy(cluster.alone());
+        var cache = client("127.0.0.1:" + proxy.port()).recipes().cache("a/");
+
+        proxy.cut();
+
+        assertThat(cache.refresh(Duration.ofMillis(200))).isFalse();
+    }
+
+    @Test
     void anInterruptedWaiterLeavesNoKeyBehind() throws Exception {
         var client = client(TestCluster.endpoint(cluster.alone()));
         var lock = client.recipes().withTtl(LONG).lock("a");

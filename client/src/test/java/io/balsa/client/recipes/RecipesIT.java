@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientLimits;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
 import io.balsa.client.KeyRange;
@@ -35,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
 
 /// Every recipe, with Balsa and with etcd.
 @ParameterizedClass
@@ -244,6 +246,34 @@ class RecipesIT {
         var waiter = cluster.keep(BalsaClient.of(slow));
 
         assertThat(waiter.recipes().barrier("a").await(TestCluster.TIMEOUT)).isTrue();
+    }
+
+    @Test
+    void aBarrierCanBePolled() throws Exception {
+        var barrier = client().recipes().barrier("b");
+        assertThat(barrier.await(Duration.ZERO)).isTrue();
+        barrier.set();
+        assertThat(barrier.await(Duration.ZERO)).isFalse();
+    }
+
+    @Test
+    void aCacheCanBeLargerThanAResponse() throws Exception {
+        var options =
+                ClientOptions.of(kind.start(cluster))
+                        .withTimeout(TestCluster.TIMEOUT)
+                        .withLimits(new ClientLimits(10, 10, 50_000));
+        var client = cluster.keep(BalsaClient.of(options));
+        for (var i = 0; i < 10; i++) {
+            client.keys().put("a/" + i, "x".repeat(20_000));
+        }
+
+        var cache = client.recipes().cache("a/");
+        assertThat(cache.state().keyValues()).hasSize(10);
+
+        var large = Stream.of("a/x", "a/y", "a/z").map(it -> Operation.put(it, "x".repeat(20_000)));
+        client.keys().commit(Transaction.of(large.toArray(Operation[]::new)));
+        assertThat(cache.refresh(TestCluster.TIMEOUT)).isTrue();
+        assertThat(cache.state().keyValues()).hasSize(13);
     }
 
     @Test
