@@ -101,8 +101,20 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
             return Condition.compare(KeyRange.of(key), Attribute.LEASE, Relation.EQUAL, lease);
         }
 
+        /// A task that was interrupted, as at a shutdown, still releases its lock.
         @Override
         protected void doUnlock() {
+            var wasInterrupted = Thread.interrupted();
+            try {
+                release();
+            } finally {
+                if (wasInterrupted) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+
+        private void release() {
             var left = Duration.between(ClockProvider.now(), lockConfiguration.getUnlockTime());
             var wasHeld =
                     left.toMillis() > 0

@@ -63,6 +63,20 @@ class BalsaLockProviderIT {
     }
 
     @Test
+    void anInterruptedTaskReleasesItsLock() {
+        var lock = lock("a", LONG, SHORT).orElseThrow();
+
+        Thread.currentThread().interrupt();
+        try {
+            lock.unlock();
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+
+        awaitRelease("a");
+    }
+
+    @Test
     void aLockExpires() {
         var lock = lock("a", SHORT, Duration.ZERO).orElseThrow();
         awaitRelease("a");
