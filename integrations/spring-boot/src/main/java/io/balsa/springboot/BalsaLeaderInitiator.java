@@ -1,6 +1,7 @@
 package io.balsa.springboot;
 
-import io.balsa.client.LeaseState;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.balsa.client.recipes.Candidacy;
 import io.balsa.client.recipes.Election;
 import io.balsa.client.recipes.HeldLock;
@@ -12,6 +13,7 @@ import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 import org.springframework.integration.leader.event.OnRevokedEvent;
 
+import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -22,6 +24,10 @@ import java.util.concurrent.CountDownLatch;
 /// Spring's own initiator polls its lock on the thread that calls the listeners, so a listener that
 /// blocks would keep the application leading after another has taken over.
 final class BalsaLeaderInitiator implements SmartLifecycle {
+    /// An interrupted listener gets this fraction of the TTL to return. A leader that is cut off
+    /// learns of its loss a tenth of the TTL before another can lead.
+    private static final int GRACE_SHARE = 50;
+
     private final AbstractApplicationContext context;
     private final Election election;
     private final String role;
@@ -40,29 +46,48 @@ final class BalsaLeaderInitiator implements SmartLifecycle {
         candidacy = election.run(UUID.randomUUID().toString(), this::lead);
     }
 
-    /// The thread is interrupted when the term is over.
+    /// The thread is interrupted when the term is over. It calls no listener itself, because one
+    /// may ignore that.
     private void lead(HeldLock held) {
         var end = new CountDownLatch(1);
         var leadership = new Leadership(role, held, end);
-        var granted = new OnGrantedEvent(this, leadership, role);
+        var granted = new CompletableFuture<Void>();
+        var granting = new Thread(() -> grant(leadership, granted), "balsa-granted");
+        granting.start();
         try {
-            for (var listener : EventListeners.of(context, granted)) {
-                if (!isOver(held)) {
-                    EventListeners.call(listener, granted);
-                }
-            }
-            if (!isOver(held)) { // A listener may have consumed the interrupt.
-                end.await();
-            }
+            end.await();
         } catch (InterruptedException over) {
-            // Lost, or the application stops.
+            end.countDown(); // Lost, or the application stops.
         }
-        end.countDown();
-        publishToAllAtOnce(new OnRevokedEvent(this, leadership, role));
+        granting.interrupt();
+        var revoked = new OnRevokedEvent(this, leadership, role);
+        if (!hasEndedWithin(granting, held.ttl().dividedBy(GRACE_SHARE))) {
+            publishToAllAtOnce(revoked);
+            granted.join(); // What the late listener starts must be stopped too.
+        }
+        publishToAllAtOnce(revoked);
     }
 
-    private boolean isOver(HeldLock held) {
-        return held.state() == LeaseState.LOST || !isRunning;
+    private void grant(Leadership leadership, CompletableFuture<Void> done) {
+        var event = new OnGrantedEvent(this, leadership, role);
+        try {
+            for (var listener : EventListeners.of(context, event)) {
+                if (leadership.isLeader()) {
+                    EventListeners.call(listener, event);
+                }
+            }
+        } finally {
+            done.complete(null);
+        }
+    }
+
+    private static boolean hasEndedWithin(Thread thread, Duration time) {
+        try {
+            NANOSECONDS.timedJoin(thread, time.toNanos());
+        } catch (InterruptedException again) {
+            // The application stops, after a loss.
+        }
+        return !thread.isAlive();
     }
 
     /// No listener waits for another to learn that it must stop. Returns when all have returned.

@@ -22,6 +22,10 @@ final class EventListeners extends SimpleApplicationEventMulticaster {
             AbstractApplicationContext context, ApplicationEvent event) {
         var all = new EventListeners();
         context.getApplicationListeners().forEach(all::addApplicationListener);
+        all.setBeanFactory(context.getBeanFactory()); // Lazy beans may not exist yet.
+        for (var name : context.getBeanNamesForType(ApplicationListener.class, true, false)) {
+            all.addApplicationListenerBean(name);
+        }
         return all.getApplicationListeners(event, ResolvableType.forInstance(event));
     }
 

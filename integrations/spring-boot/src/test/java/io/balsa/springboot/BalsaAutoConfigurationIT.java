@@ -21,8 +21,10 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.integration.leader.event.OnGrantedEvent;
@@ -170,6 +172,66 @@ class BalsaAutoConfigurationIT {
 
                     assertThat(stuck.revoked.get(60, SECONDS)).isFalse();
                 });
+    }
+
+    /// An application whose listener ignores the interrupt, as one in a JDBC call does.
+    @Configuration
+    static class Uninterruptible {
+        private final CompletableFuture<Leadership> granted = new CompletableFuture<>();
+        private final CompletableFuture<Void> revoked = new CompletableFuture<>();
+        private final List<String> steps = new CopyOnWriteArrayList<>();
+
+        @EventListener
+        void onGranted(OnGrantedEvent event) {
+            granted.complete((Leadership) event.getContext());
+            revoked.orTimeout(20, SECONDS).join();
+            steps.add("start");
+        }
+
+        @EventListener
+        void onRevoked(OnRevokedEvent event) {
+            steps.add("stop");
+            revoked.complete(null);
+        }
+    }
+
+    @Test
+    void aListenerThatIgnoresItsInterruptIsFollowedByASecondRevocation() {
+        application()
+                .withUserConfiguration(Uninterruptible.class)
+                .withPropertyValues("balsa.leader.role=slow")
+                .run(context -> {
+                    var slow = context.getBean(Uninterruptible.class);
+
+                    var key = slow.granted.get(60, SECONDS).lock().key();
+                    member.client().keys().delete(KeyRange.of(key));
+
+                    slow.revoked.get();
+                    Polling.until("the listener has returned", () -> slow.steps.size() >= 3);
+                    assertThat(slow.steps).startsWith("stop", "start", "stop");
+                });
+    }
+
+    /// An application whose listener does not exist before its first event.
+    @Configuration
+    static class WithLazyListener {
+        private final CompletableFuture<String> role = new CompletableFuture<>();
+
+        @Bean
+        @Lazy
+        ApplicationListener<OnGrantedEvent> listener() {
+            return event -> role.complete(event.getRole());
+        }
+    }
+
+    @Test
+    void aLazyListenerReceivesItsEvent() {
+        application()
+                .withUserConfiguration(WithLazyListener.class)
+                .withPropertyValues("balsa.leader.role=lazy")
+                .run(context ->
+                        assertThat(context.getBean(WithLazyListener.class).role.get(20, SECONDS))
+                                .isEqualTo("lazy"));
     }
 
     /// An application with an embedded member.
