@@ -289,13 +289,14 @@ final class WatchStream {
     }
 
     /// The client cancels the watcher too: etcd keeps a compacted one, which would withhold the
-    /// progress of the stream.
+    /// progress of the stream. Older versions report progress even for that watcher, so only its
+    /// position at its creation tells whether it has missed changes.
     private void onCancelled(Watcher watcher, WatchResponse response) {
         var watch = watcher.watch;
         var reason = response.getCancelReason();
         var compacted = response.getCompactRevision();
         remove(watch);
-        if (compacted != 0 && compacted <= watch.next()) {
+        if (compacted != 0 && compacted <= watcher.neededRevision) {
             add(watch); // It was rewound, and has missed nothing.
         } else if (compacted != 0) {
             var message = "changes before revision %d have been compacted".formatted(compacted);
