@@ -34,7 +34,7 @@ public final class BalsaClient implements AutoCloseable {
     private final Map<Long, CompletableFuture<Void>> leaderTasks = new ConcurrentHashMap<>();
 
     private final AtomicBoolean isClosing = new AtomicBoolean();
-    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
 
     /// Whether a client reaches its cluster. It says nothing about a lock or a lease, which have
     /// their own [LeaseState].
@@ -169,23 +169,25 @@ public final class BalsaClient implements AutoCloseable {
     /// the leases are left to expire.
     @Override
     public void close() {
-        closeAsync().join();
+        release().join();
+        disconnect();
     }
 
     /// The non-blocking form of [#close].
     public CompletableFuture<Void> closeAsync() {
-        var runtime = callContext.runtime();
-        if (!isClosing.getAndSet(true)) {
-            Results.ignore(
-                    runtime.enter(() -> renewals.close(this::release))
-                            .thenRunAsync(this::disconnect, runtime::start)
-                            .whenComplete(
-                                    (done, thrown) -> Results.complete(closed, done, thrown)));
-        }
-        return closed.isDone() ? closed.copy() : closed.thenRunAsync(() -> {}, runtime::start);
+        return release().thenRunAsync(this::disconnect, callContext.runtime()::start);
     }
 
-    private void release(long lease) {
+    /// A second caller waits for the revocations of the first.
+    private CompletableFuture<Void> release() {
+        if (!isClosing.getAndSet(true)) {
+            var ended = callContext.runtime().enter(() -> renewals.close(this::revoke));
+            Results.ignore(ended.whenComplete((done, thrown) -> released.complete(null)));
+        }
+        return released;
+    }
+
+    private void revoke(long lease) {
         var task = leaderTasks.getOrDefault(lease, CompletableFuture.completedFuture(null));
         renewals.finishBeforeClosing(
                 lease, task.thenCompose(returned -> asyncLeases().revoke(lease)));
