@@ -4,18 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.client.call.DefaultClientRuntime;
+import io.balsa.client.internal.ClientRuntime;
 import io.balsa.client.internal.InProcessTransport;
 import io.grpc.ManagedChannelBuilder;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /// The application's threads and callbacks may block or starve. The client does not wait for them.
@@ -117,6 +122,71 @@ class ApplicationThreadsIT {
 
         assertThat(other.keys().get(lock.key())).isEmpty();
         assertThat(other.recipes().election("e").leader()).isPresent();
+    }
+
+    @Test
+    void aWaitingCandidateWhoseClientIsClosedEndsWithoutAWarning() throws Exception {
+        var server = cluster.alone();
+        var other = cluster.client(List.of(server));
+        other.recipes().election("e").campaign("other");
+        var runtime = new RecordingRuntime();
+        var options = ClientOptions.of(LiveCluster.endpoint(server));
+        var client = BalsaClient.of(options.withTimeout(LiveCluster.TIMEOUT), runtime);
+        var candidacy = client.recipes().withTtl(LONG).election("e").run("me", _ -> {});
+        LiveCluster.await(() -> other.keys().range(KeyRange.startingWith("e/")).count() == 2);
+
+        client.close();
+        candidacy.close();
+
+        assertThat(runtime.warnings).isEmpty();
+        assertThat(other.keys().range(KeyRange.startingWith("e/")).count()).isOne();
+    }
+
+    private static final class RecordingRuntime implements ClientRuntime {
+        private final ClientRuntime real = new DefaultClientRuntime();
+        private final List<String> warnings = new CopyOnWriteArrayList<>();
+
+        @Override
+        public long nanoTime() {
+            return real.nanoTime();
+        }
+
+        @Override
+        public void control(Runnable task) {
+            real.control(task);
+        }
+
+        @Override
+        public void controlAfter(long nanos, Runnable task) {
+            real.controlAfter(nanos, task);
+        }
+
+        @Override
+        public void start(Runnable task) {
+            real.start(task);
+        }
+
+        @Override
+        public void startAfter(long nanos, Runnable task) {
+            real.startAfter(nanos, task);
+        }
+
+        @Override
+        public RandomGenerator random() {
+            return real.random();
+        }
+
+        @Override
+        public void log(Level level, String line, @Nullable Throwable failure) {
+            if (level != Level.DEBUG) {
+                warnings.add(line);
+            }
+        }
+
+        @Override
+        public void close() {
+            real.close();
+        }
     }
 
     @Test
