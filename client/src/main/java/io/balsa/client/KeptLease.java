@@ -43,7 +43,7 @@ public final class KeptLease implements Listenable<LeaseState>, AutoCloseable {
 
     /// The time since the last renewal.
     ///
-    /// @param isOver set by whoever first sees the loss, so that no late renewal undoes it
+    /// @param isOver set by the first thread that sees the loss, so that no late renewal undoes it
     private record Period(long renewedAt, long ttlNanos, boolean hasBegun, boolean isOver) {
         /// Two renewals were due by then.
         long doubtAge() {
