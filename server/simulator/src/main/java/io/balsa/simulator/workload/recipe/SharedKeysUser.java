@@ -154,7 +154,7 @@ final class SharedKeysUser {
     }
 
     private void add() {
-        var amount = shared.addsCountOnce.nextAmount();
+        var amount = shared.addsCountOnce.nextAmount(this);
         var added = recipes.counter(SharedKeys.COUNTER).addAsync(amount);
         context.world()
                 .whenDone(
