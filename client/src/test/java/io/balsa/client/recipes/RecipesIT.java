@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.client.BalsaClient;
-import io.balsa.client.ClientLimits;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
 import io.balsa.client.KeyRange;
@@ -261,7 +260,7 @@ class RecipesIT {
         var options =
                 ClientOptions.of(kind.start(cluster))
                         .withTimeout(TestCluster.TIMEOUT)
-                        .withLimits(new ClientLimits(10, 10, 50_000));
+                        .withLimits(new ClientOptions.Limits(10, 10, 50_000));
         var client = cluster.keep(BalsaClient.of(options));
         for (var i = 0; i < 10; i++) {
             client.keys().put("a/" + i, "x".repeat(20_000));

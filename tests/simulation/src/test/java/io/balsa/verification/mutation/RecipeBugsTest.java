@@ -52,7 +52,7 @@ class RecipeBugsTest {
                 inClient(
                         "a holder keeps its lock until a member says that it has expired",
                         "KeptLease",
-                        new Change("hasEnded || age >= lostAge()", "hasEnded")),
+                        new Change("now - renewedAt < lostAge()", "true")),
                 HoldersKnow.class);
     }
 
@@ -181,7 +181,7 @@ class RecipeBugsTest {
                 inClient(
                         "an instance registers again while a failed put may still arrive",
                         "recipes/Registration",
-                        new Change("abandonedLease = fresh.id();", "")),
+                        new Change("abandonedLease = fresh;", "")),
                 InstancesKeepTheirLease.class);
     }
 }
