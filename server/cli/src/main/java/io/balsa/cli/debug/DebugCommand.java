@@ -39,6 +39,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -120,7 +121,7 @@ public final class DebugCommand implements Callable<Integer> {
 
     private static List<MemberAddress> others(List<MemberReport> reports) {
         var others = new TreeMap<Long, MemberAddress>();
-        var statuses = reports.stream().map(MemberReport::status).filter(s -> s != null).toList();
+        var statuses = reports.stream().flatMap(each -> Stream.ofNullable(each.status())).toList();
         for (var status : statuses) {
             for (var member : status.getMembership().getMembersList()) {
                 others.merge(

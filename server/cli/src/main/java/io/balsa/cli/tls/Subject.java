@@ -23,6 +23,8 @@ public record Subject(String name, List<String> hosts) {
 
     private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
 
+    /// Validates the names.
+    ///
     /// @throws CommandLineFailure if the name or a host is invalid
     public Subject {
         if (!NAME.matcher(name).matches()) {
