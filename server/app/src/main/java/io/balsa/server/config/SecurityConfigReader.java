@@ -4,10 +4,12 @@ import io.balsa.raft.transport.SharedSecret;
 import io.balsa.server.config.ServerConfig.Admin;
 import io.balsa.server.config.ServerConfig.Security;
 import io.balsa.server.process.TokenFile;
+import io.balsa.server.service.auth.RootPassword;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Reads the `tls`, `peer_tls` and `admin` sections and the shared secret, and validates their
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 final class SecurityConfigReader {
     private static final String SECRET = "cluster.secret_file";
     private static final String TOKEN = "admin.token_file";
+    private static final String ROOT_PASSWORD = "auth.root_password_file";
 
     private final Settings settings;
 
@@ -32,7 +35,7 @@ final class SecurityConfigReader {
                 clients,
                 peers,
                 secret(),
-                new Admin(token(), admitsCertificates),
+                new Admin(token(), admitsCertificates, rootPassword()),
                 new TokenConfigReader(settings).tokens());
     }
 
@@ -44,6 +47,24 @@ final class SecurityConfigReader {
             settings.addError(SECRET, SECRET + ": " + unusable.getMessage());
             return null;
         }
+    }
+
+    private RootPassword.@Nullable Secret rootPassword() {
+        var path = settings.path(ROOT_PASSWORD);
+        if (path == null) {
+            return null;
+        }
+        var problem = "has no password in its first line";
+        try {
+            var password = Files.readString(path).lines().findFirst().orElse("");
+            if (!password.isEmpty()) {
+                return new RootPassword.Secret(password);
+            }
+        } catch (IOException _) {
+            problem = "cannot be read: specify a text file that this user can read";
+        }
+        settings.addError(ROOT_PASSWORD, "%s: %s %s".formatted(ROOT_PASSWORD, path, problem));
+        return null;
     }
 
     private @Nullable TokenFile token() {

@@ -13,6 +13,7 @@ import io.balsa.raft.transport.SharedSecret;
 import io.balsa.server.console.ConsoleMode;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.process.TokenFile;
+import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.auth.TokenSettings;
 import io.balsa.server.service.autopilot.AutopilotSettings;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
@@ -424,11 +425,15 @@ public record ServerConfig(
             boolean commonNameIsUser,
             @Nullable Duration autoValidity) {}
 
-    /// Which clients may administer the cluster. If neither is set, every client may.
+    /// Which clients may administer the cluster. If none is set, every client may.
     ///
     /// @param token the file with the admin token
     /// @param admitsCertificates whether a client certificate is sufficient
-    public record Admin(@Nullable TokenFile token, boolean admitsCertificates) {}
+    /// @param rootPassword enables authentication, with this password for `root`
+    public record Admin(
+            @Nullable TokenFile token,
+            boolean admitsCertificates,
+            RootPassword.@Nullable Secret rootPassword) {}
 
     /// The Raft log implementation.
     public enum LogKind {

@@ -104,6 +104,7 @@ public record MemberStarter(ServerConfig config) {
                 config.backups(),
                 new MemberSettings.Access(
                         config.security().tokens(),
+                        config.security().admin().rootPassword(),
                         config.security().admin().admitsCertificates(),
                         tls == null || tls.commonNameIsUser(),
                         tls != null && tls.demandsCertificate(),

@@ -23,6 +23,7 @@ import io.balsa.server.service.auth.AdminPolicy;
 import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Login;
 import io.balsa.server.service.auth.Passwords;
+import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.auth.UserTokens;
 import io.balsa.server.service.autopilot.Autopilot;
 import io.balsa.server.service.backup.BackupFactory;
@@ -233,7 +234,8 @@ public final class Member implements AutoCloseable {
         var adminToken = environment.adminToken();
         var authenticator =
                 new Authenticator(tokens, adminToken, settings.access().commonNameIsUser());
-        return new AccessControl(store, authenticator, adminPolicy());
+        var rootPassword = RootPassword.start(settings.access().rootPassword(), login, scheduler);
+        return new AccessControl(store, authenticator, adminPolicy(), rootPassword);
     }
 
     private Passwords passwords(Tuning tuning) {

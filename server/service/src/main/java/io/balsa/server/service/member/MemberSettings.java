@@ -2,6 +2,7 @@ package io.balsa.server.service.member;
 
 import io.balsa.kv.store.model.KvLimits;
 import io.balsa.kv.store.model.Quota;
+import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.auth.TokenSettings;
 import io.balsa.server.service.autopilot.AutopilotSettings;
 import io.balsa.server.service.backup.ScheduledBackups.Schedule;
@@ -30,6 +31,7 @@ public record MemberSettings(
         long transferNanos) {
     /// How clients are authenticated, and who may do what before there are users.
     ///
+    /// @param rootPassword null if clients manage authentication
     /// @param adminCertificates whether a client certificate makes its owner an administrator
     /// @param commonNameIsUser whether the common name of a client certificate is a user name
     /// @param requiresClientCertificates whether the client port rejects clients without one
@@ -38,6 +40,7 @@ public record MemberSettings(
     /// @param peerContactNanos the longest time that running peers need to connect to this member
     public record Access(
             TokenSettings tokens,
+            RootPassword.@Nullable Secret rootPassword,
             boolean adminCertificates,
             boolean commonNameIsUser,
             boolean requiresClientCertificates,

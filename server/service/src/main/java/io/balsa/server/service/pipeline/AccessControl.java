@@ -8,6 +8,7 @@ import io.balsa.server.service.admission.Requester;
 import io.balsa.server.service.auth.AdminPolicy;
 import io.balsa.server.service.auth.Authenticator;
 import io.balsa.server.service.auth.Identity;
+import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.service.request.CallClassifier.Classification;
 import io.balsa.server.service.request.CallClassifier.Reserve;
@@ -25,7 +26,10 @@ import java.net.SocketAddress;
 /// Decides who a client is, whose budget it is charged to, and whether it may make a request.
 /// Thread-safe.
 public record AccessControl(
-        ReplicatedStore store, Authenticator authenticator, AdminPolicy adminPolicy)
+        ReplicatedStore store,
+        Authenticator authenticator,
+        AdminPolicy adminPolicy,
+        RootPassword rootPassword)
         implements CallClassifier {
 
     Identity identify(Credentials credentials) {
@@ -58,6 +62,11 @@ public record AccessControl(
     /// Why the client may not make a request, according to this member's state; null if it may.
     @Nullable RequestFailure rejection(
             Endpoint endpoint, Identity client, PermissionCheck ofRequest) {
+        // A member that belongs to no cluster cannot enable authentication before its bootstrap.
+        if (rootPassword.isPending() && !NotAMember.isBlank(store.state())) {
+            return RequestFailure.rejected(
+                    FailureCategory.OVERLOADED, "authentication is being enabled: retry");
+        }
         var users = store.auth();
         return switch (endpoint.access()) {
             case PUBLIC, LOGIN -> null;
