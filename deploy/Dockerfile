@@ -19,7 +19,8 @@ FROM ${JDK_IMAGE} AS build
 # Where Maven put the jars; server/cli/target/unchecked after a build with -DskipChecks.
 ARG JARS=server/cli/target
 COPY deploy/launcher/jlink.options deploy/launcher/train /tmp/
-# The member is the only process in the container, so its heap gets most of the memory.
+# The member is the only process in the container, so its heap gets most of the memory. Under a
+# memory limit, the launcher sets the size instead.
 RUN "$JAVA_HOME/bin/jlink" @/tmp/jlink.options --add-options=-XX:MaxRAMPercentage=70 \
       --output /opt/balsa/java
 COPY ${JARS}/balsa-cli-*.jar ${JARS}/lib/ /opt/balsa/lib/

@@ -26,6 +26,9 @@ final class LimitConfigReader {
     /// The default limit of the index. A million keys and as many old versions fit in 512 MiB.
     private static final int INDEX_HEAP_PERCENT = 50;
 
+    /// What a member needs besides its index, including the 19 MiB of a password hash.
+    private static final long RESERVED_HEAP_BYTES = 64 << 20;
+
     private static final int HEAP_PERCENT_MAX = 50;
 
     private final Settings settings;
@@ -91,7 +94,9 @@ final class LimitConfigReader {
         var bytes = bytesOrZero("store_bytes_max");
         var index = bytesOrZero("index_bytes_max");
         var heap = Runtime.getRuntime().maxMemory();
-        return new Quota(bytes, index > 0 ? index : INDEX_HEAP_PERCENT * (heap / 100));
+        var spare = Math.max(heap - RESERVED_HEAP_BYTES, heap / 4);
+        return new Quota(
+                bytes, index > 0 ? index : Math.min(spare, INDEX_HEAP_PERCENT * (heap / 100)));
     }
 
     /// 0 selects the default, which depends on the machine.
@@ -117,13 +122,18 @@ final class LimitConfigReader {
                 count("inbox_messages_max", defaults.inboxMessagesMax()),
                 bytes("inbox_message_bytes_max", defaults.inboxMessageBytesMax()),
                 count("reads_max", defaults.readsMax()),
-                bytes("entry_cache_bytes_max", defaults.entryCacheBytesMax()),
+                heapBytes("entry_cache_bytes_max", defaults.entryCacheBytesMax()),
                 bytes("unapplied_bytes_max", defaults.unappliedBytesMax()),
                 defaults.requestTimeoutNanos());
     }
 
     int count(String key, int defaultValue) {
         return (int) limit(key, defaultValue, COUNT_MAX);
+    }
+
+    /// A limit whose default is lower in a small heap.
+    long heapBytes(String key, long defaultValue) {
+        return bytes(key, Math.min(defaultValue, Runtime.getRuntime().maxMemory() / 16));
     }
 
     long bytes(String key, long defaultValue) {
