@@ -52,6 +52,8 @@ nav:
   - Operate:
       - docs/operate/README.md
       - docs/operate/deploy.md
+      - docs/operate/helm.md
+      - docs/operate/from-bitnami.md
       - docs/operate/kubernetes.md
       - docs/operate/configuration.md
       - docs/operate/autopilot.md

@@ -14,7 +14,7 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/failover.sh"
 
 run_seconds_max=40
-manifests=$(cd "$(dirname "${BASH_SOURCE[0]}")/../deploy/kubernetes/failover" && pwd -P)
+manifests=$(cd "$(dirname "${BASH_SOURCE[0]}")/../deploy/kubernetes" && pwd -P)/failover.yaml
 image=${BALSA_IMAGE:-balsa:local}
 namespace=balsa-failover-$$
 read -r -a kubectl <<<"${KUBECTL:-kubectl}"
@@ -57,7 +57,7 @@ start_node() {
   if [ -z "$is_applied" ]; then
     is_applied=yes
     "${kubectl[@]}" create namespace "$namespace" >/dev/null
-    "${kubectl[@]}" kustomize "$manifests" | sed "s|image: balsa:local\$|image: $image|" |
+    sed "s|image: balsa:local\$|image: $image|" "$manifests" |
       kube apply -f - >"$work_dir/apply.log"
     await_pods
   fi

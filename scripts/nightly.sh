@@ -42,6 +42,8 @@ go-client       | go openssl       | tests/compatibility/go-client/run.sh
 kubernetes      | go               | tests/compatibility/kubernetes/run.sh
 kubeadm         | etcdctl ip jq micromamba | tests/compatibility/kubeadm/run.sh
 control-plane   | etcdctl ip jq micromamba go | tests/compatibility/control-plane/run.sh
+helm            | root containerd podman etcd micromamba | tests/compatibility/helm/run.sh
+cgroup          | root etcdctl openssl | tests/compatibility/cgroup/run.sh
 valkeyrie       | go               | tests/compatibility/valkeyrie/run.sh
 coredns         | go               | tests/compatibility/coredns/run.sh
 python          | python3 openssl  | tests/compatibility/python/run.sh

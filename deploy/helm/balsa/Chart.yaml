@@ -1,0 +1,8 @@
+apiVersion: v2
+name: balsa
+description: A strongly consistent, etcd-compatible key-value store
+type: application
+version: 0.1.0-SNAPSHOT
+appVersion: 0.1.0-SNAPSHOT
+kubeVersion: ">=1.27.0-0"
+keywords: [etcd, key-value, raft, coordination]
