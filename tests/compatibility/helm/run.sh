@@ -58,6 +58,10 @@ has_pods() {
   [ "$response" = "true $1 $1 $1" ]
 }
 
+has_no_pods() {
+  [ "$(pods length)" = 0 ]
+}
+
 has_new_writes() {
   [ "$(wc -l <acknowledged)" -gt $(($1 + 3)) ]
 }
@@ -112,6 +116,11 @@ release() {
   helm upgrade --install balsa "$chart" --values values.yaml --reuse-values "$@"
 }
 
+uninstall() {
+  must helm uninstall balsa
+  await 'the release is uninstalled' has_no_pods
+}
+
 install() {
   step 'Install'
   cat >values.yaml <<END
@@ -138,7 +147,8 @@ END
 }
 
 upgrade() {
-  step 'Upgrade to another image and setting'
+  step 'Upgrade to another image and setting, with new certificates'
+  must kubectl delete secret balsa-client-tls balsa-peer-tls
   must ctr --namespace k8s.io images tag localhost/balsa:local localhost/balsa:next
   must release --set image.tag=next --set settings.history.retention_revisions=1000000
   settle 3
@@ -204,7 +214,7 @@ restore() {
   check 'a restore into the running cluster is rejected' rejects 'ninstall the release' \
     release --set "restore.file=$backup,clusterName=restored"
   before=$(revision)
-  must helm uninstall balsa --cascade foreground --wait
+  uninstall
   must kubectl delete persistentvolumeclaim --selector app.kubernetes.io/instance=balsa \
     --field-selector metadata.name!=balsa-backups
   # Later writes are not in the backup.
@@ -221,7 +231,7 @@ failover() {
   step 'The failover scenario'
   kill "${pids[writer]}"
   unset 'pids[writer]'
-  must helm uninstall balsa --cascade foreground --wait
+  uninstall
   BALSA_IMAGE=localhost/balsa:local K8S_RUNNER_REQUIRE_CLUSTER=1 TIMEOUT_FACTOR=5 must "$repository/scripts/k8s_failover.sh"
   ok 'scripts/k8s_failover.sh passes'
 }
