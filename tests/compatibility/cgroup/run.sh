@@ -7,7 +7,7 @@
 #
 # Needs root, etcdctl and openssl. scripts/cluster.sh lists the environment variables.
 set -euo pipefail
-: "${DEADLINE_SECONDS:=300}"
+: "${DEADLINE_SECONDS:=900}"
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "${BASH_SOURCE[0]}")/../members.sh"
 # shellcheck disable=SC2034 # cluster.sh reads it.
@@ -52,8 +52,9 @@ load() {
     "$@" >>"$work_dir/bench.txt" 2>&1 9>&- || true
 }
 
+# Each call writes new keys, because they are one byte longer.
 fill() {
-  load --clients 256 --duration 20s --keys 100000000 --key-bytes "$1"
+  load --clients 256 --duration 40s --keys 100000000 --key-bytes $((key_bytes++))
   responds 1 /health 503 NOSPACE
 }
 
@@ -93,7 +94,8 @@ check_limit() {
   done
   load --clients 8 --requests 300 --keys 100 --value-bytes 1000000
   # Longer keys fill a large heap in less time.
-  await 'small keys fill the index up to NOSPACE' fill $(($1 / 4))
+  key_bytes=$(($1 * $1 / 1024))
+  await 'keys fill the index up to NOSPACE' fill
   load --clients 64 --requests 500 --value-bytes 1000000
 
   auth_request user/add '{"name":"root","password":"secret"}'

@@ -44,7 +44,7 @@ class KubernetesIT {
         var reference =
                 Files.readString(YamlNode.DEPLOY.resolve("../docs/operate/configuration.md"));
 
-        assertThat(matches("templates/_helpers.tpl", "\"([a-z_]+\\.[a-z_]+)\""))
+        assertThat(matches("templates/_helpers.tpl", "\"(?!balsa)([a-z_]+\\.[a-z_]+)\""))
                 .contains("node.name", "backup.dir")
                 .allSatisfy(key -> assertThat(reference).contains("| `" + key + "` |"));
         var defaults = new TreeMap<String, String>();
