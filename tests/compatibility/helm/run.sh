@@ -30,7 +30,7 @@ ctl() {
   etcdctl --endpoints "https://$1:2379" --cacert ca.pem --user "root:$(<password)" --dial-timeout 5s "${@:2}"
 }
 
-# Writes new keys for ever, and records when each was acknowledged.
+# Writes new keys until it is stopped, and records when each was acknowledged.
 write() {
   local number=0
   while sleep 0.3; do

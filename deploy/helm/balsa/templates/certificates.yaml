@@ -7,7 +7,7 @@ spec:
   selfSigned: {}
 {{- range $port := include "balsa.portsWithoutSecret" . | fromJsonArray }}
 {{- $issuer := dict "name" (printf "%s-%s-ca" $name $port) }}
-{{- /* Whoever gets a certificate from the peers' CA can act as a member, so it is never shared. */}}
+{{- /* Anyone with a certificate from the peers' CA can act as a member, so it is never shared. */}}
 {{- if and (eq $port "client") $.Values.tls.certManager.issuerRef }}
 {{- $issuer = $.Values.tls.certManager.issuerRef }}
 {{- else }}

@@ -47,7 +47,7 @@ class KubernetesIT {
         assertThat(matches("templates/_helpers.tpl", "\"(?!balsa)([a-z_]+\\.[a-z_]+)\""))
                 .contains("node.name", "backup.dir")
                 .allSatisfy(key -> assertThat(reference).contains("| `" + key + "` |"));
-        var defaults = new TreeMap<String, String>();
+        var defaults = new TreeMap<>(Map.of("BALSA_NODE_NAME", "balsa-0"));
         VALUES.at("settings").texts().forEach((key, value) -> defaults.put(variable(key), value));
         assertThat(IMAGE.member(defaults)).isNotNull();
     }
