@@ -729,7 +729,6 @@
           <sourceFileExcludes>
             <exclude>**/module-info.java</exclude>
           </sourceFileExcludes>
-          <excludePackageNames>io.balsa.client.call:io.balsa.client.internal:io.balsa.client.watch</excludePackageNames>
           <doclint>none</doclint>
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>

@@ -39,6 +39,18 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <!-- Not excludePackageNames, with which javadoc would read the module descriptor. -->
+          <sourceFileExcludes combine.children="append">
+            <exclude>io/balsa/client/call/**</exclude>
+            <exclude>io/balsa/client/internal/**</exclude>
+            <exclude>io/balsa/client/watch/**</exclude>
+          </sourceFileExcludes>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <!-- The shade plugin does not relocate the class names in GraalVM's metadata. -->
