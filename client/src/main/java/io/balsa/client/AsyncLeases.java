@@ -97,10 +97,8 @@ public final class AsyncLeases {
                             var lease = new KeptLease(granted.id(), this, time, listener);
                             if (runtime().nanoTime() - start < granted.ttl().toNanos() / 3) {
                                 lease.renewed(
-                                        start,
-                                        granted
-                                                .ttl()); // The lease cannot be older than the
-                                                         // request.
+                                        start, granted.ttl()); // The lease cannot be older than the
+                                // request.
                             }
                             return keepAlive(lease, true);
                         });
