@@ -53,7 +53,9 @@ own_cgroups() {
 
 # Runs the script again as the first process of new namespaces, with the images in IMAGES, and exits with its status.
 run_isolated() {
-  local parent file cgroups=()
+  local parent file
+  # Not local: after a failure, the exit handler runs outside this function.
+  cgroups=()
   IMAGES=$(mktemp -d)
   export IMAGES
   # shellcheck disable=SC2317 # It is the exit handler.
