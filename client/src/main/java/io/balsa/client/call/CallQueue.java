@@ -107,6 +107,7 @@ public final class CallQueue<P> {
                 permit -> start(permit, time.minusNanos(runtime.nanoTime() - since), call));
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // Turns are compared by identity.
     private synchronized void expire(CompletableFuture<P> turn, Duration time) {
         if (waiting.remove(turn)) {
             runtime.start(() -> turn.completeExceptionally(timedOut.apply(time)));
@@ -121,8 +122,9 @@ public final class CallQueue<P> {
             if (permit == null) {
                 return;
             }
-            var turn = waiting.iterator().next();
-            waiting.remove(turn);
+            var turns = waiting.iterator();
+            var turn = turns.next();
+            turns.remove();
             runtime.start(() -> turn.complete(permit));
         }
     }
