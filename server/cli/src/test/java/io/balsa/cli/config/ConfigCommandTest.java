@@ -57,7 +57,9 @@ class ConfigCommandTest {
     @Test
     void theDocumentListsEveryKeyWithItsDefaultAndItsVariable() throws Exception {
         var rows =
-                Files.readString(Path.of("../../docs/operate/configuration.md")).lines().toList();
+                Files.readAllLines(Path.of("../../docs/operate/configuration.md")).stream()
+                        .filter(line -> line.contains("`BALSA_"))
+                        .toList();
         for (var setting : ConfigReader.read(null, Overrides.none()).settings()) {
             var key = setting.key();
             var row = rows.stream().filter(line -> line.startsWith("| `" + key + "` |")).toList();
