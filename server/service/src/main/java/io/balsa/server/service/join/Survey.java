@@ -34,7 +34,7 @@ record Survey(List<JoinResponse> responses, SortedMap<String, String> problems) 
         return allEnded(lookups)
                 .thenCompose(_ -> {
                     var calls = new TreeMap<String, CompletableFuture<JoinResponse>>();
-                    lookups.forEach(lookup -> calls.putAll(lookup.join()));
+                    lookups.forEach(lookup -> calls.putAll(lookup.resultNow()));
                     return allEnded(calls.values()).thenApply(_ -> of(calls));
                 });
     }
