@@ -20,7 +20,7 @@ copy_client() {
     dependency:copy-dependencies -DincludeArtifactIds=jspecify,slf4j-api -DoutputDirectory=target/runtime)
   mkdir "$work_dir/lib"
   cp "$tree"/deploy/shaded-client/target/{runtime/*,unchecked/balsa-client-*}.jar "$work_dir/lib"
-  rm -f "$work_dir"/lib/*-{javadoc,sources}.jar # Of an earlier build.
+  rm -f "$work_dir"/lib/*-{javadoc,sources}.jar # Left by mvn install.
   printf 'The client needs %s libraries with %s KiB:\n' "$(find "$work_dir/lib" -type f | wc -l)" \
     "$(du -sk "$work_dir/lib" | cut -f1)"
   (cd "$work_dir/lib" && printf '  %s\n' *.jar)
