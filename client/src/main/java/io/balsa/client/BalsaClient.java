@@ -84,13 +84,13 @@ public final class BalsaClient implements AutoCloseable {
         return new BalsaClient(CallContext.of(options, runtime, null));
     }
 
-    /// @hidden for the embedded server
+    /// Not API: for the embedded server.
     @SuppressWarnings("exports")
     public static BalsaClient of(ClientOptions options, InProcessTransport transport) {
         return of(options, transport, new DefaultClientRuntime());
     }
 
-    /// @hidden for the simulator
+    /// Not API: for the simulator.
     @SuppressWarnings("exports")
     public static BalsaClient of(
             ClientOptions options, InProcessTransport transport, ClientRuntime runtime) {

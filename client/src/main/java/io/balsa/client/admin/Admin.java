@@ -12,7 +12,7 @@ import java.util.List;
 public final class Admin {
     private final AsyncAdmin admin;
 
-    /// @hidden use [io.balsa.client.BalsaClient#admin]
+    /// Not API: use [io.balsa.client.BalsaClient#admin].
     public Admin(AsyncAdmin admin) {
         this.admin = admin;
     }

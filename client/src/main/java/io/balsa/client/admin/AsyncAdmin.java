@@ -40,7 +40,7 @@ public final class AsyncAdmin {
     private final Duration time;
     private final EntryId expected;
 
-    /// @hidden use [io.balsa.client.BalsaClient#asyncAdmin]
+    /// Not API: use [io.balsa.client.BalsaClient#asyncAdmin].
     @SuppressWarnings("exports") // Only the client itself calls it.
     public AsyncAdmin(CallContext callContext, Duration time) {
         this(callContext, time, ANY);

@@ -20,7 +20,7 @@ public final class AsyncMaintenance {
     private final CallContext callContext;
     private final Duration time;
 
-    /// @hidden use [io.balsa.client.BalsaClient#asyncMaintenance]
+    /// Not API: use [io.balsa.client.BalsaClient#asyncMaintenance].
     @SuppressWarnings("exports") // Only the client itself calls it.
     public AsyncMaintenance(CallContext callContext, Duration time) {
         this.callContext = callContext;

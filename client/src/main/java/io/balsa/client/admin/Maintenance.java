@@ -12,7 +12,7 @@ import java.util.List;
 public final class Maintenance {
     private final AsyncMaintenance maintenance;
 
-    /// @hidden use [io.balsa.client.BalsaClient#maintenance]
+    /// Not API: use [io.balsa.client.BalsaClient#maintenance].
     public Maintenance(AsyncMaintenance maintenance) {
         this.maintenance = maintenance;
     }

@@ -38,7 +38,7 @@ public final class Recipes {
     private final Map<JavaLock.Owner, JavaLock.Hold> threadHolds;
     private final Map<String, List<DistributedCounter.Addition>> additions;
 
-    /// @hidden use [io.balsa.client.BalsaClient#recipes]
+    /// Not API: use [io.balsa.client.BalsaClient#recipes].
     @SuppressWarnings("exports") // Only the client calls it.
     public Recipes(
             AsyncKeys keys,

@@ -46,7 +46,7 @@ public final class AsyncUsers {
     private final CallContext callContext;
     private final Duration time;
 
-    /// @hidden use [io.balsa.client.BalsaClient#asyncUsers]
+    /// Not API: use [io.balsa.client.BalsaClient#asyncUsers].
     @SuppressWarnings("exports") // Only the client itself calls it.
     public AsyncUsers(CallContext callContext, Duration time) {
         this.callContext = callContext;

@@ -13,7 +13,7 @@ import java.util.List;
 public final class Users {
     private final AsyncUsers users;
 
-    /// @hidden use [io.balsa.client.BalsaClient#users]
+    /// Not API: use [io.balsa.client.BalsaClient#users].
     public Users(AsyncUsers users) {
         this.users = users;
     }
