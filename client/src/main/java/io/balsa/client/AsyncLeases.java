@@ -116,11 +116,7 @@ public final class AsyncLeases {
     }
 
     private CompletableFuture<KeptLease> keepAlive(KeptLease lease, boolean isGranted) {
-        return runtime()
-                .enter(() -> {
-                    renewals.add(lease, isGranted);
-                    return lease.begin();
-                });
+        return runtime().enter(() -> renewals.add(lease, isGranted));
     }
 
     /// Revokes a lease and deletes its keys. Fails with [FailureReason#NOT_FOUND] if the lease does

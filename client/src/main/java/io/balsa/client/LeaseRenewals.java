@@ -72,10 +72,11 @@ final class LeaseRenewals {
     /// A check visits all leases, so adding or ending one does not cause a check.
     ///
     /// @param isGranted whether this client has granted it, and so revokes it when it closes
-    synchronized void add(KeptLease lease, boolean isGranted) {
+    /// @return completes with the first renewal; fails if the client is closing
+    synchronized CompletableFuture<KeptLease> add(KeptLease lease, boolean isGranted) {
         if (isClosed) {
             lease.lose(closed());
-            return;
+            return CompletableFuture.failedFuture(closed());
         }
         leases.add(lease);
         if (isGranted) {
@@ -83,6 +84,7 @@ final class LeaseRenewals {
         }
         Results.ignore(lease.end().whenComplete((response, failure) -> remove(lease)));
         checkAfter(lease.nanosUntilRenewal());
+        return lease.begin();
     }
 
     private synchronized void remove(KeptLease lease) {

@@ -167,6 +167,18 @@ class ClientCallsTest {
         assertThat(members.await(other.asyncLeases().list())).hasSize(2).contains(foreign);
     }
 
+    /// A candidate would otherwise campaign again, and leave its key behind.
+    @Test
+    void aClosingClientKeepsNoNewLease() {
+        var client = client(ClientOptions.of(members.alone().address()));
+        members.await(client.asyncLeases().keepAlive(TTL, _ -> {}));
+
+        var late = client.asyncLeases().keepAlive(TTL, _ -> {});
+        members.await(client.closeAsync());
+
+        assertThat(late).isCompletedExceptionally();
+    }
+
     @Test
     void closingDoesNotWaitLongForASilentCluster() {
         var member = members.alone();
