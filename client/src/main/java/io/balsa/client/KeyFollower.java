@@ -98,6 +98,7 @@ public final class KeyFollower implements AutoCloseable {
     private record Copy(List<KeyValue> keyValues, long revision) {}
 
     /// Reads the remaining pages, all at the revision of the first.
+    @SuppressWarnings("FutureReturnValueIgnored") // The nested future is flattened.
     private CompletableFuture<Copy> page(
             KeyRange rest, long revision, int limit, List<KeyValue> keyValues) {
         return keys.range(RangeQuery.of(rest).at(revision).limit(limit))

@@ -22,6 +22,8 @@ public final class Offer<T> extends CompletableFuture<T> {
         return of(resource, close, () -> {});
     }
 
+    /// Offers a resource whose attempt can be abandoned.
+    ///
     /// @param abandon ends the attempt, and does nothing if that has ended
     public static <T> CompletableFuture<T> of(
             CompletableFuture<T> resource, Consumer<T> close, Runnable abandon) {

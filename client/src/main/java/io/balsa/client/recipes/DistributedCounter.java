@@ -153,8 +153,9 @@ public final class DistributedCounter {
             } else if (runtime.nanoTime() - addition.since < timeout.toNanos()) {
                 repeated.add(addition);
             } else {
-                var why = "timed out after %d ms: other clients keep changing the counter %s";
-                var message = why.formatted(timeout.toMillis(), name);
+                var message =
+                        "timed out after %d ms: other clients keep changing the counter %s"
+                                .formatted(timeout.toMillis(), name);
                 fail(addition, new CallFailure(FailureReason.TIMED_OUT, message, false));
             }
         });

@@ -50,6 +50,7 @@ public final class Registration implements Listenable<Boolean>, AutoCloseable {
     }
 
     /// Completes after the first health check. Cancelling it abandons the registration.
+    @SuppressWarnings("FutureReturnValueIgnored") // The nested future is flattened.
     static CompletableFuture<Registration> begin(
             Recipes recipes, String key, ServiceInstance instance, BooleanSupplier isHealthy) {
         var registration = new Registration(recipes, key, instance, isHealthy);

@@ -26,6 +26,8 @@ final class MemberMain {
 
     private MemberMain() {}
 
+    /// Runs a member.
+    ///
     /// @param arguments settings, as `key=value`
     public static void main(String[] arguments) throws IOException {
         var settings = new HashMap<String, String>();

@@ -49,6 +49,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
     }
 
     @Override
+    @SuppressWarnings("UnnamedVariable") // Java 17 has none.
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
         var key = Bytes.of(prefix + configuration.getName());
         var time = configuration.getLockAtMostFor();
@@ -66,6 +67,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
 
     /// Writes a key that expires after `time` if the condition holds, and otherwise revokes the
     /// lease.
+    @SuppressWarnings("UnnamedVariable") // Java 17 has none.
     private boolean write(Bytes key, Condition condition, LeaseStatus lease, Duration time) {
         var put = Operation.put(key, Bytes.of(Utils.getHostname()), lease.id());
         if (!client.keys().commit(Transaction.when(condition).then(put)).succeeded()) {

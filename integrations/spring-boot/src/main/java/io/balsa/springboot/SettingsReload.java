@@ -67,6 +67,7 @@ final class SettingsReload implements ApplicationListener<ContextRefreshedEvent>
 
     /// Only now are all listeners registered.
     @Override
+    @SuppressWarnings("ReferenceEquality") // The events of child contexts arrive too.
     public void onApplicationEvent(ContextRefreshedEvent event) {
         if (event.getApplicationContext() == context) {
             sources.forEach(source -> source.onChange(this::reload));

@@ -26,7 +26,10 @@ final class SettingsSource extends EnumerablePropertySource<SettingsLocation>
     private final BalsaClient client;
     private final CompletableFuture<Configuration<Map<String, String>>> watched =
             new CompletableFuture<>();
+
+    @SuppressWarnings("ThreadLocalUsage") // Each source has its own preview.
     private final ThreadLocal<@Nullable Map<String, String>> preview = new ThreadLocal<>();
+
     private volatile Map<String, String> applied = Map.of();
 
     private SettingsSource(SettingsLocation location) {
@@ -80,6 +83,7 @@ final class SettingsSource extends EnumerablePropertySource<SettingsLocation>
     }
 
     /// Calls `listener` now and whenever the [#latest] settings change.
+    @SuppressWarnings("UnnamedVariable") // Java 17 has none.
     void onChange(Runnable listener) {
         var unused = watched.thenAccept(settings -> settings.onChange(latest -> listener.run()));
     }

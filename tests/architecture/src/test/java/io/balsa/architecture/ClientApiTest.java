@@ -52,7 +52,8 @@ class ClientApiTest {
         assertThat(mentions(RELOCATED)).isEmpty();
     }
 
-    /// Java has no access level for these, which other packages of Balsa call. Their javadoc says so.
+    /// Java has no access level for these, which other packages of Balsa call. Their javadoc says
+    /// so.
     @Test
     void mentionsPlumbingOnlyWhereTheClientIsAssembled() {
         assertThat(mentions(PLUMBING))

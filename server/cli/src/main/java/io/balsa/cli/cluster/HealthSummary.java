@@ -44,10 +44,10 @@ record HealthSummary(ClusterHealth health) {
         return verdicts.stream()
                 .max(
                         comparing((ClusterHealth each) -> each.leader() != 0)
-                                .thenComparing(each -> each.leader() == 0 ? 0 : each.term())
+                                .thenComparingLong(each -> each.leader() == 0 ? 0 : each.term())
                                 .thenComparing(ClusterHealth::isFromLeader)
                                 .thenComparing(HealthSummary::isOfMember)
-                                .thenComparing(
+                                .thenComparingInt(
                                         each -> each.leader() == 0 ? -each.problems().size() : 0))
                 .map(HealthSummary::new);
     }

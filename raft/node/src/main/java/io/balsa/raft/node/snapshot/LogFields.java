@@ -17,6 +17,8 @@ public final class LogFields {
         return this;
     }
 
+    /// Logs a line with these fields.
+    ///
     /// @param level `INFO` or higher
     public void log(Logger log, Level level, String message, @Nullable Throwable cause) {
         try {

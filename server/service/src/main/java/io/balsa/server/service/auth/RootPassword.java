@@ -46,6 +46,8 @@ public final class RootPassword {
         this.clock = clock;
     }
 
+    /// Starts the task that sets the password.
+    ///
     /// @param password null to leave authentication as it is
     public static RootPassword start(@Nullable Secret password, Login login, Scheduler clock) {
         var task = new RootPassword(login, clock);

@@ -38,6 +38,7 @@ final class Assessment {
     /// A failed backup is retried after this time.
     private static final long BACKUP_RETRY_SECONDS = 60;
 
+    @SuppressWarnings("InlineFormatString") // It is named for readability.
     private static final String REPLACE =
             "Stop it, run 'balsa cluster remove %s', and let it join again with an empty data"
                     + " directory.";

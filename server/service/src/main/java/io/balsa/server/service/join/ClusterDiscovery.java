@@ -1,6 +1,5 @@
 package io.balsa.server.service.join;
 
-import static java.util.Comparator.comparing;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.raft.core.MemberId;
@@ -54,7 +53,7 @@ public final class ClusterDiscovery {
     private static final int ATTEMPTS_PER_LOG_LINE = 4;
 
     private static final Comparator<Newcomer> BOOTSTRAP_ORDER =
-            comparing(Newcomer::getPriority)
+            Comparator.comparingInt(Newcomer::getPriority)
                     .reversed()
                     .thenComparing(Newcomer::getName)
                     .thenComparing(Newcomer::getPeerAddress);

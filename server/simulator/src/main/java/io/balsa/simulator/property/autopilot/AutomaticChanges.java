@@ -87,8 +87,7 @@ public final class AutomaticChanges {
                 start == null
                         || !start.machine.id().equals(id)
                         || !cluster.ledger().store().members().containsKey(id)
-                        || cluster.members().stream()
-                                .anyMatch(other -> isTwin(other, start.machine));
+                        || cluster.members().stream().anyMatch(each -> isTwin(each, start.machine));
         return new Departure(
                 id, start, cluster.world().now() - silentAt.getOrDefault(id, 0L), mayHaveSuccessor);
     }

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 
 /// The listeners of a careless application.
 final class FaultyListeners {
+    @SuppressWarnings("StaticAssignmentOfThrowable") // Its stack trace does not matter.
     private static final RuntimeException BUG = new IllegalStateException("a listener's bug");
 
     private FaultyListeners() {}
