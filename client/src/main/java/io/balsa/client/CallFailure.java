@@ -47,8 +47,9 @@ public final class CallFailure extends RuntimeException {
 
     /// The failure of a call that timed out.
     ///
-    /// @param lastError the most informative error from a member so far; null if there was none Not
-    ///   API: for the client's retries.
+    /// Not API: for the client's retries.
+    ///
+    /// @param lastError the most informative error from a member so far; null if there was none
     public static CallFailure timedOut(
             Duration time, @Nullable CallFailure lastError, boolean mayHaveBeenApplied) {
         return new CallFailure(

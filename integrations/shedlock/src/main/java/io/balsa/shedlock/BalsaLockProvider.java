@@ -49,7 +49,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
     }
 
     @Override
-    @SuppressWarnings("UnnamedVariable") // Java 17 has none.
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for it.
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
         var key = Bytes.of(prefix + configuration.getName());
         var time = configuration.getLockAtMostFor();
@@ -60,14 +60,14 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
                     : Optional.empty();
         } catch (CallFailure failure) {
             // The write may have been applied, and would block the task for lockAtMostFor.
-            var unused = client.asyncLeases().revoke(lease.id());
+            client.asyncLeases().revoke(lease.id());
             throw failure;
         }
     }
 
     /// Writes a key that expires after `time` if the condition holds, and otherwise revokes the
     /// lease.
-    @SuppressWarnings("UnnamedVariable") // Java 17 has none.
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for it.
     private boolean write(Bytes key, Condition condition, LeaseStatus lease, Duration time) {
         var put = Operation.put(key, Bytes.of(Utils.getHostname()), lease.id());
         if (!client.keys().commit(Transaction.when(condition).then(put)).succeeded()) {
@@ -77,7 +77,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
         if (lease.ttl().compareTo(time) > 0) { // The cluster may grant more than a short TTL.
             CompletableFuture.delayedExecutor(time.toNanos(), NANOSECONDS, Runnable::run)
                     .execute(() -> {
-                        var unused = client.asyncLeases().revoke(lease.id());
+                        client.asyncLeases().revoke(lease.id());
                     });
         }
         return true;

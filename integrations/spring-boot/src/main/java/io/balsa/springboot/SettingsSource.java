@@ -83,9 +83,9 @@ final class SettingsSource extends EnumerablePropertySource<SettingsLocation>
     }
 
     /// Calls `listener` now and whenever the [#latest] settings change.
-    @SuppressWarnings("UnnamedVariable") // Java 17 has none.
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for it.
     void onChange(Runnable listener) {
-        var unused = watched.thenAccept(settings -> settings.onChange(latest -> listener.run()));
+        watched.thenAccept(settings -> settings.onChange(latest -> listener.run()));
     }
 
     /// What the cluster has, as far as is known.
