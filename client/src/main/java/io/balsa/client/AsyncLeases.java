@@ -6,7 +6,7 @@ import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.FailureCauses;
-import io.balsa.client.call.Offer;
+import io.balsa.client.call.ResourceFuture;
 import io.balsa.client.internal.ClientRuntime;
 import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
@@ -102,13 +102,14 @@ public final class AsyncLeases {
                             }
                             return keepAlive(lease, true);
                         });
-        return Offer.of(kept, KeptLease::stop);
+        return ResourceFuture.of(kept, KeptLease::stop);
     }
 
     /// Keeps an existing lease alive, like [#keepAlive(Duration, Consumer)]. Closing the client
     /// does not revoke it.
     public CompletableFuture<KeptLease> keepAlive(long id, Consumer<LeaseState> listener) {
-        return Offer.of(keepAlive(new KeptLease(id, this, time, listener), false), KeptLease::stop);
+        return ResourceFuture.of(
+                keepAlive(new KeptLease(id, this, time, listener), false), KeptLease::stop);
     }
 
     ClientRuntime runtime() {

@@ -3,7 +3,7 @@ package io.balsa.client;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Listeners;
-import io.balsa.client.call.Offer;
+import io.balsa.client.call.ResourceFuture;
 import io.balsa.client.call.Results;
 
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ public final class KeyFollower implements AutoCloseable {
             AsyncKeys keys, CallContext callContext, KeyRange range, Listener listener) {
         var follower = new KeyFollower(keys, callContext, range, listener);
         follower.copy();
-        return Offer.of(follower.begin.thenApply(nothing -> follower), KeyFollower::close);
+        return ResourceFuture.of(follower.begin.thenApply(nothing -> follower), KeyFollower::close);
     }
 
     /// Completes when delivery stops: normally if it was closed, otherwise with the failure.

@@ -17,7 +17,7 @@ import io.balsa.client.RangeQuery.SortBy;
 import io.balsa.client.Transaction;
 import io.balsa.client.WatchQuery;
 import io.balsa.client.call.FailureCauses;
-import io.balsa.client.call.Offer;
+import io.balsa.client.call.ResourceFuture;
 import io.balsa.client.call.Results;
 
 import org.jspecify.annotations.Nullable;
@@ -70,7 +70,7 @@ final class Acquisition {
     /// Completes when all locks are held. Cancelling it abandons the acquisition.
     static CompletableFuture<HeldLock> begin(Recipes recipes, Request request) {
         var acquisition = new Acquisition(recipes, request, false);
-        return Offer.of(
+        return ResourceFuture.of(
                 acquisition.begin(), held -> Results.ignore(held.release()), acquisition::abandon);
     }
 
@@ -92,7 +92,7 @@ final class Acquisition {
                                 result.isCancelled()
                                         ? CompletableFuture.completedFuture(Optional.empty())
                                         : CompletableFuture.failedFuture(thrown));
-        return Offer.of(orEmpty, Acquisition::discard, acquisition::abandon);
+        return ResourceFuture.of(orEmpty, Acquisition::discard, acquisition::abandon);
     }
 
     /// Waits until all locks are held.

@@ -15,7 +15,7 @@ import io.balsa.client.RangeQuery;
 import io.balsa.client.Subscription;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Listeners;
-import io.balsa.client.call.Offer;
+import io.balsa.client.call.ResourceFuture;
 import io.balsa.client.call.Results;
 import io.balsa.client.internal.ClientRuntime;
 import io.balsa.client.recipes.RevisionProbe.Reading;
@@ -104,7 +104,7 @@ public final class CachedPrefix implements LiveView<CachedPrefix.State> {
                                     started.end().whenComplete((nothing, thrown) -> onEnd(thrown)));
                             return view;
                         });
-        return Offer.of(opened, LiveView::close);
+        return ResourceFuture.of(opened, LiveView::close);
     }
 
     private void onEnd(@Nullable Throwable thrown) {

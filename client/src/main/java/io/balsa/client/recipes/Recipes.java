@@ -7,7 +7,7 @@ import io.balsa.client.FailureReason;
 import io.balsa.client.KeptLease;
 import io.balsa.client.call.CallContext;
 import io.balsa.client.call.FailureCauses;
-import io.balsa.client.call.Offer;
+import io.balsa.client.call.ResourceFuture;
 import io.balsa.client.call.Results;
 import io.balsa.client.internal.ClientRuntime;
 
@@ -143,7 +143,7 @@ public final class Recipes {
     /// The non-blocking form of [#configuration].
     public <T> CompletableFuture<Configuration<T>> configurationAsync(
             String prefix, Function<Settings, T> reader) {
-        return Offer.of(
+        return ResourceFuture.of(
                 Configuration.open(this, prefix, reader).thenApply(Configuration::checked),
                 Configuration::close);
     }

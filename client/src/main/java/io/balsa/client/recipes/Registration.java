@@ -7,7 +7,7 @@ import io.balsa.client.Listenable;
 import io.balsa.client.Subscription;
 import io.balsa.client.call.FailureCauses;
 import io.balsa.client.call.Listeners;
-import io.balsa.client.call.Offer;
+import io.balsa.client.call.ResourceFuture;
 import io.balsa.client.call.Results;
 
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ public final class Registration implements Listenable<Boolean>, AutoCloseable {
         var begun =
                 CompletableFuture.supplyAsync(registration::check, recipes.runtime()::start)
                         .thenCompose(checked -> checked.thenRun(registration::scheduleCheck));
-        return Offer.of(begun.thenApply(nothing -> registration), Registration::abandon);
+        return ResourceFuture.of(begun.thenApply(nothing -> registration), Registration::abandon);
     }
 
     public ServiceInstance instance() {

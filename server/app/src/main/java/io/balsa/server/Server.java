@@ -10,7 +10,7 @@ import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
-import io.balsa.server.process.Build;
+import io.balsa.server.process.BuildInfo;
 import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.member.Member;
@@ -161,7 +161,7 @@ public final class Server implements AutoCloseable {
                 place(clientAddress),
                 place(peerAddress),
                 config.node().dataDirectory(),
-                Build.VERSION,
+                BuildInfo.VERSION,
                 Runtime.getRuntime().maxMemory() >> 20,
                 quota.bytes() >> 20,
                 quota.indexBytes() >> 20,

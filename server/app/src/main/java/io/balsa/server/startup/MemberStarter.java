@@ -10,7 +10,7 @@ import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.transport.TransportTiming;
 import io.balsa.server.api.etcd.WatchResponses;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.server.process.Build;
+import io.balsa.server.process.BuildInfo;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.MemberSettings;
@@ -27,7 +27,7 @@ public record MemberStarter(ServerConfig config) {
     public Member start(KvStore replica, RaftSetup.Environment raft, MemberEnvironment services) {
         var setup = raftSetup(replica, raft);
         var member = Member.start(setup, replica, WatchResponses::encode, settings(), services);
-        member.health().describe(Build.VERSION, sharedSettings());
+        member.health().describe(BuildInfo.VERSION, sharedSettings());
         return member;
     }
 
@@ -38,7 +38,7 @@ public record MemberStarter(ServerConfig config) {
         var shared = new TreeMap<>(latest.sharedSettings());
         shared.keySet().retainAll(ServerConfig.RELOADABLE);
         sharedSettings().forEach(shared::putIfAbsent);
-        member.health().describe(Build.VERSION, shared);
+        member.health().describe(BuildInfo.VERSION, shared);
     }
 
     /// The settings that make a cluster unsafe or unpredictable if its members disagree on them.

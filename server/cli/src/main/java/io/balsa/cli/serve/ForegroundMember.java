@@ -57,7 +57,7 @@ record ForegroundMember(
     /// @throws CommandLineFailure if it cannot start, or stops after a fatal error; the message
     ///   says why
     int run(Preparation preparation) {
-        var hangups = Hangups.install();
+        var hangups = SighupHandler.install();
         if (System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty("networkaddress.cache.ttl", NAMES_SECONDS);
             Security.setProperty("networkaddress.cache.negative.ttl", NAMES_SECONDS);

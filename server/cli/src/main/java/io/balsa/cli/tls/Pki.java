@@ -4,7 +4,7 @@ import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.cli.tls.Authority.Validity;
+import io.balsa.cli.tls.CertificateAuthority.Validity;
 import io.balsa.server.process.TlsDirectory;
 import io.balsa.server.process.TlsDirectory.Port;
 import io.balsa.tls.Pem;
@@ -78,7 +78,7 @@ public record Pki(Path root, Instant now) {
         var validity = Validity.of(now, Math.max(days, AUTHORITY_DAYS));
         for (var port : Port.values()) {
             var name = "Balsa %s CA".formatted(port.name().toLowerCase(Locale.ROOT));
-            var authority = Authority.create(name, validity);
+            var authority = CertificateAuthority.create(name, validity);
             PemFiles.write(keyFile(port), authority.key());
             PemFiles.write(authorities().authorities(port), authority.certificate());
         }
@@ -93,7 +93,7 @@ public record Pki(Path root, Instant now) {
         var directory = directory(subject);
         for (var port : subject.isMember() ? List.of(Port.values()) : List.of(Port.CLIENT)) {
             var authority = authority(port);
-            var keys = Authority.newKey();
+            var keys = CertificateAuthority.newKey();
             var certificate =
                     authority.issue(
                             subject, keys, purposes(subject, port), validity(authority, days));
@@ -167,7 +167,7 @@ public record Pki(Path root, Instant now) {
     }
 
     /// No certificate outlives its CA.
-    private Validity validity(Authority authority, int days) {
+    private Validity validity(CertificateAuthority authority, int days) {
         if (!authority.expiry().isAfter(now)) {
             throw CommandLineFailure.failed("the CA expired at " + authority.expiry())
                     .hint("Renew it with 'balsa tls renew --ca'.");
@@ -178,7 +178,7 @@ public record Pki(Path root, Instant now) {
     }
 
     /// The file may list other CAs as well, which are trusted but sign nothing.
-    Authority authority(Port port) throws IOException, GeneralSecurityException {
+    CertificateAuthority authority(Port port) throws IOException, GeneralSecurityException {
         if (!exists()) {
             throw CommandLineFailure.failed(root + " has no CA")
                     .hint("Create one with 'balsa tls init', or choose another --dir.");
@@ -187,7 +187,8 @@ public record Pki(Path root, Instant now) {
         var file = authorities().authorities(port);
         for (var certificate : PemFiles.certificates(file)) {
             if (certificate.getPublicKey().equals(Pem.publicKeyOf(key))) {
-                return new Authority(new X509CertificateHolder(certificate.getEncoded()), key);
+                return new CertificateAuthority(
+                        new X509CertificateHolder(certificate.getEncoded()), key);
             }
         }
         throw new IOException("%s has no certificate for %s".formatted(file, keyFile(port)));

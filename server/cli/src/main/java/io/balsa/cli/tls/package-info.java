@@ -1,6 +1,7 @@
 /// `balsa tls`: creates and renews the certificates of a cluster.
 ///
-/// [TlsCommand] parses the arguments. [Pki] keeps the files, and [Authority] signs certificates.
+/// [TlsCommand] parses the arguments. [Pki] keeps the files, and [CertificateAuthority] signs
+/// certificates.
 @NullMarked
 package io.balsa.cli.tls;
 

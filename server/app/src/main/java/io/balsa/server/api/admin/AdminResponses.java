@@ -8,7 +8,7 @@ import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.RaftState.FollowerStatus;
-import io.balsa.server.process.Build;
+import io.balsa.server.process.BuildInfo;
 import io.balsa.wire.v1.DiskState;
 import io.balsa.wire.v1.EntryId;
 import io.balsa.wire.v1.Follower;
@@ -32,7 +32,7 @@ record AdminResponses(MemberAddressLookup addresses) {
                         .setCommitIndex(state.commitIndex())
                         .setAppliedIndex(state.appliedIndex())
                         .setMembership(membership(state.effective(), state))
-                        .setVersion(Build.VERSION)
+                        .setVersion(BuildInfo.VERSION)
                         .setDisk(disk(state));
         var leader = state.leader();
         if (leader != null) {

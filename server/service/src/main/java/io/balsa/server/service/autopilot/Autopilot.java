@@ -57,7 +57,7 @@ public final class Autopilot {
     private static final Logger LOG = LoggerFactory.getLogger(Autopilot.class);
 
     private final AutopilotSettings settings;
-    private final Subject member;
+    private final Parts member;
     private final Scheduler clock;
     private final FollowerHealth health;
 
@@ -70,14 +70,14 @@ public final class Autopilot {
     /// The member that it runs on.
     ///
     /// @param electionNanos its minimum election timeout
-    public record Subject(
+    public record Parts(
             RaftNode<?> node,
             ReplicatedStore store,
             ClusterAdmin admin,
             int priority,
             long electionNanos) {}
 
-    public Autopilot(AutopilotSettings settings, Subject member, Scheduler clock) {
+    public Autopilot(AutopilotSettings settings, Parts member, Scheduler clock) {
         this.settings = settings;
         this.member = member;
         this.clock = clock;

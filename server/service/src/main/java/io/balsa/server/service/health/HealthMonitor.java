@@ -34,9 +34,9 @@ import java.util.function.Supplier;
 ///
 /// Every member sends a report about itself to all others each second, outside the Raft log, so
 /// that it works without a quorum. The leader combines the reports with its replication progress
-/// ([Assessment]), and includes the verdict in its own report, at once if it has changed. The other
-/// members serve that verdict for as long as they follow that leader. A member without one assesses
-/// the reports that reach it, and names itself as the source.
+/// ([HealthAssessment]), and includes the verdict in its own report, at once if it has changed. The
+/// other members serve that verdict for as long as they follow that leader. A member without one
+/// assesses the reports that reach it, and names itself as the source.
 ///
 /// Nothing here is persisted, and nothing is decided by the verdict: a wrong one misleads an
 /// operator, but endangers no data.
@@ -149,7 +149,8 @@ public final class HealthMonitor {
                         parts.store.members(),
                         overdueIndex,
                         timing.electionMaxNanos());
-        return new Assessment(view, parts.store, usage, runtime.wallClock().instant()).verdict();
+        return new HealthAssessment(view, parts.store, usage, runtime.wallClock().instant())
+                .verdict();
     }
 
     private void poll() {

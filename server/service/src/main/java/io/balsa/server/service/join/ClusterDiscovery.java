@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// Lets a process without data join the cluster at its join addresses, or found one if there is
-/// none. It repeats a [Survey] until one of these holds:
+/// none. It repeats a [PeerSurvey] until one of these holds:
 ///
 /// - **A cluster has a leader.** The process asks it to be added.
 /// - **A cluster is forming, and lists this address.** The process takes that id. The first
@@ -115,10 +115,10 @@ public final class ClusterDiscovery {
         var names = new LinkedHashSet<>(self.joinAddresses());
         names.addAll(knownMembers);
         names.remove(self.address());
-        var _ = Survey.of(network, names, 0).thenAcceptAsync(this::decide, clock);
+        var _ = PeerSurvey.of(network, names, 0).thenAcceptAsync(this::decide, clock);
     }
 
-    private void decide(Survey survey) {
+    private void decide(PeerSurvey survey) {
         var cluster = survey.prevailing();
         if (cluster != null) {
             join(cluster, survey);
@@ -133,10 +133,10 @@ public final class ClusterDiscovery {
         }
     }
 
-    private void join(JoinResponse cluster, Survey survey) {
+    private void join(JoinResponse cluster, PeerSurvey survey) {
         var id = cluster.getCluster();
         if (!cluster.getIsForming()) {
-            knownMembers = Survey.addresses(cluster).map(Address::parse).toList();
+            knownMembers = PeerSurvey.addresses(cluster).map(Address::parse).toList();
         }
         var leaders = survey.leaders(id);
         var own =
@@ -176,7 +176,7 @@ public final class ClusterDiscovery {
         result.complete(new Result(identity, new TreeMap<>()));
     }
 
-    private void found(Survey survey) {
+    private void found(PeerSurvey survey) {
         var all =
                 Stream.concat(Stream.of(description), survey.responses().stream())
                         .map(JoinResponse::getNewcomer)

@@ -44,7 +44,7 @@ public final class MembershipWatchdog {
     private final Scheduler clock;
     private final PeerNetwork network;
     private final Applicant self;
-    private final Subject member;
+    private final Parts member;
     private final CompletableFuture<Void> mustRejoin = new CompletableFuture<>();
 
     private volatile boolean isAddedAgain;
@@ -55,11 +55,10 @@ public final class MembershipWatchdog {
     ///
     /// @param electionNanos its minimum election timeout
     /// @param alwaysRejoins whether to rejoin even after it has witnessed its own removal
-    public record Subject(
+    public record Parts(
             long cluster, Supplier<RaftState> state, long electionNanos, boolean alwaysRejoins) {}
 
-    private MembershipWatchdog(
-            Scheduler clock, PeerNetwork network, Applicant self, Subject member) {
+    private MembershipWatchdog(Scheduler clock, PeerNetwork network, Applicant self, Parts member) {
         this.clock = clock;
         this.network = network;
         this.self = self;
@@ -68,7 +67,7 @@ public final class MembershipWatchdog {
 
     /// Runs until the scheduler shuts down.
     public static MembershipWatchdog start(
-            Scheduler clock, PeerNetwork network, Applicant self, Subject member) {
+            Scheduler clock, PeerNetwork network, Applicant self, Parts member) {
         var watchdog = new MembershipWatchdog(clock, network, self, member);
         clock.schedule(watchdog::poll, PERIOD_NANOS);
         return watchdog;
@@ -105,7 +104,7 @@ public final class MembershipWatchdog {
         } else {
             pollsInContact = 0;
             var _ =
-                    Survey.of(network, self.joinAddresses(), state.member().value())
+                    PeerSurvey.of(network, self.joinAddresses(), state.member().value())
                             .thenComposeAsync(this::decide, clock)
                             .whenCompleteAsync((_, failure) -> onEnd(failure), clock);
         }
@@ -122,7 +121,7 @@ public final class MembershipWatchdog {
         }
     }
 
-    private CompletableFuture<?> decide(Survey all) {
+    private CompletableFuture<?> decide(PeerSurvey all) {
         var state = member.state.get();
         var survey = all.without(new Identity(member.cluster, state.member()));
         var leaders = survey.leaders(member.cluster);
@@ -165,7 +164,7 @@ public final class MembershipWatchdog {
 
     /// Whether no process knows the initial members, or one of those is not behind the join
     /// addresses anymore.
-    private boolean lacksInitialMembers(Survey survey, RaftState state) {
+    private boolean lacksInitialMembers(PeerSurvey survey, RaftState state) {
         if (state.membership().isEmpty()) {
             return survey.prevailing() == null;
         }

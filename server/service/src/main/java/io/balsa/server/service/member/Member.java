@@ -265,14 +265,14 @@ public final class Member implements AutoCloseable {
     }
 
     private Autopilot autopilot(RaftSetup<LazyResult> raft) {
-        var subject =
-                new Autopilot.Subject(
+        var parts =
+                new Autopilot.Parts(
                         node,
                         store,
                         membership.admin(),
                         raft.options().priority(),
                         raft.timing().electionMinNanos());
-        return new Autopilot(settings.autopilot(), subject, scheduler);
+        return new Autopilot(settings.autopilot(), parts, scheduler);
     }
 
     /// A removed member receives no more changes, so clients must watch at another member.
@@ -411,13 +411,13 @@ public final class Member implements AutoCloseable {
 
     /// Starts to watch whether this member, which has join addresses, must join again.
     public MembershipWatchdog startWatchdog(PeerNetwork peers, Applicant self) {
-        var subject =
-                new MembershipWatchdog.Subject(
+        var parts =
+                new MembershipWatchdog.Parts(
                         environment.cluster(),
                         node::state,
                         autopilot.electionNanos(),
                         settings.autopilot().removesDeadMembers());
-        return MembershipWatchdog.start(scheduler, peers, self, subject);
+        return MembershipWatchdog.start(scheduler, peers, self, parts);
     }
 
     /// Completes with the cause as soon as the member can no longer serve. It must then be shut

@@ -2,7 +2,7 @@ package io.balsa.server.telemetry.metrics.etcd;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 
-import io.balsa.server.process.Build;
+import io.balsa.server.process.BuildInfo;
 import io.balsa.server.telemetry.metrics.etcd.Exposition.Labels;
 
 import java.io.IOException;
@@ -24,7 +24,7 @@ final class ProcessMetrics {
     private ProcessMetrics() {}
 
     static void write(Exposition out) {
-        var build = Labels.of("version", Build.VERSION).and("java_version", Runtime.version());
+        var build = Labels.of("version", BuildInfo.VERSION).and("java_version", Runtime.version());
         out.gauge("balsa_build_info", "The versions of Balsa and of the JVM.").set(build, 1);
         writeProcess(out);
         writeMemory(out);

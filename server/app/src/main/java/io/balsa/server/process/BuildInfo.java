@@ -3,10 +3,11 @@ package io.balsa.server.process;
 import static java.util.Objects.requireNonNullElse;
 
 /// The build of Balsa that this process runs.
-public final class Build {
+public final class BuildInfo {
     /// The release, or `development` for classes that are not in a jar.
     public static final String VERSION =
-            requireNonNullElse(Build.class.getPackage().getImplementationVersion(), "development");
+            requireNonNullElse(
+                    BuildInfo.class.getPackage().getImplementationVersion(), "development");
 
-    private Build() {}
+    private BuildInfo() {}
 }

@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 /// What the processes at some addresses say about themselves. Each response may be stale.
 ///
 /// @param problems why there is no response, by address
-record Survey(List<JoinResponse> responses, SortedMap<String, String> problems) {
+record PeerSurvey(List<JoinResponse> responses, SortedMap<String, String> problems) {
     /// Calls all addresses at once, and completes when all calls have ended. Never fails.
     ///
     /// @param caller the id of the calling member; 0 if it has none
-    static CompletableFuture<Survey> of(
+    static CompletableFuture<PeerSurvey> of(
             PeerNetwork network, Collection<Address> names, long caller) {
         var request = JoinRequest.newBuilder().setMemberId(caller).build();
         var lookups = names.stream().map(name -> network.callEach(name, request)).toList();
@@ -44,8 +44,8 @@ record Survey(List<JoinResponse> responses, SortedMap<String, String> problems) 
                 .handle((_, _) -> true);
     }
 
-    private static Survey of(Map<String, CompletableFuture<JoinResponse>> calls) {
-        var survey = new Survey(new ArrayList<>(), new TreeMap<>());
+    private static PeerSurvey of(Map<String, CompletableFuture<JoinResponse>> calls) {
+        var survey = new PeerSurvey(new ArrayList<>(), new TreeMap<>());
         calls.forEach((address, call) -> {
             var problem =
                     call.isCompletedExceptionally()
@@ -80,10 +80,10 @@ record Survey(List<JoinResponse> responses, SortedMap<String, String> problems) 
     }
 
     /// A copy without the responses of one member.
-    Survey without(Identity member) {
+    PeerSurvey without(Identity member) {
         var others = new ArrayList<>(responses);
         others.removeIf(each -> isFrom(each, member));
-        return new Survey(others, problems);
+        return new PeerSurvey(others, problems);
     }
 
     private static boolean isFrom(JoinResponse response, Identity member) {
@@ -121,7 +121,7 @@ record Survey(List<JoinResponse> responses, SortedMap<String, String> problems) 
 
     /// The peer addresses of those that the members of a cluster take for their leader.
     List<Address> leaders(long cluster) {
-        return from(cluster).flatMap(Survey::leader).distinct().map(Address::parse).toList();
+        return from(cluster).flatMap(PeerSurvey::leader).distinct().map(Address::parse).toList();
     }
 
     private static Stream<String> leader(JoinResponse response) {

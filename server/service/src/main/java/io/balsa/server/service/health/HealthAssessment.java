@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 
 /// Computes one verdict from what a member knows: the rule and the remedy for every kind of
 /// problem.
-final class Assessment {
+final class HealthAssessment {
     private static final int QUOTA_PERCENT_MAX = 85;
     private static final long CLOCK_SKEW_MILLIS_MAX = 1_000;
 
@@ -53,7 +53,7 @@ final class Assessment {
     private final List<Problem> problems = new ArrayList<>();
     private final ClusterHealth.Builder verdict = ClusterHealth.newBuilder();
 
-    Assessment(ClusterView view, ReplicatedStore store, StoreUsage usage, Instant now) {
+    HealthAssessment(ClusterView view, ReplicatedStore store, StoreUsage usage, Instant now) {
         this.view = view;
         this.state = view.state();
         this.store = store;
@@ -91,7 +91,7 @@ final class Assessment {
         checkUniformity();
         problems.sort(comparing(Problem::getKind));
         var status = problems.isEmpty() ? Status.HEALTHY : Status.DEGRADED;
-        if (leader == null || store.isFull() || spareVoters(Assessment::canAppend) < 0) {
+        if (leader == null || store.isFull() || spareVoters(HealthAssessment::canAppend) < 0) {
             status = Status.UNAVAILABLE;
         }
         return verdict.setStatus(status).addAllProblems(problems).addAllMembers(members).build();

@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 ///
 /// It is a subclass so that the attempt ends before the caller's callbacks run, which may block,
 /// for example to try again.
-public final class Offer<T> extends CompletableFuture<T> {
+public final class ResourceFuture<T> extends CompletableFuture<T> {
     private final Runnable abandon;
     private volatile boolean isAbandoned;
 
-    private Offer(Runnable abandon) {
+    private ResourceFuture(Runnable abandon) {
         this.abandon = abandon;
     }
 
@@ -27,7 +27,7 @@ public final class Offer<T> extends CompletableFuture<T> {
     /// @param abandon ends the attempt, and does nothing if that has ended
     public static <T> CompletableFuture<T> of(
             CompletableFuture<T> resource, Consumer<T> close, Runnable abandon) {
-        var offer = new Offer<T>(abandon);
+        var offer = new ResourceFuture<T>(abandon);
         Results.ignore(
                 resource.whenComplete((opened, thrown) -> {
                     if (thrown != null) {

@@ -32,7 +32,7 @@ import java.util.Date;
 import java.util.List;
 
 /// A self-signed certificate authority (CA), with a P-256 key.
-record Authority(X509CertificateHolder certificate, PrivateKey key) {
+record CertificateAuthority(X509CertificateHolder certificate, PrivateKey key) {
     private static final int SERIAL_BITS = 127;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -53,7 +53,7 @@ record Authority(X509CertificateHolder certificate, PrivateKey key) {
     }
 
     /// A new CA. Its name gets a random suffix, because trust stores confuse CAs of one name.
-    static Authority create(String name, Validity validity)
+    static CertificateAuthority create(String name, Validity validity)
             throws GeneralSecurityException, IOException {
         var keys = newKey();
         var subject = name("%s %08x".formatted(name, RANDOM.nextInt()));
@@ -62,7 +62,7 @@ record Authority(X509CertificateHolder certificate, PrivateKey key) {
                 content(subject, subject, publicKey(keys), validity)
                         .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                         .addExtension(Extension.keyUsage, true, usage);
-        return new Authority(sign(content, keys.getPrivate()), keys.getPrivate());
+        return new CertificateAuthority(sign(content, keys.getPrivate()), keys.getPrivate());
     }
 
     X509CertificateHolder issue(

@@ -12,17 +12,17 @@ import java.lang.invoke.MethodType;
 import java.util.concurrent.Semaphore;
 
 /// The SIGHUP signals that this process receives, which would otherwise terminate it.
-final class Hangups {
+final class SighupHandler {
     private static final int SIGHUP = 1;
 
     private final Semaphore received = new Semaphore(0);
     private String problem = "";
 
-    private Hangups() {}
+    private SighupHandler() {}
 
     /// Starts counting signals. Logs nothing, so that it can be called first of all.
-    static Hangups install() {
-        var hangups = new Hangups();
+    static SighupHandler install() {
+        var hangups = new SighupHandler();
         try {
             if (!hangups.handle()) {
                 // The JVM leaves an ignored signal ignored, as under nohup.
@@ -58,7 +58,7 @@ final class Hangups {
     /// it runs count as one.
     void forEach(Runnable action) {
         if (!problem.isEmpty()) {
-            LoggerFactory.getLogger(Hangups.class)
+            LoggerFactory.getLogger(SighupHandler.class)
                     .warn("SIGHUP will not reload the configuration: {}", problem);
             return;
         }
