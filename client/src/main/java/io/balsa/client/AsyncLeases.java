@@ -96,9 +96,8 @@ public final class AsyncLeases {
                         .thenCompose(granted -> {
                             var lease = new KeptLease(granted.id(), this, time, listener);
                             if (runtime().nanoTime() - start < granted.ttl().toNanos() / 3) {
-                                lease.renewed(
-                                        start, granted.ttl()); // The lease cannot be older than the
-                                // request.
+                                // The lease cannot be older than the request.
+                                lease.renewed(start, granted.ttl());
                             }
                             return keepAlive(lease, true);
                         });

@@ -76,9 +76,7 @@ public final class BalsaLockProvider implements ExtensibleLockProvider {
         }
         if (lease.ttl().compareTo(time) > 0) { // The cluster may grant more than a short TTL.
             CompletableFuture.delayedExecutor(time.toNanos(), NANOSECONDS, Runnable::run)
-                    .execute(() -> {
-                        client.asyncLeases().revoke(lease.id());
-                    });
+                    .execute(() -> client.asyncLeases().revoke(lease.id()));
         }
         return true;
     }

@@ -8,7 +8,8 @@ import java.util.concurrent.CompletableFuture;
 
 /// The user `root` of a cluster whose clients authenticate with certificates.
 public final class RootUser {
-    static final String NAME = "root";
+    /// The name of the user, and of its role.
+    public static final String NAME = "root";
 
     private RootUser() {}
 

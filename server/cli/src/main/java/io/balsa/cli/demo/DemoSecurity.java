@@ -95,7 +95,7 @@ record DemoSecurity(Pki pki) {
     }
 
     private ConnectionSecurity.Tls connection() {
-        var root = pki.client(Pki.ROOT_USER);
+        var root = pki.client(RootUser.NAME);
         var own = root.own(Port.CLIENT);
         return new ConnectionSecurity.Tls(
                 root.authorities(Port.CLIENT), own.certificate(), own.key());

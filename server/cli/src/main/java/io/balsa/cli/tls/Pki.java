@@ -3,6 +3,7 @@ package io.balsa.cli.tls;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
+import io.balsa.cli.auth.RootUser;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.tls.CertificateAuthority.Validity;
 import io.balsa.server.process.TlsDirectory;
@@ -35,9 +36,6 @@ import java.util.Locale;
 ///
 /// @param now the time at which certificates are issued
 public record Pki(Path root, Instant now) {
-    /// The user of the first client certificate.
-    public static final String ROOT_USER = "root";
-
     /// How long certificates are valid by default.
     public static final int DAYS = 365;
 
@@ -85,7 +83,7 @@ public record Pki(Path root, Instant now) {
         for (var member : members) {
             issue(member, days);
         }
-        issue(Subject.client(ROOT_USER), days);
+        issue(Subject.client(RootUser.NAME), days);
     }
 
     /// Writes new keys and certificates.
