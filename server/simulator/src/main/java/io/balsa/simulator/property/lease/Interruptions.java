@@ -49,13 +49,19 @@ public final class Interruptions {
         world.time().after(SAMPLE_NANOS, this::samplePeriodically);
     }
 
-    /// The total length of a member's interruptions that have ended since `time`.
+    /// The total length of a member's interruptions that have ended since `time`, and of the
+    /// present one: a member may complete a read before it has noticed the end.
     long nanosSince(SimulatedProcess member, long time) {
         sample();
-        return timeline(member).ended.stream()
-                .filter(each -> each.endedAt + MARGIN_NANOS >= time)
-                .mapToLong(each -> each.nanos + MARGIN_NANOS)
-                .sum();
+        var timeline = timeline(member);
+        var silence = world.now() - timeline.contactAt;
+        var present =
+                timeline.wasBlocked || silence >= SILENCE_NANOS_MIN ? silence + MARGIN_NANOS : 0;
+        return present
+                + timeline.ended.stream()
+                        .filter(each -> each.endedAt + MARGIN_NANOS >= time)
+                        .mapToLong(each -> each.nanos + MARGIN_NANOS)
+                        .sum();
     }
 
     /// When a member's latest interruption ended; 0 if it has had none.
