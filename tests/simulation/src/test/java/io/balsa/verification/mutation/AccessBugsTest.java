@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.property.NoInternalErrors;
 import io.balsa.simulator.property.access.AdminTokenIsAccepted;
@@ -18,13 +19,15 @@ import org.junit.jupiter.api.Test;
 /// The simulation finds bugs that let a client read or change something without permission.
 @Tag("nightly")
 class AccessBugsTest {
+    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.USERS);
+
     private static final String STORE = "server/store/src/main/java/io/balsa/kv/store/";
     private static final String LOGIN =
             "client/src/main/java/io/balsa/client/call/LoginInterceptor.java";
 
     @Test
     void authorizationDuringReplay() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a member authorizes requests before it has caught up",
                         "pipeline/AccessControl",
@@ -34,7 +37,7 @@ class AccessBugsTest {
 
     @Test
     void emptyBackup() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "any member without a log serves administrators, also with backups",
                         "pipeline/AccessControl",
@@ -46,7 +49,7 @@ class AccessBugsTest {
 
     @Test
     void membershipChangeAtALaggingMember() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a removal is authorized against the member's own state",
                         "pipeline/Endpoints",
@@ -58,7 +61,7 @@ class AccessBugsTest {
 
     @Test
     void streamOutlivesItsPassword() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "an open watch keeps its permissions after a password change",
                         "pipeline/Pipeline",
@@ -75,7 +78,7 @@ class AccessBugsTest {
 
     @Test
     void oldPasswordAtALaggingMember() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a login is checked against the member's own state",
                         "pipeline/Endpoints",
@@ -87,7 +90,7 @@ class AccessBugsTest {
 
     @Test
     void forgedToken() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "the signature of a token is not verified",
                         "auth/SimpleTokens",
@@ -98,7 +101,7 @@ class AccessBugsTest {
 
     @Test
     void malformedToken() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a malformed token causes an internal error",
                         "auth/SimpleTokens",
@@ -110,7 +113,7 @@ class AccessBugsTest {
 
     @Test
     void tokenExtendedOnlyLocally() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a token is extended only at the member where it is used",
                         "auth/TokenExtensionTask",
@@ -120,7 +123,7 @@ class AccessBugsTest {
 
     @Test
     void tokenExtendedWithoutUse() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "tokens are extended although they are not used",
                         "auth/SimpleTokens",
@@ -130,7 +133,7 @@ class AccessBugsTest {
 
     @Test
     void uncheckedBranch() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "the failure branch of a transaction needs no permission",
                         STORE + "command/Authorization.java",
@@ -140,7 +143,7 @@ class AccessBugsTest {
 
     @Test
     void noAuthorizationWhenApplied() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "only the member that accepts a command authorizes it",
                         STORE + "KvStore.java",
@@ -152,7 +155,7 @@ class AccessBugsTest {
 
     @Test
     void unthrottledGuessing() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a cached password is accepted at once, even while it is being guessed",
                         "auth/Passwords",
@@ -166,7 +169,7 @@ class AccessBugsTest {
 
     @Test
     void unauditedBackup() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "the audit log treats a backup as an ordinary read",
                         "backup/BackupRequests",
@@ -176,7 +179,7 @@ class AccessBugsTest {
 
     @Test
     void unauditedWrites() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "the audit log names only the first writes of a transaction",
                         "pipeline/AuditEvent",
@@ -187,7 +190,7 @@ class AccessBugsTest {
 
     @Test
     void hiddenAdminToken() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "a login hides the admin token once authentication is disabled",
                         LOGIN,
@@ -197,7 +200,7 @@ class AccessBugsTest {
 
     @Test
     void lostLogin() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "all calls to a member wait for a login that has no deadline",
                         LOGIN,

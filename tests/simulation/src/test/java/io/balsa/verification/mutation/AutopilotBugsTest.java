@@ -13,10 +13,11 @@ import org.junit.jupiter.api.Test;
 /// The simulation finds bugs in the creation and the repair of a cluster.
 @Tag("nightly")
 class AutopilotBugsTest {
+    private static final ServerBugs BUGS = ServerBugs.ofAutopilot();
+
     private static void assertFound(String what, String file, Change change, Class<?> property)
             throws Exception {
-        ServerBugs.assertFound(
-                PlantedBug.inService(what, file, change), property, AutopilotSeeds.class);
+        BUGS.assertFound(PlantedBug.inService(what, file, change), property);
     }
 
     @Test
@@ -48,13 +49,12 @@ class AutopilotBugsTest {
 
     @Test
     void aLearnerIsPromotedAtOnce() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inCore(
                         "a learner is promoted at once",
                         "LearnerCatchUp",
                         new Change("state.now()) > since", "state.now()) > state.now()")),
-                LearnersStabilize.class,
-                AutopilotSeeds.class);
+                LearnersStabilize.class);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.backup.BackupsEqualTheStore;
 import io.balsa.simulator.property.backup.NoPartialBackups;
 import io.balsa.simulator.property.backup.RestoresServeTheBackup;
@@ -11,9 +12,11 @@ import org.junit.jupiter.api.Test;
 /// The simulation finds bugs in backups and restores.
 @Tag("nightly")
 class BackupBugsTest {
+    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.BACKUPS);
+
     @Test
     void aScheduledBackupIsStale() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a scheduled backup is a local read",
                         "backup/ScheduledBackups",
@@ -23,7 +26,7 @@ class BackupBugsTest {
 
     @Test
     void aBackupLacksItsLeases() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a backup omits the first lease",
                         "backup/snapshot/SnapshotWriter",
@@ -35,7 +38,7 @@ class BackupBugsTest {
 
     @Test
     void anIncompleteFileHasTheNameOfABackup() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a backup is written under its final name",
                         "backup/BackupDirectory",
@@ -45,7 +48,7 @@ class BackupBugsTest {
 
     @Test
     void aTruncatedBackupIsAccepted() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a backup needs no checksum",
                         "backup/snapshot/SnapshotFile",
@@ -55,7 +58,7 @@ class BackupBugsTest {
 
     @Test
     void theBackupDeterminesTheKeyThatSignsTokens() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "a restore derives the signing key from the users",
                         "server/store/src/main/java/io/balsa/kv/store/auth/AuthState.java",
@@ -67,7 +70,7 @@ class BackupBugsTest {
 
     @Test
     void aRemovedMemberSendsItsObsoleteState() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a removed member sends a backup of its own state",
                         "backup/BackupRequests",
@@ -77,7 +80,7 @@ class BackupBugsTest {
 
     @Test
     void aRevokedLeaseIsSavedAsAlive() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a backup has a revoked lease as alive while its keys are being deleted",
                         "backup/snapshot/SnapshotWriter",

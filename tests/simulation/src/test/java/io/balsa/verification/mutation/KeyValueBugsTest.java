@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.keys.ExactlyOnce;
 import io.balsa.simulator.property.keys.HistoryLastsUntilCompacted;
 import io.balsa.simulator.property.keys.Linearizability;
@@ -14,13 +15,16 @@ import org.junit.jupiter.api.Test;
 /// Each guarantee of the KV API finds bugs that violate it.
 @Tag("nightly")
 class KeyValueBugsTest {
+    private static final ServerBugs BUGS =
+            ServerBugs.likelyIn(WorkloadKind.KEYS, WorkloadKind.IDEMPOTENT_WRITES);
+
     private static final String STORE = "server/store/src/main/java/io/balsa/kv/store/";
     private static final String ETCD = "server/app/src/main/java/io/balsa/server/api/etcd/";
     private static final String CLIENT = "client/src/main/java/io/balsa/client/call/";
 
     @Test
     void anyFollowerConfirmsItsReads() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inCore(
                         "any follower's request confirms its reads, even without a quorum",
                         "LeaderReads",
@@ -30,7 +34,7 @@ class KeyValueBugsTest {
 
     @Test
     void earlierResponseConfirmsARead() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inCore(
                         "the response to a follower's earlier request confirms its later reads",
                         "FollowerReads",
@@ -40,7 +44,7 @@ class KeyValueBugsTest {
 
     @Test
     void localReads() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "linearizable reads are served from the member's own state",
                         "store/ReplicatedStore",
@@ -51,7 +55,7 @@ class KeyValueBugsTest {
 
     @Test
     void retriedWrite() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a write without a session is retried when the leader is lost",
                         "request/RetryingRequest",
@@ -61,7 +65,7 @@ class KeyValueBugsTest {
 
     @Test
     void hiddenDoubtOfAMember() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a member reports a write with an unknown outcome as not applied",
                         "request/RequestFailure",
@@ -73,7 +77,7 @@ class KeyValueBugsTest {
 
     @Test
     void readOfAnEmptyStore() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a member without data serves reads before it has caught up",
                         "store/CatchUp",
@@ -83,7 +87,7 @@ class KeyValueBugsTest {
 
     @Test
     void evictedSession() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "a write is applied again after its evicted session was opened again",
                         STORE + "session/OwnerSessions.java",
@@ -93,7 +97,7 @@ class KeyValueBugsTest {
 
     @Test
     void hiddenDoubtOfTheClient() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "the client forgets that an earlier attempt may have been applied",
                         CLIENT + "RetryingCall.java",
@@ -103,7 +107,7 @@ class KeyValueBugsTest {
 
     @Test
     void compactionGoesTooFar() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "a compaction discards the revision that it should keep",
                         STORE + "mvcc/ReadView.java",
@@ -115,7 +119,7 @@ class KeyValueBugsTest {
 
     @Test
     void ignoredQuota() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "the quota counts keys instead of bytes",
                         STORE + "StoreSpace.java",
@@ -127,7 +131,7 @@ class KeyValueBugsTest {
 
     @Test
     void anonymousAlarm() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "alarms are changed anonymously, which fails with authentication enabled",
                         ETCD + "EtcdMaintenance.java",
@@ -139,7 +143,7 @@ class KeyValueBugsTest {
 
     @Test
     void needlessDoubt() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a timeout does not wait for the rejection of a retry",
                         "request/RetryingRequest",

@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.lease.KeysVanishWithTheirLease;
 import io.balsa.simulator.property.lease.NoLeaseExpiresEarly;
 import io.balsa.simulator.property.lease.NoLeaseOutlivesItsTtl;
@@ -13,9 +14,11 @@ import org.junit.jupiter.api.Test;
 /// The simulation of the whole server finds bugs that are planted in leases.
 @Tag("nightly")
 class LeaseBugsTest {
+    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.LEASES);
+
     @Test
     void findsAnExpiryThatIgnoresARenewal() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "an expiry takes effect although a renewal precedes it in the log",
                         "LeaseCommands",
@@ -25,7 +28,7 @@ class LeaseBugsTest {
 
     @Test
     void findsElectionsThatRenewLeases() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "a new leader gives all leases their full TTL",
                         "LeaseClock",
@@ -35,7 +38,7 @@ class LeaseBugsTest {
 
     @Test
     void findsAnOutageThatCountsAgainstLeases() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "the time without a leader counts against leases",
                         "LeaseClock",
@@ -45,7 +48,7 @@ class LeaseBugsTest {
 
     @Test
     void findsAPauseThatCountsAgainstLeases() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "an outage counts against leases unless it ends with an election",
                         "LeaseClock",
@@ -55,7 +58,7 @@ class LeaseBugsTest {
 
     @Test
     void findsAKeyThatDoesNotMoveToItsNewLease() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "a key that leaves one lease is not attached to the next",
                         "LeaseTable",
@@ -66,7 +69,7 @@ class LeaseBugsTest {
 
     @Test
     void findsALeaseThatEndsBeforeItsLastKey() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "a lease with too many keys is removed in the first step",
                         "LeaseCommands",
@@ -76,7 +79,7 @@ class LeaseBugsTest {
 
     @Test
     void findsASnapshotThatRenewsLeases() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "installing a snapshot gives all leases their full TTL",
                         "LeaseClock",

@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.BudgetsReturnToZero;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.property.lock.FencingTokensGrow;
@@ -15,9 +16,12 @@ import org.junit.jupiter.api.Test;
 /// The simulation of the whole server finds bugs that are planted in locks and elections.
 @Tag("nightly")
 class LockBugsTest {
+    private static final ServerBugs BUGS =
+            ServerBugs.likelyIn(WorkloadKind.LOCKS, WorkloadKind.ELECTIONS);
+
     @Test
     void findsACancellationThatReleasesTheLock() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "cancelling its other request deletes the key of a holder",
                         "lock/LockAttempt",
@@ -27,7 +31,7 @@ class LockBugsTest {
 
     @Test
     void findsAWithdrawalOfANewerRequest() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a cancelled request deletes the key that a retry has written",
                         "lock/Locks",
@@ -37,7 +41,7 @@ class LockBugsTest {
 
     @Test
     void findsAWaiterThatJumpsTheQueue() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a waiter takes any deletion of its predecessor for a release",
                         "lock/LockAttempt",
@@ -49,7 +53,7 @@ class LockBugsTest {
 
     @Test
     void findsWaitersThatLoseTheirPlaceInAShutdown() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a member that shuts down deletes the keys of its waiters",
                         "lock/LockAttempt",
@@ -59,7 +63,7 @@ class LockBugsTest {
 
     @Test
     void findsWaitersThatLoseTheirPlaceInAnOverload() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a waiter leaves the queue if its member is too busy to read it",
                         "lock/Locks",
@@ -69,7 +73,7 @@ class LockBugsTest {
 
     @Test
     void findsATokenThatARetryRaises() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "the fencing token is the mod revision of the key",
                         "lock/LockAttempt",
@@ -79,7 +83,7 @@ class LockBugsTest {
 
     @Test
     void findsAnObserverThatTakesACandidateForTheLeader() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "an observer takes every new key for the leader if it knew none",
                         "lock/ElectionObservation",
@@ -89,7 +93,7 @@ class LockBugsTest {
 
     @Test
     void findsAWaiterThatIsNeverWoken() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a waiter watches its predecessor from one revision too late",
                         "lock/LockAttempt",
@@ -99,7 +103,7 @@ class LockBugsTest {
 
     @Test
     void findsACancelledWaiterThatIsLeaked() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a waiter that leaves stays in the set of waiters",
                         "lock/LockAttempt",

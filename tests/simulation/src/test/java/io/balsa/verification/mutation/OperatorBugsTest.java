@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.operator.HealthChecksAreTruthful;
 import io.balsa.simulator.property.operator.JoinersGetTheirOwnId;
 import io.balsa.simulator.property.operator.MembershipChangesAsReported;
@@ -12,9 +13,12 @@ import org.junit.jupiter.api.Test;
 /// The simulation finds bugs in membership changes, upgrades and health checks.
 @Tag("nightly")
 class OperatorBugsTest {
+    private static final ServerBugs BUGS =
+            ServerBugs.likelyIn(WorkloadKind.MEMBERSHIP, WorkloadKind.UPGRADE);
+
     @Test
     void aLearnerThatWasAddedIsReportedAsRejected() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a failed wait for a new learner rejects its addition",
                         "membership/ClusterAdmin",
@@ -24,7 +28,7 @@ class OperatorBugsTest {
 
     @Test
     void theRemovalOfALearnerIsOnlyAcknowledged() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a removal skips learners",
                         "membership/MembershipChanges",
@@ -34,7 +38,7 @@ class OperatorBugsTest {
 
     @Test
     void aJoiningMemberTakesTheIdOfAnother() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a joining member takes the id of any member that has not started",
                         "join/ClusterJoin",
@@ -46,7 +50,7 @@ class OperatorBugsTest {
 
     @Test
     void theVersionRisesWhileAMemberIsTooOld() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "the previous version counts as new enough",
                         "store/ClusterVersion",
@@ -56,7 +60,7 @@ class OperatorBugsTest {
 
     @Test
     void aLaggingMemberRaisesTheVersion() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a member checks only the members that it knows",
                         "store/ClusterVersion",
@@ -68,7 +72,7 @@ class OperatorBugsTest {
 
     @Test
     void readinessNeedsNoQuorum() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a local read proves readiness",
                         "health/Readiness",
@@ -78,7 +82,7 @@ class OperatorBugsTest {
 
     @Test
     void healthChecksPassWhileTheApplyThreadIsStuck() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "the health check bypasses the apply thread",
                         "health/ApplyProbe",

@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.property.recipe.AddsCountOnce;
 import io.balsa.simulator.property.recipe.BarriersHold;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 /// Each promise of the Java client's recipes finds a bug that breaks it.
 @Tag("nightly")
 class RecipeBugsTest {
+    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.RECIPES);
+
     private static final String TOKEN = "keys, createRevision, lease,";
 
     private static PlantedBug inClient(String name, String type, Change change) {
@@ -28,7 +31,7 @@ class RecipeBugsTest {
 
     @Test
     void equalTokens() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "the fencing token is the version of the key, which is always 1",
                         "recipes/Acquisition",
@@ -38,7 +41,7 @@ class RecipeBugsTest {
 
     @Test
     void unorderedTokens() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "the fencing token is the id of the lease",
                         "recipes/Acquisition",
@@ -48,7 +51,7 @@ class RecipeBugsTest {
 
     @Test
     void ignoredClock() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a holder keeps its lock until a member says that it has expired",
                         "KeptLease",
@@ -58,7 +61,7 @@ class RecipeBugsTest {
 
     @Test
     void oneHolderTooMany() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a queue admits one holder too many",
                         "recipes/Acquisition",
@@ -68,7 +71,7 @@ class RecipeBugsTest {
 
     @Test
     void unwatchedKey() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a holder ignores the deletion of its key",
                         "recipes/KeyGuard",
@@ -80,7 +83,7 @@ class RecipeBugsTest {
 
     @Test
     void nestedNames() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a waiter waits for every key under the name",
                         "recipes/Queue",
@@ -90,7 +93,7 @@ class RecipeBugsTest {
 
     @Test
     void fatalListener() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a listener that has thrown is not called again",
                         "call/Listeners",
@@ -102,7 +105,7 @@ class RecipeBugsTest {
 
     @Test
     void retryOutsideTheSession() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a write is retried without its session",
                         "call/RetryingCall",
@@ -114,7 +117,7 @@ class RecipeBugsTest {
 
     @Test
     void staleBarrier() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a waiter reads the barrier from a member's local state",
                         "recipes/DistributedBarrier",
@@ -127,12 +130,12 @@ class RecipeBugsTest {
 
     @Test
     void hiddenCompaction() throws Exception {
-        ServerBugs.assertFound(WatchBugsTest.HIDDEN_COMPACTION, CachesAreExact.class);
+        BUGS.assertFound(WatchBugsTest.HIDDEN_COMPACTION, CachesAreExact.class);
     }
 
     @Test
     void earlyEndOfAWait() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a wait for a revision ends one revision early",
                         "recipes/CachedPrefix",
@@ -144,7 +147,7 @@ class RecipeBugsTest {
 
     @Test
     void silentlyStaleCache() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a cache is current as long as its watch has not ended",
                         "recipes/CachedPrefix",
@@ -154,7 +157,7 @@ class RecipeBugsTest {
 
     @Test
     void hiddenProgress() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a cache ignores progress notifications",
                         "recipes/CachedPrefix",
@@ -166,7 +169,7 @@ class RecipeBugsTest {
 
     @Test
     void watchThatEndsWhenAuthenticationIsEnabled() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "a client does not log in once authentication is enabled",
                         "call/LoginInterceptor",
@@ -177,7 +180,7 @@ class RecipeBugsTest {
 
     @Test
     void lateRegistration() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inClient(
                         "an instance registers again while a failed put may still arrive",
                         "recipes/Registration",

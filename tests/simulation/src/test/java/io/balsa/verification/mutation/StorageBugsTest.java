@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.NoInternalErrors;
 import io.balsa.simulator.property.storage.DamageIsRepaired;
 import io.balsa.simulator.property.storage.FilesSurviveCrashes;
@@ -17,9 +18,11 @@ import org.junit.jupiter.api.Test;
 /// The simulation of the whole server finds bugs that are planted in the storage engine.
 @Tag("nightly")
 class StorageBugsTest {
+    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.values());
+
     @Test
     void findsACheckpointWithoutAnFsync() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "a snapshot does not fsync the revision files",
                         "snapshot/IndexView",
@@ -29,7 +32,7 @@ class StorageBugsTest {
 
     @Test
     void findsCleaningAheadOfTheCheckpoint() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "a compaction lets cleaning begin before a snapshot has it",
                         "KvStore",
@@ -43,7 +46,7 @@ class StorageBugsTest {
 
     @Test
     void findsAValueThatIsNotVerified() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "a value is returned unverified",
                         "files/ChangeReader",
@@ -53,7 +56,7 @@ class StorageBugsTest {
 
     @Test
     void findsAScrubThatSkipsValues() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "the scrub verifies only metadata",
                         "files/RevisionFile",
@@ -63,7 +66,7 @@ class StorageBugsTest {
 
     @Test
     void findsARetentionThatKeepsTooLittle() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "the retention keeps half as many revisions",
                         "compaction/CompactionPolicy",
@@ -75,7 +78,7 @@ class StorageBugsTest {
 
     @Test
     void findsARestoreThatForgetsTheSizeOfTheHistory() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "a restored history counts as empty",
                         "mvcc/MvccStore",
@@ -85,7 +88,7 @@ class StorageBugsTest {
 
     @Test
     void findsCleanedFilesThatStay() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "cleaning does not delete its inputs",
                         "files/Cleaner",
@@ -95,7 +98,7 @@ class StorageBugsTest {
 
     @Test
     void findsCleaningThatDropsLiveValues() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "cleaning drops the values of the revision before a compaction",
                         "files/Cleaner",
@@ -107,7 +110,7 @@ class StorageBugsTest {
 
     @Test
     void findsAPinThatHoldsNothing() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 inStore(
                         "files are closed although a reader has pinned them",
                         "files/Pins",
@@ -117,7 +120,7 @@ class StorageBugsTest {
 
     @Test
     void findsAnIntactFileThatStaysMarkedAsDamaged() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a file that was unreadable is never read again",
                         "upkeep/Repair",
@@ -127,7 +130,7 @@ class StorageBugsTest {
 
     @Test
     void findsDamageThatIsReportedAsABug() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "a backup that meets a damaged block ends with an internal error",
                         "server/app/src/main/java/io/balsa/server/api/etcd/EtcdErrors.java",

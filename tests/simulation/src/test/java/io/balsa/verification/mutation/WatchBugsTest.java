@@ -1,5 +1,6 @@
 package io.balsa.verification.mutation;
 
+import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.property.watch.JavaWatchesAreReliable;
 import io.balsa.simulator.property.watch.WatchesAreAtomic;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.Test;
 /// Each guarantee of watches finds a bug that violates it.
 @Tag("nightly")
 class WatchBugsTest {
+    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.WATCHES);
+
     static final PlantedBug HIDDEN_COMPACTION =
             PlantedBug.inService(
                     "a watch skips compacted revisions",
@@ -26,7 +29,7 @@ class WatchBugsTest {
 
     @Test
     void eventsInKeyOrder() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "events are sent in the order of their keys",
                         "watch/EventDelivery",
@@ -37,7 +40,7 @@ class WatchBugsTest {
 
     @Test
     void eventsSentAgain() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a paused watch forgets how far it has come",
                         "watch/WatcherGroup",
@@ -47,12 +50,12 @@ class WatchBugsTest {
 
     @Test
     void hiddenCompaction() throws Exception {
-        ServerBugs.assertFound(HIDDEN_COMPACTION, WatchesAreReliable.class);
+        BUGS.assertFound(HIDDEN_COMPACTION, WatchesAreReliable.class);
     }
 
     @Test
     void progressOfARejectedWatch() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "the Java client takes a stream's progress for that of a rejected watch",
                         "client/src/main/java/io/balsa/client/watch/WatchStream.java",
@@ -62,7 +65,7 @@ class WatchBugsTest {
 
     @Test
     void eventsBeforeARewoundWatch() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "the Java client delivers events from before the start of a watch",
                         "client/src/main/java/io/balsa/client/watch/WatchStream.java",
@@ -73,7 +76,7 @@ class WatchBugsTest {
 
     @Test
     void splitRevision() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inFile(
                         "responses are fragmented for clients that have not allowed it",
                         "server/app/src/main/java/io/balsa/server/api/etcd/WatchResponses.java",
@@ -86,7 +89,7 @@ class WatchBugsTest {
 
     @Test
     void earlyStart() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a member that lags starts a watch at its own revision",
                         "watch/WatchStream",
@@ -98,7 +101,7 @@ class WatchBugsTest {
 
     @Test
     void earlyProgress() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "a progress notification overtakes watches that are behind",
                         "watch/WatchStream",
@@ -108,7 +111,7 @@ class WatchBugsTest {
 
     @Test
     void lostWakeUp() throws Exception {
-        ServerBugs.assertFound(
+        BUGS.assertFound(
                 PlantedBug.inService(
                         "paused watches stay paused when their client is ready again",
                         "watch/WatchStream",
