@@ -5,6 +5,10 @@ import io.balsa.client.call.CallContext;
 import io.balsa.client.call.CallRequest;
 import io.balsa.client.call.CallRequest.RetryPolicy;
 import io.balsa.client.call.CallRequest.Target;
+import io.balsa.wire.etcd.AlarmRequest;
+import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
+import io.balsa.wire.etcd.AlarmResponse;
+import io.balsa.wire.etcd.AlarmType;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.MemberListRequest;
@@ -14,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Member status and member list through etcd's API, for both Balsa and etcd. Thread-safe.
+/// Member status, member list and alarms through etcd's API, for both Balsa and etcd. Thread-safe.
 /// [AsyncAdmin] reports more and can change the cluster, but works only with Balsa.
 public final class AsyncMaintenance {
     private final CallContext callContext;
@@ -56,5 +60,32 @@ public final class AsyncMaintenance {
                         time)
                 .thenApply(response ->
                         response.getMembersList().stream().map(AdminMessages::etcdMember).toList());
+    }
+
+    /// The raised alarms.
+    public CompletableFuture<List<Alarm>> alarms() {
+        return alarm(AlarmRequest.newBuilder().setAction(AlarmAction.GET), RetryPolicy.READ)
+                .thenApply(response ->
+                        response.getAlarmsList().stream()
+                                .map(alarm ->
+                                        new Alarm(alarm.getMemberID(), alarm.getAlarm().name()))
+                                .toList());
+    }
+
+    /// Disarms an alarm. One whose cause persists stays raised, or is raised again.
+    public CompletableFuture<Void> disarm(Alarm alarm) {
+        var request =
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmAction.DEACTIVATE)
+                        .setMemberID(alarm.member())
+                        .setAlarm(AlarmType.valueOf(alarm.type()));
+        return alarm(request, RetryPolicy.IDEMPOTENT).thenAccept(response -> {});
+    }
+
+    private CompletableFuture<AlarmResponse> alarm(
+            AlarmRequest.Builder request, RetryPolicy policy) {
+        return callContext.call(
+                CallRequest.anyMember(MaintenanceGrpc.getAlarmMethod(), request.build(), policy),
+                time);
     }
 }

@@ -31,4 +31,14 @@ public final class Maintenance {
     public List<EtcdMember> members() {
         return BlockingCalls.read(maintenance.members());
     }
+
+    /// See [AsyncMaintenance#alarms].
+    public List<Alarm> alarms() {
+        return BlockingCalls.read(maintenance.alarms());
+    }
+
+    /// See [AsyncMaintenance#disarm].
+    public void disarm(Alarm alarm) {
+        BlockingCalls.change(maintenance.disarm(alarm));
+    }
 }

@@ -4,6 +4,7 @@ import io.balsa.cli.member.ClientCommandOptions;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
 ///
 /// The options are moved instead of being inherited from the root command, so commands that have no
 /// use for them, such as `serve`, still reject them.
-final class GlobalOptions {
+public final class GlobalOptions {
     private GlobalOptions() {}
 
     /// The first argument after the leading global options; empty if there is none.
@@ -24,7 +25,7 @@ final class GlobalOptions {
 
     /// Moves the global options to directly after the innermost subcommand. If there is no such
     /// subcommand, drops them, so that the error is about the command and not about an option.
-    static List<String> moveAfterCommand(CommandLine root, List<String> arguments) {
+    public static List<String> moveAfterCommand(CommandLine root, List<String> arguments) {
         var result = new ArrayList<String>();
         var options = new ArrayList<String>();
         var index = 0;
@@ -34,6 +35,12 @@ final class GlobalOptions {
             options.addAll(arguments.subList(index, end));
             if (end == arguments.size()) {
                 return result;
+            }
+            var own = command.getCommandSpec().optionsMap().get(name(arguments.get(end)));
+            if (own != null && !own.usageHelp() && !own.versionHelp()) {
+                index = Math.min(end + length(own, arguments.get(end)), arguments.size());
+                result.addAll(arguments.subList(end, index));
+                continue;
             }
             result.add(arguments.get(end));
             command = command.getSubcommands().get(arguments.get(end));
@@ -61,13 +68,17 @@ final class GlobalOptions {
 
     /// How many arguments the option spans, including its value; 0 if it is not a global option.
     private static int length(String argument) {
-        var isShort = argument.matches("-[^-].*");
-        var name = isShort ? argument.substring(0, 2) : argument.split("=", 2)[0];
         var spec = CommandSpec.forAnnotatedObject(new ClientCommandOptions());
-        var option = spec.optionsMap().get(name);
-        if (option == null) {
-            return 0;
-        }
-        return name.equals(argument) ? 1 + option.arity().min() : 1;
+        var option = spec.optionsMap().get(name(argument));
+        return option == null ? 0 : length(option, argument);
+    }
+
+    private static int length(OptionSpec option, String argument) {
+        return name(argument).equals(argument) ? 1 + option.arity().min() : 1;
+    }
+
+    /// The name of an option, without a value that is attached to it.
+    private static String name(String argument) {
+        return argument.matches("-[^-].*") ? argument.substring(0, 2) : argument.split("=", 2)[0];
     }
 }

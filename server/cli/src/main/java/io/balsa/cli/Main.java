@@ -1,45 +1,15 @@
 package io.balsa.cli;
 
-import static java.util.Objects.requireNonNullElse;
-
-import io.balsa.cli.auth.AuthCommand;
-import io.balsa.cli.auth.RoleCommand;
-import io.balsa.cli.auth.UserCommand;
-import io.balsa.cli.bench.BenchCommand;
-import io.balsa.cli.cluster.ClusterCommand;
-import io.balsa.cli.cluster.StatusCommand;
-import io.balsa.cli.completion.CompletionCommand;
-import io.balsa.cli.config.ConfigCommand;
-import io.balsa.cli.data.DataCommand;
-import io.balsa.cli.debug.DebugCommand;
-import io.balsa.cli.demo.DemoCommand;
-import io.balsa.cli.keys.CasCommand;
-import io.balsa.cli.keys.CompactCommand;
-import io.balsa.cli.keys.DelCommand;
-import io.balsa.cli.keys.GetCommand;
-import io.balsa.cli.keys.HistoryCommand;
-import io.balsa.cli.keys.PutCommand;
-import io.balsa.cli.keys.RangeCommand;
-import io.balsa.cli.keys.TxnCommand;
-import io.balsa.cli.keys.WatchKeysCommand;
-import io.balsa.cli.lease.LeaseCommand;
-import io.balsa.cli.lock.ElectCommand;
-import io.balsa.cli.lock.LockCommand;
+import io.balsa.cli.help.VersionCommand;
 import io.balsa.cli.member.CommandLineClient;
-import io.balsa.cli.migrate.MigrateCommand;
-import io.balsa.cli.serve.EtcdCommand;
-import io.balsa.cli.serve.ServeCommand;
-import io.balsa.cli.simulate.SimulateCommand;
-import io.balsa.cli.snapshot.SnapshotCommand;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.cli.terminal.OutputFormat;
-import io.balsa.cli.tls.TlsCommand;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
@@ -47,18 +17,19 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /// The `balsa` command.
 @Command(
         name = "balsa",
         description = {
             "A strongly consistent, etcd-compatible key-value store.",
-            "Connection options (--endpoints, --user, ...) may precede or follow the command."
+            "Connection options (--endpoints, --user, ...) and -o json may precede or follow the"
+                    + " command. To save typing them, see 'balsa help context'."
         },
         scope = ScopeType.INHERIT,
-        versionProvider = Main.Version.class,
+        versionProvider = VersionCommand.class,
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -90,45 +61,11 @@ public final class Main {
     /// the process's charset.
     private static final char LOST = '\uFFFD';
 
-    /// The subcommands by name, in help order.
-    private static final List<Map.Entry<String, Class<?>>> COMMANDS =
-            List.of(
-                    Map.entry("serve", ServeCommand.class),
-                    Map.entry("etcd", EtcdCommand.class),
-                    Map.entry("demo", DemoCommand.class),
-                    Map.entry("config", ConfigCommand.class),
-                    Map.entry("tls", TlsCommand.class),
-                    Map.entry("put", PutCommand.class),
-                    Map.entry("get", GetCommand.class),
-                    Map.entry("range", RangeCommand.class),
-                    Map.entry("cas", CasCommand.class),
-                    Map.entry("txn", TxnCommand.class),
-                    Map.entry("del", DelCommand.class),
-                    Map.entry("history", HistoryCommand.class),
-                    Map.entry("compact", CompactCommand.class),
-                    Map.entry("watch", WatchKeysCommand.class),
-                    Map.entry("lease", LeaseCommand.class),
-                    Map.entry("lock", LockCommand.class),
-                    Map.entry("elect", ElectCommand.class),
-                    Map.entry("cluster", ClusterCommand.class),
-                    Map.entry("snapshot", SnapshotCommand.class),
-                    Map.entry("data", DataCommand.class),
-                    Map.entry("migrate", MigrateCommand.class),
-                    Map.entry("auth", AuthCommand.class),
-                    Map.entry("user", UserCommand.class),
-                    Map.entry("role", RoleCommand.class),
-                    Map.entry("status", StatusCommand.class),
-                    Map.entry("debug", DebugCommand.class),
-                    Map.entry("bench", BenchCommand.class),
-                    Map.entry("simulate", SimulateCommand.class),
-                    Map.entry("completion", CompletionCommand.class));
-
     private static final List<String> SERVING = List.of("serve", "etcd", "demo");
 
     private Main() {}
 
     public static void main(String[] arguments) {
-
         System.exit(exitCode(arguments));
     }
 
@@ -137,7 +74,7 @@ public final class Main {
     private static void prepareLibraries(List<String> arguments) {
         Logging.applyToCommand();
         // A member configures logging differently, and must do so before Netty creates a logger.
-        if (!arguments.isEmpty() && !SERVING.contains(arguments.getFirst())) {
+        if (!arguments.isEmpty() && arguments.stream().noneMatch(SERVING::contains)) {
             CommandLineClient.preload();
         }
     }
@@ -174,20 +111,23 @@ public final class Main {
     /// because building all of them takes longer than running most.
     static CommandLine commandLine(List<String> arguments) {
         var name = GlobalOptions.commandName(arguments);
-        var named = COMMANDS.stream().filter(command -> command.getKey().equals(name)).toList();
-        var isOneEnough =
-                named.size() == 1 && named.getFirst().getValue() != CompletionCommand.class;
-        return commandLineOf(isOneEnough ? named : COMMANDS);
+        var named = Commands.ALL.stream().filter(command -> command.name().equals(name)).toList();
+        var isOneEnough = named.size() == 1 && !named.getFirst().needsAll();
+        return commandLineOf(isOneEnough ? named : Commands.ALL);
     }
 
     /// The complete command line, ready to execute.
     static CommandLine commandLine() {
-        return commandLineOf(COMMANDS);
+        return commandLineOf(Commands.ALL);
     }
 
-    private static CommandLine commandLineOf(List<Map.Entry<String, Class<?>>> commands) {
+    private static CommandLine commandLineOf(List<Commands.Subcommand> commands) {
         var main = new CommandLine(new Main());
-        commands.forEach(command -> main.addSubcommand(command.getKey(), command.getValue()));
+        commands.forEach(command -> main.addSubcommand(command.name(), command.type()));
+        var sections = new HashMap<>(main.getHelpSectionMap());
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Commands::list);
+        main.getCommandSpec().usageMessage().sectionMap(sections);
         return main.setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(
                         (failure, arguments) -> explainUsage(failure, List.of(arguments)))
@@ -240,14 +180,5 @@ public final class Main {
                         ? failure.json()
                         : "balsa: " + failure.text());
         return failure.exitCode();
-    }
-
-    /// The version that the build wrote into the jar.
-    static final class Version implements IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            var version = Main.class.getPackage().getImplementationVersion();
-            return new String[] {"balsa " + requireNonNullElse(version, "(unpackaged)")};
-        }
     }
 }

@@ -37,6 +37,7 @@ class GlobalOptionsTest {
                     --user ann lease grant 5          | lease grant --user ann 5
                     -e h:1 user --user root add ann   | user add -e h:1 --user root ann
                     --user ann lock a -- ls --user b  | lock --user ann a -- ls --user b
+                    -o json tls --dir d list          | tls --dir d list -o json
                     get a --user ann                  | get a --user ann
                     --user ann --help                 | --help
                     """)

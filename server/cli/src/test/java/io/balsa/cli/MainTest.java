@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import picocli.CommandLine;
 
@@ -75,7 +74,8 @@ class MainTest {
                     cluster init                  | name it with --endpoints
                     cluster add-learner 2         | '2' is not a member such as
                     cluster promote               | Missing required parameter
-                    cluster remove one            | 'one' is not a long
+                    help lease gramt              | 'balsa lease' has no command 'gramt'
+                    bench put --json              | Unknown option: '--json'
                     cluster watch --changes 0     | --changes must be at least 1
                     txn --if-value a b            | no operation given
                     txn --if-revision a b --delete a | then a number, not 'b'
@@ -86,37 +86,11 @@ class MainTest {
         anInvalidCommandLineExitsWithTwoAndSaysWhy(line, message);
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "serve",
-                "demo",
-                "put",
-                "get",
-                "range",
-                "cas",
-                "del",
-                "cluster",
-                "cluster status",
-                "cluster init",
-                "cluster add-learner",
-                "cluster promote",
-                "cluster remove",
-                "cluster transfer",
-                "cluster watch",
-                "status",
-                "bench",
-                "completion",
-                "config",
-                "config check",
-                "config example"
-            })
-    void everyCommandExplainsItselfAndItsExitCodes(String command) {
-        var outcome = CliRunner.run((command + " --help").strip().split(" "));
-
-        assertThat(outcome.exitCode()).isZero();
-        assertThat(outcome.out()).contains("Usage: balsa", "Exit codes:");
+    @Test
+    void theHelpGroupsTheCommands() {
+        assertThat(CliRunner.run("--help").out())
+                .containsSubsequence("Keys:", "  put ", "Security:", "  user ", "Exit codes:")
+                .isEqualTo(CliRunner.run("help").out());
     }
 
     static Stream<String> commands() {

@@ -47,7 +47,7 @@ public class TestCluster implements AfterEachCallback {
         var settings = new HashMap<>(more);
         settings.put("node.listen_addr", "127.0.0.1:0");
         settings.put("node.data_dir", directory().toString());
-        settings.put("http.listen_addr", "127.0.0.1:0");
+        settings.putIfAbsent("http.listen_addr", "127.0.0.1:0");
         settings.put("cluster.bootstrap", "true");
         return start(settings);
     }

@@ -3,6 +3,7 @@ package io.balsa.cli.auth;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
 import io.balsa.client.users.AsyncUsers;
 
 import picocli.CommandLine.Command;
@@ -60,8 +61,9 @@ public final class AuthCommand {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
             var isEnabled = client.users("reading", AsyncUsers::isEnabled);
-            command.getOut().println(isEnabled ? "enabled" : "disabled");
-            command.getOut().flush();
+            options.print(
+                    Json.object().put("enabled", isEnabled),
+                    isEnabled ? "enabled\n" : "disabled\n");
             return ExitCode.OK;
         }
     }

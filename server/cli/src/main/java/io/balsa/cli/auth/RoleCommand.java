@@ -1,7 +1,10 @@
 package io.balsa.cli.auth;
 
+import io.balsa.cli.keys.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.Terminal;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
@@ -115,22 +118,25 @@ public final class RoleCommand {
 
     @Command(name = "get", description = "Shows the permissions of a role.")
     int get(@Parameters(paramLabel = "ROLE") String role, @Mixin ClientCommandOptions options) {
-        return UserCommand.show(
-                spec,
-                options,
-                users ->
-                        users.permissionsOf(role)
-                                .thenApply(all -> all.stream().map(RoleCommand::text).toList()));
+        try (var client = options.openClient(spec.commandLine().getErr())) {
+            var json = Json.object();
+            var permissions = json.putArray("permissions");
+            var text = new StringBuilder();
+            for (var permission : client.users("reading", users -> users.permissionsOf(role))) {
+                var access = permission.type().name().toLowerCase(Locale.ROOT);
+                var each = permissions.addObject().put("access", access);
+                PrintableBytes.put(each, "key", permission.keys().first());
+                PrintableBytes.put(each, "range_end", permission.keys().end());
+                text.append("%-9s %s\n".formatted(access, text(permission.keys())));
+            }
+            options.print(json, text.toString());
+            return ExitCode.OK;
+        }
     }
 
     @Command(name = "list", description = "Lists all roles, one per line.")
     int list(@Mixin ClientCommandOptions options) {
-        return UserCommand.show(spec, options, AsyncUsers::roles);
-    }
-
-    private static String text(Permission permission) {
-        var access = permission.type().name().toLowerCase(Locale.ROOT);
-        return "%-9s %s".formatted(access, text(permission.keys()));
+        return UserCommand.show(spec, options, "roles", AsyncUsers::roles);
     }
 
     private static String text(KeyRange keys) {

@@ -2,6 +2,7 @@ package io.balsa.cli.auth;
 
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
 import io.balsa.client.users.AsyncUsers;
 
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,8 +19,7 @@ interface UserChange {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
             client.users("changing", this::begin);
-            command.getOut().println(done);
-            command.getOut().flush();
+            options.print(Json.object().put("message", done), done + "\n");
             return ExitCode.OK;
         }
     }

@@ -3,6 +3,7 @@ package io.balsa.cli.auth;
 import io.balsa.cli.member.ClientCommandOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.PasswordPrompt;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.users.AsyncUsers;
@@ -17,6 +18,7 @@ import picocli.CommandLine.Spec;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// `balsa user`.
 @Command(
@@ -101,23 +103,29 @@ public final class UserCommand {
 
     @Command(name = "get", description = "Lists the roles of a user, one per line.")
     int get(@Parameters(paramLabel = "NAME") String name, @Mixin ClientCommandOptions options) {
-        return show(spec, options, users -> users.rolesOf(name));
+        return show(spec, options, "roles", users -> users.rolesOf(name));
     }
 
     @Command(name = "list", description = "Lists all users, one per line.")
     int list(@Mixin ClientCommandOptions options) {
-        return show(spec, options, AsyncUsers::list);
+        return show(spec, options, "users", AsyncUsers::list);
     }
 
     /// Prints a list, one entry per line.
+    ///
+    /// @param field the name of the list in JSON
     static int show(
             CommandSpec spec,
             ClientCommandOptions options,
+            String field,
             Function<AsyncUsers, CompletableFuture<List<String>>> request) {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
-            client.users("reading", request).forEach(command.getOut()::println);
-            command.getOut().flush();
+            var names = client.users("reading", request);
+            var json = Json.object();
+            names.forEach(json.putArray(field)::add);
+            options.print(
+                    json, names.stream().map(name -> name + "\n").collect(Collectors.joining()));
             return ExitCode.OK;
         }
     }

@@ -5,7 +5,7 @@ import com.google.protobuf.ByteString;
 import io.balsa.cli.member.ConnectionOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Terminal;
 
 import picocli.CommandLine.Command;
@@ -15,7 +15,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -39,14 +38,13 @@ public final class BenchCommand implements Callable<Integer> {
     @Parameters(paramLabel = "put|get", description = "The operation to measure.")
     private Operation operation = Operation.PUT;
 
-    @Mixin private ConnectionOptions endpoints = new ConnectionOptions();
+    @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin private LoadOptions load = new LoadOptions();
 
     @Mixin private WorkloadOptions workload = new WorkloadOptions();
 
-    @Option(names = "--json", description = "Print the results as JSON.")
-    private boolean json;
+    @Mixin private OutputOption output = new OutputOption();
 
     @Option(
             names = "--progress",
@@ -79,21 +77,21 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return interleave.isEmpty() ? one() : compare(Target.parseAll(interleave));
+        var settings = connection.settings();
+        return interleave.isEmpty()
+                ? one(
+                        new Target(
+                                "target",
+                                settings.endpoints(),
+                                settings.security(),
+                                settings.login()))
+                : compare(Target.parseAll(interleave, settings));
     }
 
-    private int one() throws InterruptedException {
-        var target = new Target("target", endpoints.endpoints());
+    private int one(Target target) throws InterruptedException {
         var plan = plan(target.endpoints().size());
         var result = new BenchRun(target, plan, progress()).result();
-        if (json) {
-            var text = plan.json();
-            text.setAll(result.json());
-            out().println(Json.text(text));
-        } else {
-            out().print(result.text(plan));
-        }
-        out().flush();
+        output.print(plan.json().setAll(result.json()), result.text(plan));
         return result.responses() > 0 ? ExitCode.OK : ExitCode.FAILED;
     }
 
@@ -112,14 +110,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
         var names = targets.stream().map(Target::name).toList();
         var comparison = new Comparison(names, all.subList(all.size() - rounds, all.size()));
-        if (json) {
-            var text = plan.json();
-            text.setAll(comparison.json());
-            out().println(Json.text(text));
-        } else {
-            out().print(comparison.text());
-        }
-        out().flush();
+        output.print(plan.json().setAll(comparison.json()), comparison.text());
         return ExitCode.OK;
     }
 
@@ -144,15 +135,13 @@ public final class BenchCommand implements Callable<Integer> {
                             new Workload.Puts(space, value),
                             null,
                             load.load(endpointCount),
-                            load.length(),
-                            endpoints.security());
+                            load.length());
             case GET ->
                     new BenchPlan(
                             new Workload.Gets(space, workload.serializable()),
                             workload.fill() ? new Workload.Fill(space, value) : null,
                             load.load(endpointCount),
-                            load.length(),
-                            endpoints.security());
+                            load.length());
         };
     }
 
@@ -169,9 +158,5 @@ public final class BenchCommand implements Callable<Integer> {
                         ? ProgressPrinter.Style.ONE_LINE
                         : progress ? ProgressPrinter.Style.LINES : ProgressPrinter.Style.NONE;
         return new ProgressPrinter(spec.commandLine().getErr(), style);
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.bench.Workload.Fill;
 import io.balsa.cli.terminal.Json;
-import io.balsa.client.ConnectionSecurity;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,17 +12,11 @@ import java.time.Duration;
 /// What to measure.
 ///
 /// @param fill the keys to write first; null if none are needed
-/// @param security plaintext or TLS
-record BenchPlan(
-        Workload<?, ?> workload,
-        @Nullable Fill fill,
-        Load load,
-        Length length,
-        ConnectionSecurity security) {
+record BenchPlan(Workload<?, ?> workload, @Nullable Fill fill, Load load, Length length) {
 
     /// The same plan without filling.
     BenchPlan filled() {
-        return new BenchPlan(workload, null, load, length, security);
+        return new BenchPlan(workload, null, load, length);
     }
 
     /// This plan with at least `clients` clients.
@@ -34,7 +27,7 @@ record BenchPlan(
                         load.connections,
                         load.threads,
                         load.timeout);
-        return new BenchPlan(workload, fill, more, length, security);
+        return new BenchPlan(workload, fill, more, length);
     }
 
     /// The plan, to be stored with the result.

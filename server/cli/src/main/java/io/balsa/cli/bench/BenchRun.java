@@ -6,6 +6,7 @@ import com.sun.management.OperatingSystemMXBean;
 
 import io.balsa.cli.bench.BenchPlan.Load;
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.grpc.StatusRuntimeException;
 
 import java.lang.management.ManagementFactory;
 import java.util.stream.Collectors;
@@ -30,7 +31,8 @@ final class BenchRun {
 
     /// @throws CommandLineFailure if the target does not respond, or the initial fill fails
     BenchResult result() throws InterruptedException {
-        try (var connections = Connections.open(target, plan.load(), plan.security())) {
+        try (var connections = Connections.open(target, plan.load())) {
+            logIn(connections);
             if (plan.fill() != null) {
                 var keys = plan.fill().space().keys();
                 requireSuccess(
@@ -46,6 +48,20 @@ final class BenchRun {
                     .forAtMost(plan.length().duration().toNanos(), plan.length().requests());
         } finally {
             progress.clear();
+        }
+    }
+
+    private void logIn(Connections connections) {
+        var login = target.login();
+        if (login == null) {
+            return;
+        }
+        try {
+            connections.logIn(login, plan.load().timeout());
+        } catch (StatusRuntimeException failure) {
+            throw CommandLineFailure.failed(
+                    "cannot log in at %s: %s".formatted(endpoints(), failure.getMessage()),
+                    failure);
         }
     }
 

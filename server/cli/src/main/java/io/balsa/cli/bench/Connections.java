@@ -4,10 +4,11 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.cli.member.ChannelBuilders;
-import io.balsa.cli.member.SecurityOptions;
+import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -18,6 +19,8 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,23 +34,27 @@ final class Connections implements AutoCloseable {
     private final EventLoopGroup loops;
     private final ManagedChannel[] channels;
 
+    /// The channels, with the token if there is one.
+    private final Channel[] authenticated;
+
     private Connections(EventLoopGroup loops, ManagedChannel[] channels) {
         this.loops = loops;
         this.channels = channels;
+        this.authenticated = Arrays.copyOf(channels, channels.length, Channel[].class);
     }
 
-    static Connections open(Target target, BenchPlan.Load load, ConnectionSecurity security) {
+    static Connections open(Target target, BenchPlan.Load load) {
         var factory = new DefaultThreadFactory("connection", true);
         var isNative = Epoll.isAvailable();
         var handler = isNative ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         var loops = new MultiThreadIoEventLoopGroup(load.threads(), factory, handler);
         var socket = isNative ? EpollSocketChannel.class : NioSocketChannel.class;
         var tls =
-                switch (security) {
+                switch (target.security()) {
                     case ConnectionSecurity.Plaintext _ -> null;
                     case ConnectionSecurity.Tls files ->
                             NettyTls.forClient(
-                                    SecurityOptions.credentials(files), List.of(NettyTls.HTTP_2));
+                                    ChannelBuilders.credentials(files), List.of(NettyTls.HTTP_2));
                 };
         var endpoints = target.endpoints();
         var channels =
@@ -69,13 +76,21 @@ final class Connections implements AutoCloseable {
         return new Connections(loops, channels);
     }
 
+    /// Makes all later calls in the name of a user.
+    ///
+    /// @throws io.grpc.StatusRuntimeException if the login fails
+    void logIn(Login login, Duration timeout) {
+        var token = ChannelBuilders.logIn(channels[0], login, timeout);
+        Arrays.setAll(authenticated, i -> ClientInterceptors.intercept(channels[i], token));
+    }
+
     int count() {
         return channels.length;
     }
 
     /// The connection for a number. Consecutive numbers get different connections.
     Channel connection(long number) {
-        return channels[(int) (number % channels.length)];
+        return authenticated[(int) (number % channels.length)];
     }
 
     EventLoopGroup loops() {

@@ -20,6 +20,7 @@ import java.util.concurrent.Callable;
 /// `balsa cluster add-learner`.
 @Command(
         name = "add-learner",
+        aliases = "add",
         description = {
             "Adds a learner (a non-voting member) and waits until it has caught up.",
             "If the member is already a learner, updates its address."

@@ -34,10 +34,9 @@ record ClusterStatus(List<Report> reports) {
 
     /// Never fails: a member that times out is reported as unreachable.
     static CompletableFuture<ClusterStatus> of(CommandLineClient client, Duration time) {
-        var admin = client.admin().withTimeout(time);
         var pending =
                 client.endpoints().stream()
-                        .map(endpoint -> report(endpoint, admin.status(endpoint)))
+                        .map(endpoint -> report(endpoint, client.status(endpoint, time)))
                         .toList();
         for (var report : pending) {
             var _ =

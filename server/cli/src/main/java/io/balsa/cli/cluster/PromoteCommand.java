@@ -18,8 +18,8 @@ import java.util.concurrent.Callable;
 public final class PromoteCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(arity = "1..*", paramLabel = "ID", description = "Learners.")
-    private List<Long> learners = List.of();
+    @Parameters(arity = "1..*", paramLabel = MemberIds.LABEL, description = "Learners.")
+    private List<String> learners = List.of();
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
@@ -27,9 +27,10 @@ public final class PromoteCommand implements Callable<Integer> {
     public Integer call() {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
+            var ids = MemberIds.of(client, learners);
             MembershipChangeChecks.promotion(
-                    MembershipChangeChecks.poll(client, options.timeout()), learners);
-            var membership = client.admin("promoting", admin -> admin.promote(learners));
+                    MembershipChangeChecks.poll(client, options.timeout()), ids);
+            var membership = client.admin("promoting", admin -> admin.promote(ids));
             command.getOut()
                     .print(
                             MembershipFormatter.membership(

@@ -24,8 +24,8 @@ import java.util.concurrent.Callable;
 public final class RemoveCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(arity = "1..*", paramLabel = "ID", description = "Members.")
-    private List<Long> members = List.of();
+    @Parameters(arity = "1..*", paramLabel = MemberIds.LABEL, description = "Members.")
+    private List<String> members = List.of();
 
     @Option(
             names = "--force",
@@ -38,11 +38,12 @@ public final class RemoveCommand implements Callable<Integer> {
     public Integer call() {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
+            var ids = MemberIds.of(client, members);
             if (!isForced) {
                 MembershipChangeChecks.removal(
-                        MembershipChangeChecks.poll(client, options.timeout()), members);
+                        MembershipChangeChecks.poll(client, options.timeout()), ids);
             }
-            var membership = client.admin("removing", admin -> admin.remove(members));
+            var membership = client.admin("removing", admin -> admin.remove(ids));
             command.getOut()
                     .print(
                             MembershipFormatter.membership(

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.cli.cluster.ClusterStatus.Report;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.member.FailureAdvice;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.Json;
-import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.Endpoint;
@@ -39,25 +39,28 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var command = spec.commandLine();
-        try (var client = options.openClient(command.getErr())) {
-            var clusterStatus =
-                    client.await(
-                            () -> ProgressBar.Step.of("querying all members"),
-                            ClusterStatus.of(client, options.timeout()));
-            var health =
-                    client.await(
-                            () -> ProgressBar.Step.of("querying the cluster's health"),
-                            HealthSummary.of(client, clusterStatus.responsiveEndpoints()));
-            command.getOut()
-                    .print(
-                            switch (options.output(OutputFormat.TABLE)) {
-                                case SIMPLE, TABLE -> text(clusterStatus, health);
-                                case JSON -> Json.text(json(clusterStatus, health)) + "\n";
-                            });
-            command.getOut().flush();
-            return health.orElseThrow(() -> noResponse(clusterStatus)).exitCode();
+        try (var client = options.openClient(spec.commandLine().getErr())) {
+            var clusterStatus = query(client);
+            while (clusterStatus.statuses().isEmpty() && client.pauseBeforeRetry()) {
+                clusterStatus = query(client);
+            }
+            return report(client, clusterStatus);
         }
+    }
+
+    private static ClusterStatus query(CommandLineClient client) {
+        return client.await(
+                () -> ProgressBar.Step.of("querying all members"),
+                ClusterStatus.of(client, client.connectTimeout()));
+    }
+
+    private int report(CommandLineClient client, ClusterStatus clusterStatus) {
+        var health =
+                client.await(
+                        () -> ProgressBar.Step.of("querying the cluster's health"),
+                        HealthSummary.of(client, clusterStatus.responsiveEndpoints()));
+        options.print(json(clusterStatus, health), text(clusterStatus, health));
+        return health.orElseThrow(() -> noResponse(clusterStatus)).exitCode();
     }
 
     private static CommandLineFailure noResponse(ClusterStatus clusterStatus) {

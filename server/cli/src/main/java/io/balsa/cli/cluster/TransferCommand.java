@@ -7,6 +7,8 @@ import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.Table;
 import io.balsa.client.admin.MemberStatus;
 
+import org.jspecify.annotations.Nullable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,8 +25,8 @@ import java.util.concurrent.Callable;
 public final class TransferCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "The new leader.")
-    private long to;
+    @Parameters(arity = "0..1", paramLabel = MemberIds.LABEL, description = "The new leader.")
+    private @Nullable String member;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
 
@@ -32,6 +34,7 @@ public final class TransferCommand implements Callable<Integer> {
     public Integer call() {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
+            var to = member == null ? 0 : MemberIds.of(client, member);
             MembershipChangeChecks.transfer(
                     MembershipChangeChecks.poll(client, options.timeout()), to);
             var transfer =

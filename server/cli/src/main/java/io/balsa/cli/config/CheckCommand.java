@@ -6,6 +6,7 @@ import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
@@ -32,7 +33,7 @@ import java.util.concurrent.Callable;
         description = {
             "Validates a member's configuration and shows each value with its source.",
             "Takes the options of serve, but starts nothing. Prints errors one per line,",
-            "and exits with 2 if there are any."
+            "and exits with 2 if there are any. With -o simple, it prints the values as TOML."
         })
 public final class CheckCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -46,11 +47,7 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Mixin private ConfigOptions options = new ConfigOptions();
 
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "table",
-            description = "table, json, or simple for TOML (default: ${DEFAULT-VALUE}).")
-    private OutputFormat output = OutputFormat.TABLE;
+    @Mixin private OutputOption output = new OutputOption();
 
     @Option(
             names = {"-q", "--quiet"},
@@ -68,7 +65,7 @@ public final class CheckCommand implements Callable<Integer> {
             var settings = config.settings();
             var out = spec.commandLine().getOut();
             out.print(
-                    switch (output) {
+                    switch (output.format(OutputFormat.TABLE)) {
                         case SIMPLE -> toml(settings);
                         case TABLE -> table(settings);
                         case JSON -> Json.text(json(settings)) + "\n";

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputOption;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Mixin;
 
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -22,16 +23,15 @@ import java.util.concurrent.Callable;
 public final class ExampleCommand implements Callable<Integer> {
     private static final String EXAMPLE = "config.toml.example";
 
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Mixin private OutputOption output = new OutputOption();
 
     @Override
     public Integer call() throws IOException {
-        var out = spec.commandLine().getOut();
         try (var example =
                 requireNonNull(ExampleCommand.class.getResourceAsStream(EXAMPLE), EXAMPLE)) {
-            out.print(new String(example.readAllBytes(), UTF_8));
+            var toml = new String(example.readAllBytes(), UTF_8);
+            output.print(Json.object().put("toml", toml), toml);
         }
-        out.flush();
         return ExitCode.OK;
     }
 }

@@ -1,7 +1,11 @@
 package io.balsa.cli.data;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
 import io.balsa.kv.store.RevisionFilesCheck;
@@ -30,6 +34,7 @@ import io.balsa.server.telemetry.logging.TerminalSafeText;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,6 +43,7 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// `balsa data`.
@@ -107,28 +113,23 @@ public final class DataCommand {
                 "Exits with 1 if the data is corrupt."
             })
     int verify(
-            @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
-        var out = spec.commandLine().getOut();
+            @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
+            @Mixin OutputOption output) {
         try (var disks = Disks.open(directory)) {
-            out.print(log(disks));
-            out.flush();
-            out.print(snapshots(disks));
-            out.flush();
-            var isDamaged = printRevisionFiles(disks);
+            var json = Json.object();
+            var files = json.putArray("files");
+            output.printText(log(disks, files));
+            output.printText(snapshots(disks, files));
+            var isDamaged = printRevisionFiles(disks, files, output);
             var read = new ReadProgress();
             var verdict =
                     progress()
                             .during(
                                     () -> read.step("reading log and snapshot"),
                                     () -> verdict(disks, isDamaged, read));
+            json.put("intact", verdict.corruption == null).put("incomplete", verdict.isIncomplete);
+            output.print(json, verdict.text());
             if (verdict.corruption == null) {
-                out.println(verdict.snapshot);
-                out.println(
-                        verdict.isIncomplete
-                                ? "The data is intact but incomplete: when the member starts, it"
-                                        + " gets the rest from its peers."
-                                : "The data is intact.");
-                out.flush();
                 return ExitCode.OK;
             }
             throw CommandLineFailure.failed(
@@ -140,9 +141,9 @@ public final class DataCommand {
         }
     }
 
-    private String log(Disks disks) throws IOException {
+    private String log(Disks disks, ArrayNode json) throws IOException {
         return switch (disks.kind()) {
-            case SEGMENTED -> segments(disks);
+            case SEGMENTED -> segments(disks, json);
             case ROCKSDB -> "the log is in RocksDB\n";
         };
     }
@@ -151,7 +152,7 @@ public final class DataCommand {
         return ProgressBar.to(spec.commandLine().getErr());
     }
 
-    private String segments(Disks disks) throws IOException {
+    private String segments(Disks disks, ArrayNode json) throws IOException {
         var segments = disks.logs.segments();
         var names = SegmentReport.files(segments);
         var done = new AtomicInteger();
@@ -164,6 +165,7 @@ public final class DataCommand {
                             for (var name : names) {
                                 var report = SegmentReport.of(segments, name);
                                 files.row(columns(report));
+                                add(json, "log", report.file(), report.corruption());
                                 report.corruption()
                                         .forEach(
                                                 place -> places.append("corrupt: " + place + "\n"));
@@ -174,7 +176,7 @@ public final class DataCommand {
     }
 
     /// Checks the snapshots regardless of the state of the log.
-    private String snapshots(Disks disks) throws IOException {
+    private String snapshots(Disks disks, ArrayNode json) throws IOException {
         var read = new ReadProgress();
         var disk = read.counting(disks.snapshots);
         var reports =
@@ -184,6 +186,7 @@ public final class DataCommand {
                                 () -> SnapshotReport.of(disk));
         var text = new StringBuilder();
         for (var report : reports) {
+            add(json, "snapshot", report.file(), report.corruption());
             if (report.corruption().isEmpty()) {
                 text.append("intact: ").append(report.file()).append('\n');
             }
@@ -195,7 +198,8 @@ public final class DataCommand {
 
     /// Verifies every block, regardless of the log and the snapshots. Returns whether any is
     /// corrupt.
-    private boolean printRevisionFiles(Disks disks) throws IOException {
+    private boolean printRevisionFiles(Disks disks, ArrayNode json, OutputOption output)
+            throws IOException {
         var read = new ReadProgress();
         var disk = read.counting(disks.revisions);
         var reports =
@@ -204,16 +208,22 @@ public final class DataCommand {
                                 () -> read.step("checking revision files"),
                                 () -> RevisionFileReport.of(disk));
         var intact = reports.stream().filter(report -> report.corruption().isEmpty()).toList();
-        var out = spec.commandLine().getOut();
-        out.printf(
-                "intact: %,d of %,d finished revision files, %,d bytes%n",
-                intact.size(),
-                reports.size(),
-                intact.stream().mapToLong(RevisionFileReport::bytes).sum());
-        reports.forEach(
-                report -> report.corruption().forEach(place -> out.println("corrupt: " + place)));
-        out.flush();
+        output.printText(
+                "intact: %,d of %,d finished revision files, %,d bytes%n"
+                        .formatted(
+                                intact.size(),
+                                reports.size(),
+                                intact.stream().mapToLong(RevisionFileReport::bytes).sum()));
+        for (var report : reports) {
+            add(json, "revisions", report.file(), report.corruption());
+            report.corruption().forEach(place -> output.printText("corrupt: " + place + "\n"));
+        }
         return intact.size() < reports.size();
+    }
+
+    private static void add(ArrayNode files, String kind, String file, List<String> corruption) {
+        var json = files.addObject().put("kind", kind).put("file", file);
+        corruption.forEach(json.putArray("corruption")::add);
     }
 
     private static String[] columns(SegmentReport file) {
@@ -233,6 +243,18 @@ public final class DataCommand {
     private record Verdict(String snapshot, boolean isIncomplete, @Nullable String corruption) {
         static Verdict corrupt(String corruption) {
             return new Verdict("", false, corruption);
+        }
+
+        /// Empty if the data is corrupt, which is reported as a failure.
+        String text() {
+            if (corruption != null) {
+                return "";
+            }
+            return snapshot
+                    + (isIncomplete
+                            ? "\nThe data is intact but incomplete: when the member starts, it gets"
+                                    + " the rest from its peers.\n"
+                            : "\nThe data is intact.\n");
         }
     }
 
@@ -260,15 +282,18 @@ public final class DataCommand {
                 "If it has no peers, restore a backup instead."
             })
     int repair(
-            @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
-        var out = spec.commandLine().getOut();
+            @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
+            @Mixin OutputOption output) {
         try (var disks = Disks.open(directory);
                 var stores = repaired(disks)) {
-            if (stores.repairs().isEmpty()) {
-                out.println("The data is intact. Nothing was changed.");
-            }
-            stores.repairs().forEach(out::println);
-            out.flush();
+            var repairs = stores.repairs();
+            var json = Json.object();
+            repairs.forEach(json.putArray("repairs")::add);
+            output.print(
+                    json,
+                    repairs.isEmpty()
+                            ? "The data is intact. Nothing was changed.\n"
+                            : String.join("\n", repairs) + "\n");
             return ExitCode.OK;
         } catch (IOException failure) {
             throw cannot("repair", directory, failure);
@@ -322,28 +347,36 @@ public final class DataCommand {
                             defaultValue = "" + Long.MAX_VALUE,
                             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER,
                             description = "The maximum number of entries.")
-                    long limit) {
+                    long limit,
+            @Mixin OutputOption output) {
         try (var disks = Disks.open(directory);
                 var stores = open(disks)) {
             var log = stores.log().recovery().log();
             var first = Math.max(from, log.previous().index() + 1);
-            print(stores.log(), first, first - 1 + Math.min(limit, log.lastIndex() - first + 1));
+            print(
+                    stores.log(),
+                    first,
+                    first - 1 + Math.min(limit, log.lastIndex() - first + 1),
+                    output);
             return ExitCode.OK;
         } catch (IOException failure) {
             throw cannot("read", directory, failure);
         }
     }
 
-    private void print(LogStore log, long first, long last) throws IOException {
-        var out = spec.commandLine().getOut();
+    private static void print(LogStore log, long first, long last, OutputOption output)
+            throws IOException {
         for (var next = first; next <= last; ) {
             var end = Math.min(last, next + ENTRIES_AT_ONCE - 1);
             for (var entry : log.read(next, end, BYTES_AT_ONCE)) {
-                out.printf("%d\t%d\t%s%n", entry.id().index(), entry.id().term(), text(entry));
-                next = entry.id().index() + 1;
+                var id = entry.id();
+                var text = text(entry);
+                var json = Json.object().put("index", id.index()).put("term", id.term());
+                output.printLine(
+                        json.put("entry", text), id.index() + "\t" + id.term() + "\t" + text);
+                next = id.index() + 1;
             }
         }
-        out.flush();
     }
 
     private static String text(Entry entry) {

@@ -6,10 +6,12 @@ import io.balsa.cli.snapshot.FileProgress;
 import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.server.startup.StoppedMemberSnapshot;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -44,12 +46,14 @@ final class DataSnapshotCommand implements Callable<Integer> {
                     "Save the data even if the member has lost some and has not caught up since.")
     private boolean allowsIncomplete;
 
+    @Mixin private OutputOption output = new OutputOption();
+
     @Override
     public Integer call() {
         var command = spec.commandLine();
         try {
             SnapshotSummary.save(file, this::writeWithProgress, command.getErr())
-                    .print(command.getOut(), OutputFormat.SIMPLE);
+                    .print(command.getOut(), output.format(OutputFormat.SIMPLE));
             return ExitCode.OK;
         } catch (IOException failure) {
             throw DataCommand.cannot("save", directory, failure);

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.cli.member.ChannelBuilders;
-import io.balsa.cli.member.SecurityOptions;
 import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
@@ -114,7 +113,7 @@ final class MemberProbe implements AutoCloseable {
         var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
         var scheme = "http";
         if (options.security instanceof ConnectionSecurity.Tls tls) {
-            builder.sslContext(SecurityOptions.credentials(tls).context());
+            builder.sslContext(ChannelBuilders.credentials(tls).context());
             scheme = "https";
         }
         var http = builder.build();

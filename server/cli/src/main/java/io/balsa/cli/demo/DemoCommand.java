@@ -1,14 +1,14 @@
 package io.balsa.cli.demo;
 
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Terminal;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,8 +28,6 @@ public final class DemoCommand implements Callable<Integer> {
     private static final int MEMBERS_WITH_DEFAULT_PORTS = 5;
     private static final List<Integer> CLIENT_PORTS = List.of(2379, 22379, 32379, 42379, 52379);
     private static final List<Integer> PEER_PORTS = List.of(2380, 22380, 32380, 42380, 52380);
-
-    @Spec private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--members",
@@ -63,6 +61,8 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--secure", description = "Use mutual TLS, and enable authentication.")
     private boolean isSecure;
 
+    @Mixin private OutputOption output = new OutputOption();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (count < 1 || count > MEMBERS_MAX) {
@@ -80,7 +80,7 @@ public final class DemoCommand implements Callable<Integer> {
         var members = DemoMember.layOut(clients, peers, directory);
         var settings = new Demo.Options(restarts, options(members), secure(directory, members));
         var isColoured = Terminal.isInteractive() && System.getenv("NO_COLOR") == null;
-        var printer = new DemoPrinter(spec.commandLine().getOut(), isColoured);
+        var printer = new DemoPrinter(output, isColoured);
         printer.announce(
                 "starting %d members, data in %s%s"
                         .formatted(count, directory, isTemporary ? " (removed on exit)" : ""));

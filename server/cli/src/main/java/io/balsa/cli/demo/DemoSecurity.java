@@ -1,7 +1,7 @@
 package io.balsa.cli.demo;
 
 import io.balsa.cli.auth.RootUser;
-import io.balsa.cli.member.SecurityOptions;
+import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.tls.Pki;
 import io.balsa.cli.tls.Subject;
@@ -54,7 +54,7 @@ record DemoSecurity(Pki pki) {
     }
 
     SSLContext context() {
-        return SecurityOptions.credentials(connection()).context();
+        return ChannelBuilders.credentials(connection()).context();
     }
 
     void enableAuthentication(DemoMember member) {

@@ -1,8 +1,11 @@
 package io.balsa.cli.member;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,33 +17,53 @@ import java.time.Duration;
 
 /// The options shared by all commands that send requests to the cluster.
 public final class ClientCommandOptions {
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-    @Option(
-            names = {"-o", "--output"},
-            description = "Output format: simple, table or json.")
-    private @Nullable OutputFormat output;
+    @Mixin private OutputOption output = new OutputOption();
 
     @Option(
             names = "--timeout",
-            defaultValue = "10s",
             converter = DurationConverter.class,
             paramLabel = "DURATION",
-            description = "Timeout of the command (default: ${DEFAULT-VALUE}).")
-    private Duration timeout = Duration.ZERO;
+            description = {
+                "Timeout of the first connection, and of each request (default: 10s).",
+                "If it is given, a refused connection is retried until then."
+            })
+    private @Nullable Duration timeout;
 
-    public ConnectionOptions connection() {
-        return connection;
+    private @Nullable ConnectionSettings settings;
+
+    public ConnectionSettings connection() {
+        if (settings == null) {
+            settings = connection.settings();
+        }
+        return settings;
+    }
+
+    public OutputOption output() {
+        return output;
     }
 
     /// The chosen output format, or the given default.
     public OutputFormat output(OutputFormat defaultValue) {
-        return output == null ? defaultValue : output;
+        return output.format(defaultValue);
     }
 
-    /// How long the command may wait.
+    /// See [OutputOption#print].
+    public void print(JsonNode json, String text) {
+        output.print(json, text);
+    }
+
+    /// How long a request may take.
     public Duration timeout() {
-        return timeout;
+        return timeout(DEFAULT_TIMEOUT);
+    }
+
+    /// The chosen timeout, or the given default.
+    public Duration timeout(Duration defaultValue) {
+        return timeout == null ? defaultValue : timeout;
     }
 
     /// Connects to the members.
@@ -48,9 +71,10 @@ public final class ClientCommandOptions {
     /// @param err where to show the progress
     /// @throws CommandLineFailure if an option is invalid; the message says why
     public CommandLineClient openClient(PrintWriter err) {
-        if (!timeout.isPositive()) {
+        if (!timeout().isPositive()) {
             throw CommandLineFailure.usage("--timeout must be at least 1ms");
         }
-        return CommandLineClient.open(connection, timeout, err);
+        var retryTime = timeout == null ? Duration.ZERO : timeout;
+        return new CommandLineClient(connection().clientOptions(timeout()), retryTime, err);
     }
 }

@@ -1,17 +1,20 @@
 package io.balsa.cli.member;
 
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.AsyncKeys;
 import io.balsa.client.AsyncLeases;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
+import io.balsa.client.ClientOptions;
 import io.balsa.client.Consistency;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
 import io.balsa.client.WatchQuery;
 import io.balsa.client.admin.AsyncAdmin;
+import io.balsa.client.admin.AsyncMaintenance;
 import io.balsa.client.admin.MemberStatus;
 import io.balsa.client.admin.MemberStatus.Role;
 import io.balsa.client.recipes.Recipes;
@@ -21,8 +24,13 @@ import io.balsa.wire.v1.AdminServiceGrpc;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.netty.NettyChannelBuilder;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.PrintWriter;
+import java.io.Writer;
+import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,6 +40,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -41,26 +51,35 @@ import java.util.function.Supplier;
 /// and suggests a fix.
 ///
 /// It first checks that some member responds, so that a mistyped port fails immediately instead of
-/// after the timeout.
+/// after the default timeout.
 public final class CommandLineClient implements AutoCloseable {
     /// The timeout of the status requests that diagnose a failed call.
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+
     private final BalsaClient client;
     private final List<Endpoint> endpoints;
     private final ProgressBar waiting;
+    private final Duration timeout;
+    private final long retryEndNanos;
+    private final AtomicBoolean wasRefused = new AtomicBoolean();
+    private boolean hasRetried;
+    private @Nullable Endpoint clusterMember;
 
-    private CommandLineClient(BalsaClient client, List<Endpoint> endpoints, ProgressBar waiting) {
-        this.client = client;
-        this.endpoints = endpoints;
-        this.waiting = waiting;
+    /// @param retryTime how long to retry the first connection
+    CommandLineClient(ClientOptions options, Duration retryTime, PrintWriter err) {
+        this.client = BalsaClient.of(options);
+        this.endpoints = options.endpoints();
+        this.waiting = ProgressBar.to(err);
+        this.timeout = options.timeout();
+        this.retryEndNanos = System.nanoTime() + retryTime.toNanos();
     }
 
-    static CommandLineClient open(ConnectionOptions connection, Duration timeout, PrintWriter err) {
-        return new CommandLineClient(
-                BalsaClient.of(connection.clientOptions(timeout)),
-                connection.endpoints(),
-                ProgressBar.to(err));
+    /// A client that shows no progress, and does not retry its first connection.
+    public static CommandLineClient open(ConnectionSettings settings, Duration timeout) {
+        var nowhere = new PrintWriter(Writer.nullWriter());
+        return new CommandLineClient(settings.clientOptions(timeout), Duration.ZERO, nowhere);
     }
 
     /// Initializes most of what the first request needs, without opening a connection.
@@ -132,6 +151,16 @@ public final class CommandLineClient implements AutoCloseable {
     public <T> T admin(String what, Function<AsyncAdmin, CompletableFuture<T>> request) {
         awaitCluster();
         return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncAdmin()));
+    }
+
+    /// Sends a request about members or alarms, in etcd's API.
+    ///
+    /// @param what the activity for the progress bar, such as `reading`
+    /// @throws CommandLineFailure if the request fails
+    public <T> T maintenance(
+            String what, Function<AsyncMaintenance, CompletableFuture<T>> request) {
+        awaitCluster();
+        return await(() -> ProgressBar.Step.of(what), request.apply(client.asyncMaintenance()));
     }
 
     /// For requests whose failure should not end the command.
@@ -210,9 +239,7 @@ public final class CommandLineClient implements AutoCloseable {
     }
 
     private CompletableFuture<Optional<MemberStatus>> knowsALeader(Endpoint endpoint) {
-        return client.asyncAdmin()
-                .withTimeout(STATUS_TIMEOUT)
-                .status(endpoint)
+        return status(endpoint, STATUS_TIMEOUT)
                 .thenApply(Optional::of)
                 .exceptionally(_ -> Optional.empty());
     }
@@ -221,15 +248,62 @@ public final class CommandLineClient implements AutoCloseable {
     ///
     /// @throws CommandLineFailure if none does
     public void awaitAnyMember() {
-        await(() -> ProgressBar.Step.of("connecting"), first(_ -> true));
+        connect(_ -> true);
     }
 
     /// Waits until a member that belongs to a cluster responds, and returns it.
     ///
     /// @throws CommandLineFailure if none does
     public Endpoint awaitCluster() {
-        return await(
-                () -> ProgressBar.Step.of("connecting"), first(status -> !isNonMember(status)));
+        if (clusterMember == null) {
+            clusterMember = connect(status -> !isNonMember(status));
+        }
+        return clusterMember;
+    }
+
+    private Endpoint connect(Predicate<MemberStatus> isWanted) {
+        while (true) {
+            try {
+                return await(() -> ProgressBar.Step.of("connecting"), first(isWanted));
+            } catch (CommandLineFailure failure) {
+                if (failure.exitCode() != ExitCode.UNREACHABLE || !pauseBeforeRetry()) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /// Call it after no member has responded. Returns true, after a pause, if one may still be
+    /// starting and there is time for another attempt.
+    public boolean pauseBeforeRetry() {
+        var leftNanos = retryEndNanos - System.nanoTime();
+        if (!wasRefused.getAndSet(false) || leftNanos < 2 * RETRY_PAUSE.toNanos()) {
+            return false;
+        }
+        hasRetried = true;
+        LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+        return true;
+    }
+
+    /// The status of one member. Not retried.
+    public CompletableFuture<MemberStatus> status(Endpoint endpoint, Duration time) {
+        return client.asyncAdmin()
+                .withTimeout(time)
+                .status(endpoint)
+                .whenComplete((_, thrown) -> {
+                    for (var cause = thrown; cause != null; cause = cause.getCause()) {
+                        if (cause instanceof ConnectException
+                                || cause instanceof UnknownHostException) {
+                            wasRefused.set(true);
+                        }
+                    }
+                });
+    }
+
+    /// The timeout of the next attempt to connect.
+    public Duration connectTimeout() {
+        var leftNanos = Math.max(retryEndNanos - System.nanoTime(), RETRY_PAUSE.toNanos());
+        return hasRetried ? Duration.ofNanos(leftNanos) : timeout;
     }
 
     /// Whether a member neither belongs to a cluster nor is joining one.
@@ -245,8 +319,7 @@ public final class CommandLineClient implements AutoCloseable {
         var unwanted = new LinkedHashMap<Endpoint, Role>();
         for (var endpoint : endpoints) {
             var _ =
-                    client.asyncAdmin()
-                            .status(endpoint)
+                    status(endpoint, connectTimeout())
                             .whenComplete((status, thrown) -> {
                                 if (thrown == null && isWanted.test(status)) {
                                     first.complete(endpoint);

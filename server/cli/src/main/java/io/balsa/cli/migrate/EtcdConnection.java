@@ -1,12 +1,11 @@
 package io.balsa.cli.migrate;
 
 import io.balsa.cli.member.ChannelBuilders;
+import io.balsa.cli.member.ConnectionSettings;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
-import io.balsa.wire.etcd.AuthGrpc;
-import io.balsa.wire.etcd.AuthenticateRequest;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.RangeRequest;
@@ -15,11 +14,9 @@ import io.balsa.wire.etcd.StatusResponse;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractBlockingStub;
-import io.grpc.stub.MetadataUtils;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +31,6 @@ import java.util.function.Supplier;
 ///
 /// Confined to one thread.
 final class EtcdConnection implements AutoCloseable {
-    private static final Metadata.Key<String> TOKEN =
-            Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-
     /// The timeout of one attempt.
     private static final Duration CALL_TIME = Duration.ofSeconds(10);
 
@@ -63,15 +57,11 @@ final class EtcdConnection implements AutoCloseable {
     private @Nullable Channel authenticated;
 
     /// @param name the cluster's name in messages
-    EtcdConnection(
-            String name,
-            List<Endpoint> endpoints,
-            ConnectionSecurity security,
-            @Nullable Login login) {
+    EtcdConnection(String name, ConnectionSettings settings) {
         this.name = name;
-        this.endpoints = endpoints;
-        this.security = security;
-        this.login = login;
+        this.endpoints = settings.endpoints();
+        this.security = settings.security();
+        this.login = settings.login();
     }
 
     /// Makes a call with a stub, such as `call(KVGrpc::newBlockingStub, stub -> stub.range(…))`.
@@ -131,7 +121,11 @@ final class EtcdConnection implements AutoCloseable {
     private Channel connect() {
         if (authenticated == null) {
             channel = open(endpoints.get(turn % endpoints.size()));
-            authenticated = login == null ? channel : authenticate(channel, login);
+            authenticated =
+                    login == null
+                            ? channel
+                            : ClientInterceptors.intercept(
+                                    channel, ChannelBuilders.logIn(channel, login, CALL_TIME));
         }
         return authenticated;
     }
@@ -166,23 +160,6 @@ final class EtcdConnection implements AutoCloseable {
         return ChannelBuilders.to(endpoint, security)
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .build();
-    }
-
-    private static Channel authenticate(ManagedChannel channel, Login login) {
-        var request =
-                AuthenticateRequest.newBuilder()
-                        .setName(login.user())
-                        .setPassword(login.password())
-                        .build();
-        var token =
-                AuthGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(CALL_TIME.toMillis(), TimeUnit.MILLISECONDS)
-                        .authenticate(request)
-                        .getToken();
-        var headers = new Metadata();
-        headers.put(TOKEN, token);
-        return ClientInterceptors.intercept(
-                channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     @Override

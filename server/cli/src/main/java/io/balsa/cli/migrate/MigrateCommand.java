@@ -1,19 +1,21 @@
 package io.balsa.cli.migrate;
 
 import io.balsa.cli.member.ConnectionOptions;
-import io.balsa.cli.member.SecurityOptions;
+import io.balsa.cli.member.ConnectionSetting;
+import io.balsa.cli.member.ConnectionSettings;
+import io.balsa.cli.member.ConnectionSource;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.client.Endpoint;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputOption;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -27,18 +29,15 @@ import java.util.concurrent.Callable;
             "Revision numbers are preserved, so nothing else may write to Balsa until then."
         })
 public final class MigrateCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
     @Option(
             names = "--from",
             required = true,
             split = ",",
-            converter = ConnectionOptions.Converter.class,
             paramLabel = "HOST:PORT",
             description = "Client addresses of the etcd members, preferably all.")
-    private List<Endpoint> from = List.of();
+    private List<String> from = List.of();
 
     @Option(
             names = "--from-cacert",
@@ -65,6 +64,14 @@ public final class MigrateCommand implements Callable<Integer> {
     private @Nullable String user;
 
     @Option(
+            names = "--from-password-file",
+            paramLabel = "FILE",
+            description = "File whose first line is that user's password.")
+    private @Nullable Path passwordFile;
+
+    @Mixin private OutputOption output = new OutputOption();
+
+    @Option(
             names = "--switch",
             description = {
                 "Once Balsa has caught up, make etcd reject puts, copy the rest, and exit.",
@@ -74,26 +81,34 @@ public final class MigrateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var out = spec.commandLine().getOut();
-        var security = SecurityOptions.security(authorities, certificate, key);
-        try (var etcd = new EtcdConnection("etcd", from, security, SecurityOptions.login(user));
-                var balsa =
-                        new EtcdConnection(
-                                "Balsa",
-                                connection.endpoints(),
-                                connection.security(),
-                                connection.login())) {
+        // etcdctl's variables are those of the old cluster.
+        var environment = new HashMap<>(System.getenv());
+        var variables = ConnectionSource.ofVariables(ConnectionOptions.ETCDCTL, environment);
+        environment.keySet().removeIf(name -> name.startsWith(ConnectionOptions.ETCDCTL));
+        var source =
+                new ConnectionSettings(
+                        List.of(ConnectionSource.ofFlags("--from-", this::flag), variables));
+        try (var etcd = new EtcdConnection("etcd", source.at("--from", String.join(",", from)));
+                var balsa = new EtcdConnection("Balsa", connection.settings(environment))) {
             var migration =
                     new Migration(
                             etcd,
                             balsa,
-                            line -> {
-                                out.println(line);
-                                out.flush();
-                            });
+                            line -> output.printLine(Json.object().put("message", line), line));
             migration.check();
             migration.run(isSwitch);
         }
         return ExitCode.OK;
+    }
+
+    private @Nullable Object flag(ConnectionSetting setting) {
+        return switch (setting) {
+            case CACERT -> authorities;
+            case CERT -> certificate;
+            case KEY -> key;
+            case USER -> user;
+            case PASSWORD_FILE -> passwordFile;
+            case ENDPOINTS, TLS_DIR, PASSWORD, ADMIN_TOKEN_FILE -> null;
+        };
     }
 }

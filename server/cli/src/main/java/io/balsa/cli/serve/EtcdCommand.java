@@ -1,12 +1,15 @@
 package io.balsa.cli.serve;
 
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.server.config.Overrides;
 
 import org.slf4j.LoggerFactory;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -30,17 +33,24 @@ import java.util.function.Supplier;
 public final class EtcdCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
+    @Mixin private OutputOption output = new OutputOption();
+
     private final List<String> arguments = new ArrayList<>();
 
-    /// Hands the arguments over as they are. picocli would read `-heartbeat-interval` as `-h`.
+    /// Hands the arguments over as they are, except `-o`. picocli would read `-heartbeat-interval`
+    /// as `-h`.
     static final class Unparsed implements IParameterPreprocessor {
         @Override
         @SuppressWarnings("JdkObsolete") // picocli's interface has the Stack.
         public boolean preprocess(
                 Stack<String> rest, CommandSpec command, ArgSpec unused, Map<String, Object> info) {
-            ((EtcdCommand) command.userObject()).arguments.addAll(rest.reversed());
+            var arguments = ((EtcdCommand) command.userObject()).arguments;
+            arguments.addAll(rest.reversed());
             rest.clear();
-            return true;
+            var own = OutputFormat.optionIn(arguments);
+            rest.addAll(own.reversed());
+            own.clear();
+            return false;
         }
     }
 
@@ -65,7 +75,11 @@ public final class EtcdCommand implements Callable<Integer> {
         var settings = EtcdSettings.of(flags);
         var variables = System.getenv();
         Supplier<Overrides> overrides =
-                () -> EtcdSettings.of(EtcdFlags.of(arguments, variables)).overrides(variables);
+                () ->
+                        ServeCommand.withLogFormat(
+                                EtcdSettings.of(EtcdFlags.of(arguments, variables))
+                                        .overrides(variables),
+                                output);
         var member = new ForegroundMember(null, overrides, spec.commandLine().getErr(), true);
         return member.run(config -> {
             var log = LoggerFactory.getLogger(EtcdCommand.class);

@@ -1,6 +1,8 @@
 package io.balsa.cli.serve;
 
 import io.balsa.cli.config.ConfigOptions;
+import io.balsa.cli.terminal.OutputOption;
+import io.balsa.server.config.Overrides;
 import io.balsa.server.startup.etcd.EtcdDataDirectory;
 
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,8 @@ import java.util.concurrent.Callable;
             "Runs one member until SIGTERM or Ctrl-C, then exits with 0.",
             "Options override environment variables, which override the file.",
             "SIGHUP reloads the log level, limits, quota and retention from the file.",
-            "After a fatal error, it prints the reason and exits with 1."
+            "After a fatal error, it prints the reason and exits with 1.",
+            "With -o json, its log has one JSON object per line."
         })
 public final class ServeCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -41,6 +44,8 @@ public final class ServeCommand implements Callable<Integer> {
                             + " parent process exits.")
     private boolean exitsOnStdinEof;
 
+    @Mixin private OutputOption output = new OutputOption();
+
     @Override
     public Integer call() {
         ProcessShutdown.onOutOfMemory();
@@ -48,7 +53,13 @@ public final class ServeCommand implements Callable<Integer> {
             ProcessShutdown.followStdin();
         }
         var err = spec.commandLine().getErr();
-        return new ForegroundMember(config, options::overrides, err, false)
+        return new ForegroundMember(
+                        config, () -> withLogFormat(options.overrides(), output), err, false)
                 .run(read -> EtcdDataDirectory.checkIsNotOne(read.node().dataDirectory()));
+    }
+
+    /// A member's output is its log.
+    static Overrides withLogFormat(Overrides overrides, OutputOption output) {
+        return overrides.option("-o", "logging.format", output.isJson() ? "json" : null);
     }
 }

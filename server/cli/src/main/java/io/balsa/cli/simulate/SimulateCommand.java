@@ -3,10 +3,14 @@ package io.balsa.cli.simulate;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.Logging;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.simulator.Plan;
 import io.balsa.simulator.SeedReport;
 import io.balsa.simulator.SeedRunner;
@@ -17,11 +21,13 @@ import io.balsa.simulator.Story;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.Callable;
@@ -33,7 +39,8 @@ import java.util.function.BooleanSupplier;
 @Command(
         name = "simulate",
         description = {
-            "Runs whole clusters with their clients in virtual time, under random faults, and"
+            "Tests Balsa in a deterministic simulation, with random faults.",
+            "It runs whole clusters with their clients in virtual time, and"
                     + " checks the server's guarantees. It opens no port and writes no file.",
             "One seed determines a run completely. A failing seed is shrunk and told as a story."
         })
@@ -81,6 +88,8 @@ public final class SimulateCommand implements Callable<Integer> {
             description = "Run clusters whose members have only names and join addresses.")
     private boolean isOfAutopilot;
 
+    @Mixin private OutputOption output = new OutputOption();
+
     private Plan plan(long number) {
         return isOfAutopilot ? Plan.ofAutopilot(number) : Plan.of(number);
     }
@@ -90,11 +99,10 @@ public final class SimulateCommand implements Callable<Integer> {
         validate();
         Logging.silence();
         var first = seed != null ? seed : ThreadLocalRandom.current().nextLong(RANDOM_SEED_MAX);
-        var out = spec.commandLine().getOut();
         if (tellsStory) {
             var report = ServerSimulation.narrate(plan(first));
-            out.print(new Story(report).whole());
-            out.flush();
+            var story = new Story(report).whole();
+            output.print(json(report).put("story", story), story);
             return report.violation() == null ? ExitCode.OK : ExitCode.FAILED;
         }
         var isOneSeed = seed != null && duration == null;
@@ -105,12 +113,15 @@ public final class SimulateCommand implements Callable<Integer> {
                         requireNonNullElse(seeds, isOneSeed ? 1 : Long.MAX_VALUE));
         var progress = new ProgressLine(spec.commandLine().getErr(), runner);
         run(runner, progress);
-        out.print(
-                new Summary(first, runner.passed(), runner.coverage(), progress.elapsed()).text());
-        out.flush();
+        var summary = new Summary(first, runner.passed(), runner.coverage(), progress.elapsed());
+        output.printText(summary.text());
+        var json = summary.json();
         var failure = runner.failure();
-        if (failure != null) {
-            explain(failure, out);
+        if (failure == null) {
+            output.print(json, "");
+        } else {
+            var explanation = explain(failure);
+            output.print(json.set("failure", json(failure).put("story", explanation)), explanation);
         }
         return failure == null ? ExitCode.OK : ExitCode.FAILED;
     }
@@ -154,12 +165,21 @@ public final class SimulateCommand implements Callable<Integer> {
         progress.showUntil(CompletableFuture.allOf(workers.toArray(CompletableFuture<?>[]::new)));
     }
 
-    private static void explain(SeedReport failure, PrintWriter out) {
+    private static ObjectNode json(SeedReport report) {
+        var violation = report.violation();
+        return Json.object()
+                .put("seed", report.plan().seed())
+                .put("violates", violation == null ? null : violation.property());
+    }
+
+    private String explain(SeedReport failure) {
         var failed = failure.plan().seed();
         var violation = requireNonNull(failure.violation());
-        out.printf("%nSeed %d violates %s. Shrinking it…%n%n", failed, violation.property());
-        out.flush();
+        output.printText(
+                "%nSeed %d violates %s. Shrinking it…%n%n".formatted(failed, violation.property()));
         var shrunk = Shrinker.shrink(failure);
+        var text = new StringWriter();
+        var out = new PrintWriter(text);
         out.print(new Story(shrunk).brief());
         var cause = requireNonNull(shrunk.violation()).getCause();
         if (cause != null) {
@@ -168,6 +188,6 @@ public final class SimulateCommand implements Callable<Integer> {
         out.printf(
                 "%nTo reproduce it: balsa simulate %s--seed %d; add --story for the whole run.%n",
                 failure.plan().isOfAutopilot() ? "--autopilot " : "", failed);
-        out.flush();
+        return text.toString();
     }
 }

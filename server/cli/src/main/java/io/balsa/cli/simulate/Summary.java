@@ -2,6 +2,9 @@ package io.balsa.cli.simulate;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.Table;
 import io.balsa.raft.testkit.simulation.Coverage;
 
@@ -34,6 +37,15 @@ record Summary(long firstSeed, long passed, Coverage coverage, Duration elapsed)
                 table("workload", "seeds", "workload "),
                 table("property", "seeds checked", "property "),
                 "First seed: %d; %s.\n".formatted(firstSeed, progress(passed, coverage, elapsed)));
+    }
+
+    ObjectNode json() {
+        var json = Json.object().put("first_seed", firstSeed).put("passed", passed);
+        json.put("elapsed_ms", elapsed.toMillis());
+        section(coverage, FAULT).forEach(json.putObject("faults")::put);
+        section(coverage, "workload ").forEach(json.putObject("workloads")::put);
+        section(coverage, "property ").forEach(json.putObject("properties")::put);
+        return json;
     }
 
     private String table(String name, String unit, String prefix) {

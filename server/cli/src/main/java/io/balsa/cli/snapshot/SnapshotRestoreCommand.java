@@ -4,6 +4,8 @@ import io.balsa.cli.config.ConfigOptions;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
@@ -79,6 +81,8 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
 
     @Mixin private ChecksumOption hashCheck = new ChecksumOption();
 
+    @Mixin private OutputOption output = new OutputOption();
+
     @Override
     public Integer call() {
         if (keepsRevisions && startRevision != null) {
@@ -91,11 +95,10 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             var revision =
                     ProgressBar.to(command.getErr())
                             .during(progress::step, () -> restore(configuration, progress));
-            var out = command.getOut();
-            out.printf(
-                    "restored revision %d into %s%n",
-                    revision, configuration.node().dataDirectory());
-            out.flush();
+            var directory = configuration.node().dataDirectory().toString();
+            output.print(
+                    Json.object().put("revision", revision).put("data_dir", directory),
+                    "restored revision %d into %s\n".formatted(revision, directory));
             return ExitCode.OK;
         } catch (ConfigException failure) {
             throw CommandLineFailure.usage(String.valueOf(failure.getMessage()));

@@ -2,11 +2,11 @@ package io.balsa.cli.snapshot;
 
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.OutputOption;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -22,11 +22,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "A saved snapshot.")
     private Path file = Path.of("");
 
-    @Option(
-            names = {"-o", "--output"},
-            defaultValue = "simple",
-            description = "Output format: simple, table or json.")
-    private OutputFormat output = OutputFormat.SIMPLE;
+    @Mixin private OutputOption output = new OutputOption();
 
     @Mixin private ChecksumOption hashCheck = new ChecksumOption();
 
@@ -35,7 +31,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
         var command = spec.commandLine();
         try {
             SnapshotSummary.read(file, hashCheck.checksum(), command.getErr())
-                    .print(command.getOut(), output);
+                    .print(command.getOut(), output.format(OutputFormat.SIMPLE));
             return ExitCode.OK;
         } catch (IOException failure) {
             throw SnapshotSummary.failure("cannot read " + file, failure);

@@ -13,25 +13,29 @@ public enum OutputFormat {
     /// Machine-readable.
     JSON;
 
-    /// An option with its value in one word, or the option of `balsa bench`.
+    /// An option with its value in one word.
     private static final Pattern JOINED =
-            Pattern.compile("--json|(-o=?|--output=)json", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("(-o=?|--output=)(simple|table|json)", Pattern.CASE_INSENSITIVE);
 
     private static final List<String> NAMES = List.of("-o", "--output");
 
     /// Whether a command line requests JSON. Also works for an invalid command line.
     public static boolean isJsonRequested(List<String> arguments) {
-        var end = arguments.indexOf("--");
-        var options = end < 0 ? arguments : arguments.subList(0, end);
-        for (var i = 0; i < options.size(); i++) {
-            var option = options.get(i);
-            var next = i + 1 < options.size() ? options.get(i + 1) : "";
-            var isNamed = NAMES.contains(option) && next.equalsIgnoreCase("json");
-            if (isNamed || JOINED.matcher(option).matches()) {
-                return true;
+        return String.join("", optionIn(arguments)).toLowerCase(Locale.ROOT).endsWith("json");
+    }
+
+    /// A view of the one or two arguments that are the option `-o`; empty if there is none.
+    public static List<String> optionIn(List<String> arguments) {
+        var end = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();
+        for (var i = 0; i < end; i++) {
+            if (NAMES.contains(arguments.get(i))) {
+                return arguments.subList(i, Math.min(i + 2, end));
+            }
+            if (JOINED.matcher(arguments.get(i)).matches()) {
+                return arguments.subList(i, i + 1);
             }
         }
-        return false;
+        return arguments.subList(0, 0);
     }
 
     @Override

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.Table;
 import io.balsa.server.process.TlsDirectory;
 import io.balsa.server.process.TlsDirectory.Port;
@@ -77,6 +79,8 @@ public final class TlsCommand {
 
         @Option(names = "--replace", description = "Replace existing certificates and keys.")
         private boolean replaces;
+
+        @Mixin private OutputOption output = new OutputOption();
     }
 
     private interface Action {
@@ -90,7 +94,8 @@ public final class TlsCommand {
     int init(
             @Parameters(arity = "1..*", paramLabel = MEMBER, description = HOSTS)
                     List<String> members,
-            @Mixin Days days) {
+            @Mixin Days days,
+            @Mixin OutputOption output) {
         var subjects = distinct(members.stream().map(Subject::member).toList());
         return run(
                 pki -> {
@@ -102,7 +107,8 @@ public final class TlsCommand {
                 Copy each member's directory to its machine, and pass it as --tls-dir.
                 Keep %s secret and backed up, and off the members.
                 """
-                        .formatted(root.resolve("ca")));
+                        .formatted(root.resolve("ca")),
+                output);
     }
 
     @Command(name = "member", description = "Issues certificates for more members.")
@@ -137,7 +143,8 @@ public final class TlsCommand {
                             description = "Members and clients (default: all).")
                     @Nullable List<String> names,
             @Option(names = "--ca", description = "Renew the CAs too.") boolean includesAuthorities,
-            @Mixin Days days) {
+            @Mixin Days days,
+            @Mixin OutputOption output) {
         return run(
                 pki -> {
                     var chosen = named(pki.issued(), requireNonNullElse(names, List.of()));
@@ -150,12 +157,13 @@ public final class TlsCommand {
                     return chosen;
                 },
                 days.value(),
-                "Copy these directories to where they are used. Members need no restart.\n");
+                "Copy these directories to where they are used. Members need no restart.\n",
+                output);
     }
 
     @Command(name = "list", description = "Lists the certificates, and when they expire.")
-    int list() {
-        return run(Pki::issued, 0, "");
+    int list(@Mixin OutputOption output) {
+        return run(Pki::issued, 0, "", output);
     }
 
     private int issue(List<Subject> subjects, Issuance options) {
@@ -174,7 +182,8 @@ public final class TlsCommand {
                     return directories;
                 },
                 options.days.value(),
-                "");
+                "",
+                options.output);
     }
 
     private static List<Subject> distinct(List<Subject> subjects) {
@@ -197,15 +206,13 @@ public final class TlsCommand {
     }
 
     /// @param days how long the CAs should still be valid
-    private int run(Action action, int days, String advice) {
+    private int run(Action action, int days, String advice, OutputOption output) {
         var pki = new Pki(root, Instant.now());
         var command = spec.commandLine();
         try {
             var directories = action.run(pki);
             var expiry = pki.authority(Port.CLIENT).expiry();
-            command.getOut().print(table(pki, directories) + (advice.isEmpty() ? "" : "\n"));
-            command.getOut().print(advice);
-            command.getOut().flush();
+            print(pki, directories, advice.isEmpty() ? "" : "\n" + advice, output);
             if (expiry.isBefore(pki.now().plus(Duration.ofDays(days - 1L)))) {
                 command.getErr()
                         .printf(
@@ -224,21 +231,29 @@ public final class TlsCommand {
         }
     }
 
-    private static String table(Pki pki, List<TlsDirectory> directories)
+    private static void print(
+            Pki pki, List<TlsDirectory> directories, String advice, OutputOption output)
             throws IOException, GeneralSecurityException {
         var table = new Table("directory", "expires", "hosts");
-        var authorityExpiry = date(pki.authority(Port.CLIENT).expiry());
-        table.row(pki.authorities().path().toString(), authorityExpiry, "");
+        var json = Json.object();
+        var authorities = pki.authorities().path().toString();
+        var authorityExpiry = pki.authority(Port.CLIENT).expiry();
+        table.row(authorities, date(authorityExpiry), "");
+        json.putObject("ca").put("directory", authorities).put("expires", "" + authorityExpiry);
+        var certificates = json.putArray("certificates");
         for (var directory : directories) {
             var file = directory.own(Pki.ports(directory).getLast()).certificate();
             var certificate = PemFiles.certificates(file).getFirst();
-            var hosts = String.join(",", CertificateNames.of(certificate).hosts());
-            table.row(
-                    directory.path().toString(),
-                    date(certificate.getNotAfter().toInstant()),
-                    hosts.replace("0:0:0:0:0:0:0:1", "::1"));
+            var hosts =
+                    CertificateNames.of(certificate).hosts().stream()
+                            .map(host -> host.replace("0:0:0:0:0:0:0:1", "::1"))
+                            .toList();
+            var expiry = certificate.getNotAfter().toInstant();
+            table.row(directory.path().toString(), date(expiry), String.join(",", hosts));
+            var each = certificates.addObject().put("directory", directory.path().toString());
+            hosts.forEach(each.put("expires", "" + expiry).putArray("hosts")::add);
         }
-        return table.text();
+        output.print(json, table.text() + advice);
     }
 
     private static String date(Instant time) {

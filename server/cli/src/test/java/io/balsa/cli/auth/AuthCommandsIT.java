@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.CliRunner.Outcome;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,17 @@ class AuthCommandsIT {
         assertThat(run("auth", "status").out()).isEqualTo("enabled\n");
         does("auth", "disable", "--user", "root:secret");
         does("put", "b", "x");
+    }
+
+    @Test
+    void listsUsersAsJsonAndBenchmarksAsAUser() throws Exception {
+        endpoints = TestCluster.endpoint(cluster.alone());
+        does("user", "add", "root:secret");
+        does("user", "grant-role", "root", "root");
+        assertThat(Json.parse(run("user", "list", "-o", "json").out())).hasToString("{\"users\":[\"root\"]}");
+        does("auth", "enable");
+
+        does("bench put -n 20 --warmup 0s --timeout 1m --user root:secret".split(" "));
     }
 
     @Test

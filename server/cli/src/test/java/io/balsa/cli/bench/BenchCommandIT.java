@@ -32,7 +32,7 @@ class BenchCommandIT {
 
     @Test
     void sendsAndReportsTheGivenNumberOfRequests() throws Exception {
-        var outcome = bench("put", "--requests", "500", "--clients", "8", "--json");
+        var outcome = bench("put", "--requests", "500", "--clients", "8", "-o", "json");
 
         assertThat(outcome.exitCode()).isZero();
         assertThat(server.puts).hasValue(500);
@@ -77,7 +77,7 @@ class BenchCommandIT {
     void countsFailuresByStatusAndContinues() throws Exception {
         server.failEvery = 10;
 
-        var outcome = bench("put", "--requests", "200", "--clients", "4", "--json");
+        var outcome = bench("put", "--requests", "200", "--clients", "4", "-o", "json");
 
         assertThat(outcome.exitCode()).isZero();
         var json = Json.parse(outcome.out());
@@ -109,7 +109,16 @@ class BenchCommandIT {
         server.hold();
 
         var outcome =
-                bench("put", "--requests", "2", "--clients", "2", "--timeout", "100ms", "--json");
+                bench(
+                        "put",
+                        "--requests",
+                        "2",
+                        "--clients",
+                        "2",
+                        "--timeout",
+                        "100ms",
+                        "-o",
+                        "json");
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         var failures = Json.parse(outcome.out()).get("failures");
@@ -139,7 +148,8 @@ class BenchCommandIT {
                             targets,
                             "--rounds",
                             "3",
-                            "--json",
+                            "-o",
+                            "json",
                             "--requests",
                             "20",
                             "--clients",

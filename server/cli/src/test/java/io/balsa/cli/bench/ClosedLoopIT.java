@@ -23,9 +23,7 @@ class ClosedLoopIT {
         var load = new BenchPlan.Load(7, 3, 1, Duration.ofSeconds(30));
         var puts = new Workload.Puts(new KeySpace(16, 100), ByteString.copyFromUtf8("v"));
         try (var server = new FakeEtcdServer();
-                var connections =
-                        Connections.open(
-                                target(server), load, new ConnectionSecurity.Plaintext())) {
+                var connections = Connections.open(target(server), load)) {
             server.hold();
             var meter = new RequestStatistics();
             var size = new ClosedLoop.Size(7, 100);
@@ -49,9 +47,7 @@ class ClosedLoopIT {
         var load = new BenchPlan.Load(4, 1, 1, Duration.ofSeconds(30));
         var puts = new Workload.Puts(new KeySpace(16, 100), ByteString.EMPTY);
         try (var server = new FakeEtcdServer();
-                var connections =
-                        Connections.open(
-                                target(server), load, new ConnectionSecurity.Plaintext())) {
+                var connections = Connections.open(target(server), load)) {
             server.hold();
             var size = new ClosedLoop.Size(4, Long.MAX_VALUE);
             var loop = new ClosedLoop<>(puts, connections, new RequestStatistics(), size);
@@ -67,7 +63,11 @@ class ClosedLoopIT {
     }
 
     private static Target target(FakeEtcdServer server) {
-        return new Target("test", List.of(Endpoint.parse(server.endpoint())));
+        return new Target(
+                "test",
+                List.of(Endpoint.parse(server.endpoint())),
+                new ConnectionSecurity.Plaintext(),
+                null);
     }
 
     private static void awaitInFlight(FakeEtcdServer server, int count) {

@@ -257,7 +257,7 @@ class KeyCommandsIT {
 
         for (var command :
                 new String[] {"get k", "put k v", "del k", "range", "cas k v --if-absent"}) {
-            var outcome = CliRunner.run((command + " --timeout 2s -e " + unused).split(" "));
+            var outcome = CliRunner.run((command + " -e " + unused).split(" "));
 
             assertThat(outcome.exitCode()).isEqualTo(3);
             assertThat(outcome.out()).isEmpty();

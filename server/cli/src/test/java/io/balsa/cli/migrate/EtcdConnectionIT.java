@@ -3,9 +3,7 @@ package io.balsa.cli.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.CliRunner;
-import io.balsa.client.ClientOptions.Login;
-import io.balsa.client.ConnectionSecurity;
-import io.balsa.client.Endpoint;
+import io.balsa.cli.member.ConnectionOptions;
 import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseLeasesRequest;
@@ -14,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.List;
+import java.util.Map;
 
 class EtcdConnectionIT {
     @RegisterExtension final TestCluster cluster = new TestCluster();
@@ -26,14 +25,11 @@ class EtcdConnectionIT {
             var outcome = CliRunner.run((command + " -e " + address).split(" "));
             assertThat(outcome.exitCode()).as(outcome.err()).isZero();
         }
-        var members = List.of(Endpoint.parse("127.0.0.1:1"), Endpoint.parse(address));
+        var variables =
+                Map.of("BALSA_ENDPOINTS", "127.0.0.1:1," + address, "BALSA_USER", "root:secret");
 
         try (var connection =
-                new EtcdConnection(
-                        "etcd",
-                        members,
-                        new ConnectionSecurity.Plaintext(),
-                        new Login("root", "secret"))) {
+                new EtcdConnection("etcd", new ConnectionOptions().settings(variables))) {
             var leases = LeaseGrpc.newBlockingStub(connection.channel());
             assertThat(leases.leaseLeases(LeaseLeasesRequest.getDefaultInstance()).getLeasesList())
                     .isEmpty();
