@@ -3,6 +3,7 @@ package io.balsa.raft.grpc;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.grpc.Drainable;
 import io.grpc.KnownLength;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.MethodType;
@@ -18,6 +19,10 @@ import java.io.UncheckedIOException;
 /// message, whereas the frame parser can report what is wrong.
 final class ConnectMethod {
     static final String SERVICE = "balsa.raft.v1.Transport";
+
+    /// The trailer that tells a member's own status `UNAVAILABLE` from that of a broken connection.
+    static final Metadata.Key<String> UNAVAILABLE =
+            Metadata.Key.of("balsa-unavailable", Metadata.ASCII_STRING_MARSHALLER);
 
     static final MethodDescriptor<OutboundFrame, byte[]> CLIENT = of(new Writing(), new Reading());
     static final MethodDescriptor<byte[], OutboundFrame> SERVER = of(new Reading(), new Writing());

@@ -48,7 +48,11 @@ final class InboundCall extends ServerCall.Listener<byte[]> implements FrameStre
     @Override
     public void close(CloseReason closeReason, String why) {
         isClosed = true;
-        call.close(status(closeReason).withDescription(why), new Metadata());
+        var trailers = new Metadata();
+        if (closeReason == CloseReason.UNAVAILABLE) {
+            trailers.put(ConnectMethod.UNAVAILABLE, "true");
+        }
+        call.close(status(closeReason).withDescription(why), trailers);
     }
 
     private static Status status(CloseReason closeReason) {
@@ -59,7 +63,7 @@ final class InboundCall extends ServerCall.Listener<byte[]> implements FrameStre
             case MALFORMED -> Status.INVALID_ARGUMENT;
             case OVERSIZE, NOT_READING -> Status.RESOURCE_EXHAUSTED;
             case REPLACED -> Status.ABORTED;
-            case SHUTTING_DOWN -> Status.UNAVAILABLE;
+            case UNAVAILABLE -> Status.UNAVAILABLE;
         };
     }
 

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.raft.transport.protocol.CloseReason;
-import io.balsa.raft.transport.protocol.OutboundChannel;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.TransportProtocol.OutboundStream;
 import io.balsa.raft.transport.protocol.TransportProtocol.StreamListener;
@@ -69,7 +69,7 @@ final class OutboundCall extends ClientCall.Listener<byte[]> implements Outbound
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-        confined(() -> owner().onClosed(reason(status)));
+        confined(() -> owner().onClosed(disconnect(status, trailers)));
     }
 
     private StreamListener owner() {
@@ -96,19 +96,20 @@ final class OutboundCall extends ClientCall.Listener<byte[]> implements Outbound
         }
     }
 
-    private static String reason(Status status) {
-        return PrintableText.brief(describe(status));
-    }
-
-    private static String describe(Status status) {
+    private static Disconnect disconnect(Status status, Metadata trailers) {
         var cause = status.getCause();
-        var description =
-                Objects.requireNonNullElse(status.getDescription(), status.getCode().toString());
-        if (cause == null) {
-            return description;
+        if (cause != null
+                && (cause.getMessage() != null || TlsFailures.explain(cause).isPresent())) {
+            var failure = Disconnect.of(cause);
+            return new Disconnect(failure.kind(), PrintableText.brief(failure.reason()));
         }
-        return cause.getMessage() == null
-                ? TlsFailures.explain(cause).orElse(description)
-                : OutboundChannel.reason(cause);
+        var reason =
+                PrintableText.brief(
+                        Objects.requireNonNullElse(
+                                status.getDescription(), status.getCode().toString()));
+        var isUnavailable = trailers.containsKey(ConnectMethod.UNAVAILABLE);
+        return status.getCode() == Status.Code.UNAVAILABLE && !isUnavailable
+                ? Disconnect.network(reason)
+                : Disconnect.announced(isUnavailable, reason);
     }
 }

@@ -197,7 +197,7 @@ final class InboundRequests extends SimpleChannelInboundHandler<HttpObject> impl
             case OVERSIZE -> HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE;
             case NOT_READING -> HttpResponseStatus.TOO_MANY_REQUESTS;
             case REPLACED -> HttpResponseStatus.CONFLICT;
-            case SHUTTING_DOWN -> HttpResponseStatus.SERVICE_UNAVAILABLE;
+            case UNAVAILABLE -> HttpResponseStatus.SERVICE_UNAVAILABLE;
         };
     }
 

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.raft.transport.protocol.CloseReason;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.OutboundChannel;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.SocketSettings;
@@ -101,8 +102,9 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
         inFlight--;
         if (response.decoderResult().isFailure()) {
             connection.end(
-                    "it does not respond in HTTP/1.1; if it has raft.transport ="
-                            + " \"grpc\", give all members the same raft.transport");
+                    Disconnect.rejection(
+                            "it does not respond in HTTP/1.1; if it has raft.transport ="
+                                    + " \"grpc\", give all members the same raft.transport"));
         } else if (response.status().equals(HttpResponseStatus.OK)) {
             connection.listener().onFrame(ByteBufUtil.getBytes(response.content()));
         } else if (!response.status().equals(HttpResponseStatus.NO_CONTENT)) {
@@ -114,9 +116,11 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
     }
 
     /// A member's response says what to do. Other servers may send anything, of any length.
-    private static String errorOf(FullHttpResponse response) {
+    private static Disconnect errorOf(FullHttpResponse response) {
         var body = PrintableText.brief(response.content().toString(UTF_8));
-        return "it responded with %s: %s".formatted(response.status(), body);
+        return Disconnect.announced(
+                response.status().equals(HttpResponseStatus.SERVICE_UNAVAILABLE),
+                "it responded with %s: %s".formatted(response.status(), body));
     }
 
     @Override
@@ -129,18 +133,18 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
-            connection.end(OutboundChannel.reason(handshake.cause()));
+            connection.end(Disconnect.of(handshake.cause()));
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        connection.end("it closed the connection");
+        connection.end(Disconnect.CLOSED);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        connection.end(OutboundChannel.reason(cause));
+        connection.end(Disconnect.of(cause));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.balsa.server.startup;
 
 import io.balsa.raft.transport.protocol.CloseReason;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.InboundStreams;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.SocketSettings;
@@ -43,7 +44,7 @@ final class StandaloneProtocol implements TransportProtocol {
         return new OutboundStream() {
             @Override
             public void open(StreamListener listener) {
-                listener.onClosed("this member opens no connections");
+                listener.onClosed(Disconnect.rejection("this member opens no connections"));
             }
 
             @Override

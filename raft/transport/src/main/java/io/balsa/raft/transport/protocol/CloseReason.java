@@ -16,6 +16,6 @@ public enum CloseReason {
     NOT_READING,
     /// The same member has opened a newer stream for this traffic.
     REPLACED,
-    /// This member is shutting down.
-    SHUTTING_DOWN
+    /// This process is shutting down, or is not a member yet.
+    UNAVAILABLE
 }

@@ -1,10 +1,8 @@
 package io.balsa.raft.transport.protocol;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.raft.transport.protocol.TransportProtocol.StreamListener;
-import io.balsa.tls.TlsFailures;
 import io.balsa.tls.netty.NettyTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -20,15 +18,11 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /// A connection to another member, with TLS if configured, for protocols without a client of their
 /// own. Frames may be written before it is established. The end of the connection is reported once.
 /// Runs on the event loop only.
 public final class OutboundChannel {
-    private static final Pattern NETTY_DETAILS =
-            Pattern.compile("^\\w+\\(\\.\\.\\) failed[^:]*: |(: getsockopt)?: \\S*/\\S+:\\d+$");
-
     /// Writes frames to a connection.
     public interface FrameWriter {
         /// The connection is established, and no frame was written yet.
@@ -100,7 +94,7 @@ public final class OutboundChannel {
             return;
         }
         if (!connected.isSuccess()) {
-            end(reason(connected.cause()));
+            end(Disconnect.of(connected.cause()));
             return;
         }
         isConnected = true;
@@ -132,10 +126,10 @@ public final class OutboundChannel {
     }
 
     /// The connection has ended for this reason. Only the first reason is reported.
-    public void end(String reason) {
+    public void end(Disconnect disconnect) {
         if (!isClosed) {
             close();
-            listener().onClosed(reason);
+            listener().onClosed(disconnect);
         }
     }
 
@@ -147,19 +141,5 @@ public final class OutboundChannel {
         if (channel != null) {
             var _ = channel.close();
         }
-    }
-
-    /// Describes why a socket failed.
-    public static String reason(Throwable cause) {
-        return TlsFailures.explain(cause)
-                .orElseGet(() -> plain(requireNonNullElse(cause.getMessage(), cause.toString())));
-    }
-
-    /// Removes the system call and the address that Netty adds to the operating system's message.
-    private static String plain(String message) {
-        var text = NETTY_DETAILS.matcher(message).replaceAll("");
-        return text.length() > 1 && Character.isLowerCase(text.charAt(1))
-                ? Character.toLowerCase(text.charAt(0)) + text.substring(1)
-                : text;
     }
 }

@@ -54,6 +54,6 @@ public interface TransportProtocol {
         void onReady();
 
         /// The stream has ended, for whatever reason. The last call.
-        void onClosed(String reason);
+        void onClosed(Disconnect disconnect);
     }
 }

@@ -141,7 +141,7 @@ final class InboundConnection implements InboundStream {
             return true;
         }
         if (inboundConnections.context().handshake().self().equals(Identity.NONE)) {
-            close(CloseReason.DONE, "this process is not a member yet");
+            close(CloseReason.UNAVAILABLE, "it has not joined the cluster yet");
             return false;
         }
         if (!isAuthentic(

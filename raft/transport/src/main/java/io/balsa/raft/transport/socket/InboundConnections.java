@@ -99,9 +99,9 @@ final class InboundConnections implements InboundStreams {
     /// Notifies the other members that this one is shutting down. Can be called on any thread.
     void close() {
         context.execute(() -> {
-            var why = context.handshake().self() + Reachability.SHUTTING_DOWN;
+            var why = context.handshake().self() + " is shutting down";
             List.copyOf(streams.values())
-                    .forEach(stream -> stream.close(CloseReason.SHUTTING_DOWN, why));
+                    .forEach(stream -> stream.close(CloseReason.UNAVAILABLE, why));
         });
     }
 

@@ -3,6 +3,7 @@ package io.balsa.raft.transport.socket;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.transport.message.Frames;
 import io.balsa.raft.transport.protocol.CloseReason;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.MalformedFrame;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.TrafficKind;
@@ -29,7 +30,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
         void onReady();
 
         /// The connection has ended, whether it was open or not. The last call.
-        void onClosed(String reason);
+        void onClosed(Disconnect disconnect);
     }
 
     private final ConnectionContext context;
@@ -64,7 +65,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
     void dial(TrafficKind traffic) {
         timer =
                 loop.schedule(
-                        () -> end("the connection attempt timed out"),
+                        () -> end(Disconnect.network("the connection attempt timed out")),
                         context.timing().connectNanos(),
                         TimeUnit.NANOSECONDS);
         stream.open(this);
@@ -96,8 +97,8 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
     }
 
     @Override
-    public void onClosed(String reason) {
-        end(reason);
+    public void onClosed(Disconnect disconnect) {
+        end(disconnect);
     }
 
     @Override
@@ -113,7 +114,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
                 completeHandshake(frame);
             }
         } catch (MalformedFrame e) {
-            end("it sent a malformed frame: " + e.why());
+            end(Disconnect.rejection("it sent a malformed frame: " + e.why()));
         }
     }
 
@@ -121,13 +122,13 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
         var rejection = context.handshake().rejectionReason(frame.getHello(), member);
         if (rejection != null) {
             context.counters().handshakesRejected.increment();
-            end(rejection);
+            end(Disconnect.rejection(rejection));
             return;
         }
         var confirmed = context.handshake().confirmed(hello, frame.getHello());
         if (confirmed == null) {
             context.counters().handshakesRejected.increment();
-            end(context.handshake().wrongSecret(member.value()));
+            end(Disconnect.rejection(context.handshake().wrongSecret(member.value())));
             return;
         }
         if (!confirmed.equals(hello) && !context.protocol().sendsHelloWithEachFrame()) {
@@ -154,7 +155,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
             pingSentAt = System.nanoTime();
             stream.write(Frames.bare(head().setPing(++pingsSent)));
         } else if (++missedChecks >= context.timing().pingsMissedMax()) {
-            end("it stopped responding to pings");
+            end(Disconnect.network("it stopped responding to pings"));
         }
     }
 
@@ -165,10 +166,10 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
         stream.close(CloseReason.DONE, "closed");
     }
 
-    private void end(String reason) {
+    private void end(Disconnect disconnect) {
         if (!closed) {
             close();
-            owner.onClosed(reason);
+            owner.onClosed(disconnect);
         }
     }
 

@@ -11,6 +11,7 @@ import io.balsa.raft.transport.SharedSecret;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.message.Frames;
 import io.balsa.raft.transport.protocol.CloseReason;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.MalformedFrame;
 import io.balsa.raft.transport.protocol.PeerTls;
 import io.balsa.raft.transport.protocol.SocketEventLoop;
@@ -199,8 +200,8 @@ public final class PeerClient implements AutoCloseable {
         public void onReady() {}
 
         @Override
-        public void onClosed(String reason) {
-            fail(response, reason);
+        public void onClosed(Disconnect disconnect) {
+            fail(response, disconnect.reason());
         }
     }
 }

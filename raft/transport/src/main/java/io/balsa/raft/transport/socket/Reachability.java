@@ -4,6 +4,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.v1.Wire.Hello;
@@ -15,7 +16,6 @@ import org.slf4j.Logger;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /// Tracks whether a member is reachable. It logs once when the member becomes unreachable, and once
 /// when it is back and stays connected. A change in the cause of an outage is logged too,
@@ -27,16 +27,7 @@ final class Reachability {
     /// A host name has 253 characters at most (RFC 1035 §2.3.4), and a port follows.
     private static final int ADDRESS_CHARACTERS_MAX = 260;
 
-    /// The end of the reason with which a member closes its connections when it shuts down.
-    static final String SHUTTING_DOWN = " is shutting down";
-
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    /// The reasons that a member which has not started yet causes.
-    private static final Pattern NOT_STARTED =
-            Pattern.compile(
-                    "connection refused|attempt timed out|cannot resolve|no route to host"
-                            + "|no such file");
 
     private final MemberId member;
     private final PossibleAddresses addresses;
@@ -58,7 +49,6 @@ final class Reachability {
 
     private long changes;
     private long graceEndsAt;
-    private boolean hasShutDown;
     private boolean isAwaited;
 
     Reachability(
@@ -135,11 +125,13 @@ final class Reachability {
         isAwaited = false;
     }
 
-    /// @param reason may contain text from the other side
-    void onBroken(TrafficKind traffic, String reason) {
+    void onBroken(TrafficKind traffic, Disconnect disconnect) {
         changes++;
-        connected.remove(traffic);
-        report(PrintableText.of(reason));
+        var wasConnected = connected.remove(traffic);
+        if (wasConnected && disconnect.kind() == Disconnect.Kind.UNAVAILABLE) {
+            graceEndsAt = rateLimitedLog.nanoTime() + GRACE_NANOS;
+        }
+        report(disconnect);
         if (broken.add(traffic)) {
             receivers.notifyUnreachable(member);
         }
@@ -161,11 +153,12 @@ final class Reachability {
         return !broken.isEmpty();
     }
 
-    private void report(String reason) {
+    private void report(Disconnect disconnect) {
+        var reason = PrintableText.of(disconnect.reason());
         var subject = "unreachable " + member;
         if (isRemoved) {
             log.debug("former member {} at {} is unreachable: {}", member, addresses, reason);
-        } else if (loggedReason == null && isExpected(reason)) {
+        } else if (loggedReason == null && isExpected(disconnect)) {
             if (!isAwaited) {
                 isAwaited = true;
                 log.info("waiting for member {} at {}: {}", member, addresses, reason);
@@ -185,13 +178,9 @@ final class Reachability {
         }
     }
 
-    private boolean isExpected(String reason) {
-        var now = rateLimitedLog.nanoTime();
-        if (reason.contains(SHUTTING_DOWN) && now - graceEndsAt >= 0) {
-            hasShutDown = true;
-            graceEndsAt = now + GRACE_NANOS;
-        }
-        return now - graceEndsAt < 0 && (hasShutDown || NOT_STARTED.matcher(reason).find());
+    private boolean isExpected(Disconnect disconnect) {
+        return disconnect.kind() != Disconnect.Kind.REJECTION
+                && rateLimitedLog.nanoTime() - graceEndsAt < 0;
     }
 
     /// A message was dropped because the queue is full, for the first time since it was empty.

@@ -4,6 +4,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.message.MessageEncoder;
 import io.balsa.raft.transport.message.OutboundMessage;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.v1.Wire.Hello;
 import io.netty.channel.EventLoop;
@@ -98,7 +99,7 @@ final class TrafficSender implements OutboundConnection.Owner {
             return;
         }
         if (resolved == null) {
-            onConnectFailed("cannot resolve the host name " + address.host());
+            onConnectFailed(Disconnect.network("cannot resolve the host name " + address.host()));
             return;
         }
         connection =
@@ -155,37 +156,37 @@ final class TrafficSender implements OutboundConnection.Owner {
     }
 
     @Override
-    public void onClosed(String reason) {
+    public void onClosed(Disconnect disconnect) {
         connection = null;
         if (isOpen) {
-            onLost(reason);
+            onLost(disconnect);
         } else {
-            onConnectFailed(reason);
+            onConnectFailed(disconnect);
         }
     }
 
     /// A steady connection is redialled at once, which shows whether the member's process has
     /// ended.
-    private void onLost(String reason) {
+    private void onLost(Disconnect disconnect) {
         isOpen = false;
         context.counters().connectionsLost.increment();
         if (System.nanoTime() - openedAt > context.timing().backoffMaxNanos()) {
             backoff.reset();
-            onBroken(reason, 0);
+            onBroken(disconnect, 0);
         } else {
-            onBroken(reason, backoff.next());
+            onBroken(disconnect, backoff.next());
         }
     }
 
-    private void onConnectFailed(String reason) {
-        onBroken(reason, backoff.next());
+    private void onConnectFailed(Disconnect disconnect) {
+        onBroken(disconnect, backoff.next());
         reachability.onConnectFailed();
     }
 
-    private void onBroken(String reason, long redialDelayNanos) {
+    private void onBroken(Disconnect disconnect, long redialDelayNanos) {
         counters.messagesDropped.add(queue.shut());
         redial = loop.schedule(this::dial, redialDelayNanos, TimeUnit.NANOSECONDS);
-        reachability.onBroken(traffic, reason);
+        reachability.onBroken(traffic, disconnect);
         counters.setConnected(reachability.isConnected());
     }
 

@@ -3,6 +3,7 @@ package io.balsa.raft.transport.tcp;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.transport.protocol.CloseReason;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.FrameStream;
 import io.balsa.raft.transport.protocol.GracefulClose;
 import io.balsa.raft.transport.protocol.InboundStream;
@@ -36,8 +37,8 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
     }
 
     @Override
-    public void onCloseMessage(String why) {
-        inbound().close(CloseReason.DONE, why);
+    public void onCloseMessage(Disconnect disconnect) {
+        inbound().close(CloseReason.DONE, disconnect.reason());
     }
 
     @Override
@@ -56,7 +57,7 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
     public void onWritabilityChanged() {}
 
     @Override
-    public void onEnd(String reason) {
+    public void onEnd(Disconnect disconnect) {
         if (inbound != null) {
             inbound.onEnd();
         }
@@ -78,6 +79,6 @@ final class InboundTcpStream implements FrameStream, TcpFrameDecoder.Listener {
 
     @Override
     public void close(CloseReason closeReason, String why) {
-        GracefulClose.sendAndClose(channel, TcpFraming.closeMessage(why));
+        GracefulClose.sendAndClose(channel, TcpFraming.closeMessage(closeReason, why));
     }
 }

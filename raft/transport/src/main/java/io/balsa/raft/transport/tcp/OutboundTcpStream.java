@@ -1,6 +1,7 @@
 package io.balsa.raft.transport.tcp;
 
 import io.balsa.raft.transport.protocol.CloseReason;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.OutboundChannel;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.SocketSettings;
@@ -65,22 +66,24 @@ final class OutboundTcpStream
     }
 
     @Override
-    public void onCloseMessage(String why) {
-        onEnd(why);
+    public void onCloseMessage(Disconnect disconnect) {
+        onEnd(disconnect);
     }
 
     @Override
     public void onOversize(int bytes) {
         onEnd(
-                "it responded with %d bytes, but the limit is %d"
-                        .formatted(bytes, RESPONSE_BYTES_MAX));
+                Disconnect.rejection(
+                        "it responded with %d bytes, but the limit is %d"
+                                .formatted(bytes, RESPONSE_BYTES_MAX)));
     }
 
     @Override
     public void onWrongPreface() {
         onEnd(
-                "it does not respond with frames over TCP: use its peer address, not its client"
-                        + " address, and give all members the same raft.transport");
+                Disconnect.rejection(
+                        "it does not respond with frames over TCP: use its peer address, not its"
+                                + " client address, and give all members the same raft.transport"));
     }
 
     @Override
@@ -91,8 +94,8 @@ final class OutboundTcpStream
     }
 
     @Override
-    public void onEnd(String reason) {
-        connection.end(reason);
+    public void onEnd(Disconnect disconnect) {
+        connection.end(disconnect);
     }
 
     @Override

@@ -1,11 +1,8 @@
 package io.balsa.raft.transport.tcp;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.balsa.raft.transport.PrintableText;
 import io.balsa.raft.transport.protocol.ConnectionPreface;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.InboundFrame;
-import io.balsa.raft.transport.protocol.OutboundChannel;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -23,7 +20,7 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
         void onFrame(byte[] frame);
 
         /// The other side is closing the connection, for this reason.
-        void onCloseMessage(String why);
+        void onCloseMessage(Disconnect disconnect);
 
         /// The other side announced an oversized frame. The last call.
         void onOversize(int bytes);
@@ -35,7 +32,7 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
         void onWritabilityChanged();
 
         /// The connection is closed.
-        void onEnd(String reason);
+        void onEnd(Disconnect disconnect);
     }
 
     private static final int CLOSE_MESSAGE_BYTES_MAX = 4 << 10;
@@ -109,7 +106,7 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
     private void onRecord(byte[] bytes) {
         if (TcpFraming.isCloseMessage(head)) {
             isClosed = true;
-            listener.onCloseMessage(PrintableText.brief(new String(bytes, UTF_8)));
+            listener.onCloseMessage(TcpFraming.parseCloseMessage(bytes));
         } else {
             listener.onFrame(bytes);
         }
@@ -123,23 +120,23 @@ final class TcpFrameDecoder extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
-            end(OutboundChannel.reason(handshake.cause()));
+            end(Disconnect.of(handshake.cause()));
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        end("it closed the connection");
+        end(Disconnect.CLOSED);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        end(OutboundChannel.reason(cause));
+        end(Disconnect.of(cause));
         var _ = context.close();
     }
 
-    private void end(String reason) {
+    private void end(Disconnect disconnect) {
         isClosed = true;
-        listener.onEnd(reason);
+        listener.onEnd(disconnect);
     }
 }

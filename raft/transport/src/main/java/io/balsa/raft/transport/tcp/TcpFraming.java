@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.raft.transport.PrintableText;
+import io.balsa.raft.transport.protocol.CloseReason;
 import io.balsa.raft.transport.protocol.ConnectionPreface;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -17,6 +19,9 @@ final class TcpFraming {
     static final int HEAD_BYTES = Integer.BYTES;
 
     private static final int CLOSE_FLAG = 1 << 31;
+
+    /// The first byte of a close message with [CloseReason#UNAVAILABLE].
+    private static final int UNAVAILABLE = 1;
 
     private TcpFraming() {}
 
@@ -35,10 +40,21 @@ final class TcpFraming {
         var _ = channel.writeAndFlush(record, channel.voidPromise());
     }
 
-    static ByteBuf closeMessage(String why) {
+    static ByteBuf closeMessage(CloseReason closeReason, String why) {
         var reason = Unpooled.copiedBuffer(PrintableText.brief(why), UTF_8);
-        var head = Unpooled.buffer(HEAD_BYTES).writeInt(reason.readableBytes() | CLOSE_FLAG);
+        var head =
+                Unpooled.buffer(HEAD_BYTES + 1)
+                        .writeInt((1 + reason.readableBytes()) | CLOSE_FLAG)
+                        .writeByte(closeReason == CloseReason.UNAVAILABLE ? UNAVAILABLE : 0);
         return Unpooled.wrappedBuffer(head, reason);
+    }
+
+    static Disconnect parseCloseMessage(byte[] bytes) {
+        if (bytes.length == 0) {
+            return Disconnect.CLOSED;
+        }
+        var reason = new String(bytes, 1, bytes.length - 1, UTF_8);
+        return Disconnect.announced(bytes[0] == UNAVAILABLE, PrintableText.brief(reason));
     }
 
     static boolean isCloseMessage(int head) {

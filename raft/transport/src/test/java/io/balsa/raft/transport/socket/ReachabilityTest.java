@@ -11,7 +11,7 @@ import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.TransportLimits;
 import io.balsa.raft.transport.TransportTiming;
-import io.balsa.raft.transport.protocol.OutboundChannel;
+import io.balsa.raft.transport.protocol.Disconnect;
 import io.balsa.raft.transport.protocol.SocketEventLoop;
 import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
@@ -34,6 +34,10 @@ import java.util.concurrent.atomic.AtomicLong;
 
 class ReachabilityTest {
     private static final MemberId TWO = MemberId.of(2);
+    private static final Disconnect REFUSED = Disconnect.network("connection refused");
+    private static final Disconnect REJECTED =
+            Disconnect.rejection("it rejected the presented certificate");
+    private static final Disconnect UNAVAILABLE = Disconnect.announced(true, "not now");
 
     /// A member that has stayed connected for 100 ms counts as reachable again.
     private static final TransportTiming TIMING =
@@ -73,13 +77,14 @@ class ReachabilityTest {
             reachability.onConnected(TrafficKind.LEADERSHIP);
             reachability.onConnected(TrafficKind.REPLICATION);
             reachability.onConnected(TrafficKind.SNAPSHOT);
-            reachability.onBroken(TrafficKind.LEADERSHIP, "connection reset");
-            reachability.onBroken(TrafficKind.REPLICATION, "end of stream");
-            reachability.onBroken(TrafficKind.SNAPSHOT, "end of stream");
+            reachability.onBroken(TrafficKind.LEADERSHIP, Disconnect.network("connection reset"));
+            reachability.onBroken(TrafficKind.REPLICATION, Disconnect.network("end of stream"));
+            reachability.onBroken(TrafficKind.SNAPSHOT, Disconnect.network("end of stream"));
             for (var attempt = 0; attempt < 10; attempt++) {
-                reachability.onBroken(TrafficKind.LEADERSHIP, "connection refused");
-                reachability.onBroken(TrafficKind.REPLICATION, "no route to host");
-                reachability.onBroken(TrafficKind.SNAPSHOT, "no route to host");
+                reachability.onBroken(TrafficKind.LEADERSHIP, REFUSED);
+                reachability.onBroken(
+                        TrafficKind.REPLICATION, Disconnect.network("no route to host"));
+                reachability.onBroken(TrafficKind.SNAPSHOT, Disconnect.network("no route to host"));
             }
         });
         assertThat(operatorsLines()).containsExactly("member {} at {} is unreachable: {}");
@@ -108,18 +113,18 @@ class ReachabilityTest {
     void reportsAnotherReasonOnceSomeTimeHasPassed() throws Exception {
         now.addAndGet(TimeUnit.SECONDS.toNanos(30));
         onLoop(() -> {
-            reachability.onBroken(TrafficKind.LEADERSHIP, "connection refused");
+            reachability.onBroken(TrafficKind.LEADERSHIP, REFUSED);
             now.addAndGet(TimeUnit.SECONDS.toNanos(29));
-            reachability.onBroken(TrafficKind.LEADERSHIP, "it rejected the presented certificate");
+            reachability.onBroken(TrafficKind.LEADERSHIP, REJECTED);
             now.addAndGet(TimeUnit.SECONDS.toNanos(2));
-            reachability.onBroken(TrafficKind.LEADERSHIP, "connection refused");
+            reachability.onBroken(TrafficKind.LEADERSHIP, REFUSED);
         });
         assertThat(operatorsLines()).hasSize(1);
 
         onLoop(() -> {
-            reachability.onBroken(TrafficKind.REPLICATION, "it rejected the presented certificate");
+            reachability.onBroken(TrafficKind.REPLICATION, REJECTED);
             now.addAndGet(TimeUnit.SECONDS.toNanos(31));
-            reachability.onBroken(TrafficKind.REPLICATION, "it rejected the presented certificate");
+            reachability.onBroken(TrafficKind.REPLICATION, REJECTED);
         });
         assertThat(operatorsLines()).hasSize(2);
         assertThat(lines.stream().map(ReachabilityTest::text))
@@ -131,18 +136,28 @@ class ReachabilityTest {
 
     @Test
     void warnsAboutAMemberThatHasNotStartedOnlyAfterHalfAMinute() throws Exception {
-        failTwice("connection refused");
+        failTwice(REFUSED);
         assertThat(levels()).containsExactly(Level.INFO);
 
         now.addAndGet(TimeUnit.SECONDS.toNanos(30));
-        failTwice("connection refused");
+        failTwice(REFUSED);
 
         assertThat(levels()).containsExactly(Level.INFO, Level.WARN);
     }
 
     @Test
+    void warnsAboutAProcessThatHasNotJoinedOnlyAfterHalfAMinute() throws Exception {
+        failTwice(UNAVAILABLE);
+        assertThat(levels()).containsExactly(Level.INFO);
+
+        now.addAndGet(TimeUnit.SECONDS.toNanos(30));
+        failTwice(UNAVAILABLE);
+        assertThat(levels()).containsExactly(Level.INFO, Level.WARN);
+    }
+
+    @Test
     void warnsAtOnceAboutARejectionAtTheStart() throws Exception {
-        failTwice("it rejected the presented certificate");
+        failTwice(REJECTED);
 
         assertThat(levels()).containsExactly(Level.WARN);
     }
@@ -150,12 +165,13 @@ class ReachabilityTest {
     @Test
     void aRestartIsNoCauseForAWarningUnlessItTakesLong() throws Exception {
         now.addAndGet(TimeUnit.HOURS.toNanos(1));
-        failTwice("member 2 of cluster 1 is shutting down");
-        failTwice("connection reset by peer");
+        onLoop(() -> reachability.onConnected(TrafficKind.LEADERSHIP));
+        failTwice(UNAVAILABLE);
+        failTwice(Disconnect.network("connection reset by peer"));
         assertThat(levels()).containsExactly(Level.INFO);
 
         now.addAndGet(TimeUnit.SECONDS.toNanos(30));
-        failTwice("connection refused");
+        failTwice(REFUSED);
 
         assertThat(levels()).containsExactly(Level.INFO, Level.WARN);
     }
@@ -165,7 +181,7 @@ class ReachabilityTest {
         now.addAndGet(TimeUnit.HOURS.toNanos(1));
         reachability.setRemoved(true);
 
-        failTwice("connection refused");
+        failTwice(REFUSED);
 
         assertThat(levels()).isEmpty();
     }
@@ -178,11 +194,10 @@ class ReachabilityTest {
                 "Connection refused: localhost/127.0.0.1:2380"
             })
     void reasonsOmitTheSystemCallAndTheAddress(String message) {
-        assertThat(OutboundChannel.reason(new ConnectException(message)))
-                .isEqualTo("connection refused");
+        assertThat(Disconnect.of(new ConnectException(message))).isEqualTo(REFUSED);
     }
 
-    private void failTwice(String reason) throws Exception {
+    private void failTwice(Disconnect reason) throws Exception {
         onLoop(() -> {
             reachability.onBroken(TrafficKind.LEADERSHIP, reason);
             reachability.onBroken(TrafficKind.REPLICATION, reason);
@@ -209,9 +224,9 @@ class ReachabilityTest {
                 reachability.onConnected(TrafficKind.LEADERSHIP);
                 reachability.onConnected(TrafficKind.REPLICATION);
                 reachability.onConnected(TrafficKind.SNAPSHOT);
-                reachability.onBroken(TrafficKind.LEADERSHIP, "reset");
-                reachability.onBroken(TrafficKind.REPLICATION, "reset");
-                reachability.onBroken(TrafficKind.SNAPSHOT, "reset");
+                reachability.onBroken(TrafficKind.LEADERSHIP, Disconnect.network("reset"));
+                reachability.onBroken(TrafficKind.REPLICATION, Disconnect.network("reset"));
+                reachability.onBroken(TrafficKind.SNAPSHOT, Disconnect.network("reset"));
             }
         });
 

@@ -73,7 +73,8 @@ final class RawTcpConnection implements AutoCloseable {
         if (head >= 0) {
             throw new IOException("a frame of " + head + " bytes");
         }
-        var words = new String(in.readNBytes(head & Integer.MAX_VALUE), UTF_8);
+        in.skipNBytes(1);
+        var words = new String(in.readNBytes((head & Integer.MAX_VALUE) - 1), UTF_8);
         awaitEnd();
         return words;
     }
