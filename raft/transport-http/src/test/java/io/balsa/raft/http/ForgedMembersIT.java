@@ -39,6 +39,7 @@ class ForgedMembersIT {
 
             until("the first are unreachable", () -> !mailbox.unreachable().isEmpty());
             assertThat(new HashSet<>(mailbox.unreachable())).hasSizeLessThan(100);
+            log.await("whose address is not known");
             assertThat(log.with("whose address is not known")).hasSize(1);
         }
     }

@@ -66,6 +66,10 @@ final class AddressBook {
         removed.remove(group);
     }
 
+    boolean hasGroups() {
+        return !joined.isEmpty();
+    }
+
     /// The addresses in the log of `group` have changed.
     void setMembership(GroupId group, SortedMap<MemberId, String> addresses) {
         memberships.put(group, new TreeMap<>(addresses));

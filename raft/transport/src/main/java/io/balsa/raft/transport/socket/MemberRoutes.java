@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /// The senders to other members, one for each kind of traffic.
@@ -86,10 +87,24 @@ final class MemberRoutes {
     }
 
     private void onUnknown(MemberId member) {
-        rateLimitedLog.warn(
-                "unknown members",
-                "dropping messages for member %s, whose address is not known".formatted(member));
-        context.execute(() -> receivers.notifyUnreachable(member));
+        context.execute(() -> {
+            receivers.notifyUnreachable(member);
+            var delayNanos = context.timing().backoffMaxNanos();
+            var _ =
+                    context.loop()
+                            .schedule(
+                                    () -> warnIfUnknown(member), delayNanos, TimeUnit.NANOSECONDS);
+        });
+    }
+
+    /// The first message for a new member comes just before its address.
+    private void warnIfUnknown(MemberId member) {
+        if (unknown.contains(member)) {
+            rateLimitedLog.warn(
+                    "unknown members",
+                    "dropping messages for member %s, whose address is not known"
+                            .formatted(member));
+        }
     }
 
     /// Reports ongoing outages to a group that has just joined.
@@ -106,6 +121,15 @@ final class MemberRoutes {
     synchronized void learn(Consumer<AddressBook> change) {
         if (!isClosed) {
             change.accept(book);
+            update(book.addresses());
+        }
+    }
+
+    /// The routes stay as they are when the last group leaves. Without a log, the address book
+    /// would take former members for current ones.
+    synchronized void leave(GroupId group) {
+        book.leave(group);
+        if (!isClosed && book.hasGroups()) {
             update(book.addresses());
         }
     }

@@ -313,7 +313,7 @@ public final class SocketTransport implements Transport {
         @Override
         public void close() {
             if (isOpen.compareAndSet(true, false)) {
-                routes.learn(book -> book.leave(group));
+                routes.leave(group);
                 receivers.leave(group, receiver);
             }
         }

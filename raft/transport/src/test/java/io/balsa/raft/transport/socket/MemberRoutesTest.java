@@ -3,6 +3,7 @@ package io.balsa.raft.transport.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.core.MemberId;
+import io.balsa.raft.node.GroupId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.SharedSecret;
@@ -22,17 +23,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.helpers.NOPLogger;
 
-/// The connections of known members are never evicted, so a mere claim must not make one known.
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
 class MemberRoutesTest {
     private static final MemberId UNLISTED = MemberId.of(9);
 
     private final SocketEventLoop eventLoop = SocketEventLoop.open("test");
+    private final Counters counters = new Counters();
 
     @AfterEach
     void close() throws Exception {
         eventLoop.close();
     }
 
+    /// The connections of known members are never evicted, so a mere claim must not make one known.
     @ParameterizedTest
     @CsvSource({", false", "NONE, false", "SERVER, false", "MUTUAL, true", "ADDRESS, true"})
     void onlyMutualTlsMakesAnUnlistedMemberKnown(Verification verification, boolean isKnown) {
@@ -44,6 +50,22 @@ class MemberRoutesTest {
     @Test
     void theSecretMakesAnUnlistedMemberKnown() {
         assertThat(routes(null, SharedSecret.of("0123456789abcdef")).isKnown(UNLISTED)).isTrue();
+    }
+
+    @Test
+    void dialsNoFormerMemberWhenItsGroupLeaves() {
+        var routes = routes(null, null);
+        var group = GroupId.FIRST;
+        routes.onAdvertised(MemberId.of(2), "127.0.0.1:1");
+        routes.learn(book -> {
+            book.join(group);
+            book.setRemoved(group, Set.of(MemberId.of(2)));
+            book.setMembership(group, new TreeMap<>(Map.of(MemberId.of(3), "127.0.0.1:1")));
+        });
+
+        routes.leave(group);
+
+        assertThat(counters.statistics().peers()).containsOnlyKeys(MemberId.of(3));
     }
 
     private MemberRoutes routes(PeerTls tls, SharedSecret secret) {
@@ -58,7 +80,7 @@ class MemberRoutesTest {
                                 TransportLimits.DEFAULT,
                                 TransportTiming.DEFAULT,
                                 tls),
-                        new Counters(),
+                        counters,
                         ScratchBuffer.usual(),
                         new FlushScheduler(eventLoop.loop()));
         return new MemberRoutes(
