@@ -151,16 +151,14 @@ final class HealthAssessment {
     private void checkQuota() {
         var quota = store.effectiveQuota();
         verdict.setQuotaUsedBytes(usage.sizeBytes()).setQuotaBytes(quota.bytes());
-        var reason = store.noSpace();
-        if (reason != null) {
-            // Such as "mvcc: database space exceeded: the cause. The remedy".
-            var text = reason.message().substring(reason.message().lastIndexOf(": ") + 2);
-            var remedy = text.indexOf(". ") + 2;
+        var problem = store.noSpace();
+        var cause = problem == null ? null : problem.noSpaceCause();
+        if (cause != null) {
             addProblem(
                     Kind.NO_SPACE,
                     store.fullMember(),
-                    "Puts are rejected (NOSPACE): " + text.substring(0, remedy - 2),
-                    text.substring(remedy) + ".");
+                    "Puts are rejected (NOSPACE): " + cause.description(),
+                    cause.remedy() + ".");
         } else {
             checkLimit("limits.store_bytes_max", usage.sizeBytes(), quota.bytes());
             checkLimit("limits.index_bytes_max", usage.indexBytes(), quota.indexBytes());

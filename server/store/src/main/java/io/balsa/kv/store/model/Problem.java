@@ -1,5 +1,7 @@
 package io.balsa.kv.store.model;
 
+import org.jspecify.annotations.Nullable;
+
 /// Why a command or query was rejected. A rejected command changes nothing.
 public enum Problem {
     KEY_NOT_PROVIDED(Category.INVALID, "key is not provided"),
@@ -18,25 +20,13 @@ public enum Problem {
     RESPONSE_TOO_LARGE(
             Category.INVALID, "response is too large for an idempotent write: use a smaller range"),
     /// [Quota#bytes] is reached.
-    STORE_FULL(
-            Category.STORE_FULL,
-            "mvcc: database space exceeded: data and history have reached limits.store_bytes_max."
-                    + " Compact the history, delete keys and then compact, or raise the limit"),
+    STORE_FULL(NoSpaceCause.STORE),
     /// [Quota#indexBytes] is reached.
-    INDEX_FULL(
-            Category.STORE_FULL,
-            "mvcc: database space exceeded: the index has reached limits.index_bytes_max. Compact"
-                    + " the history, delete keys, or give all members a larger heap"),
+    INDEX_FULL(NoSpaceCause.INDEX),
     /// See [Quota#isDiskFull].
-    DISK_FULL(
-            Category.STORE_FULL,
-            "mvcc: database space exceeded: a member's disk is nearly full. Compact the history,"
-                    + " or free disk space"),
+    DISK_FULL(NoSpaceCause.DISK),
     /// See `StoreSpace.rejectsPuts`.
-    ALARM_RAISED(
-            Category.STORE_FULL,
-            "mvcc: database space exceeded: the NOSPACE alarm was raised manually. Clear it with"
-                    + " 'etcdctl alarm disarm'"),
+    ALARM_RAISED(NoSpaceCause.ALARM),
     DUPLICATE_KEY(Category.INVALID, "duplicate key given in txn request"),
     LEASE_NOT_FOUND(Category.NOT_FOUND, "requested lease not found"),
     LEASE_EXISTS(Category.CONFLICT, "lease already exists"),
@@ -86,10 +76,19 @@ public enum Problem {
 
     private final Category category;
     private final String message;
+    private final @Nullable NoSpaceCause noSpaceCause;
 
     Problem(Category category, String message) {
         this.category = category;
         this.message = message;
+        this.noSpaceCause = null;
+    }
+
+    Problem(NoSpaceCause cause) {
+        this.category = Category.STORE_FULL;
+        this.message =
+                "mvcc: database space exceeded: " + cause.description() + ". " + cause.remedy();
+        this.noSpaceCause = cause;
     }
 
     /// The category, which each API maps to its own error code.
@@ -101,6 +100,11 @@ public enum Problem {
     /// message.
     public String message() {
         return message;
+    }
+
+    /// Null unless the category is [Category#STORE_FULL].
+    public @Nullable NoSpaceCause noSpaceCause() {
+        return noSpaceCause;
     }
 
     /// Groups of problems that share an error code in each API.
