@@ -14,6 +14,7 @@ import io.balsa.raft.rocksdb.RocksLogFiles;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.startup.directory.LogLocation;
+import io.balsa.server.startup.directory.Subdirectories;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,8 +51,8 @@ public final class LogDirectories {
 
     private static String name(LogKind kind) {
         return switch (kind) {
-            case SEGMENTED -> "log";
-            case ROCKSDB -> "log-rocksdb";
+            case SEGMENTED -> Subdirectories.SEGMENTED_LOG;
+            case ROCKSDB -> Subdirectories.ROCKSDB_LOG;
         };
     }
 

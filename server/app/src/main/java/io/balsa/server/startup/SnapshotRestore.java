@@ -24,6 +24,7 @@ import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.membership.RevisionBump;
+import io.balsa.server.startup.directory.Subdirectories;
 
 import org.jspecify.annotations.Nullable;
 
@@ -155,11 +156,15 @@ public final class SnapshotRestore {
 
     private void writeTo(DataDirectory directory, InitialMember member, ServerConfig config)
             throws IOException {
-        try (var log = SegmentedLog.open(directory.disk("log"), config.raft().segmentBytes());
-                var snapshots = DiskSnapshots.open(directory.disk("snapshots"));
+        try (var log =
+                        SegmentedLog.open(
+                                directory.disk(Subdirectories.SEGMENTED_LOG),
+                                config.raft().segmentBytes());
+                var snapshots = DiskSnapshots.open(directory.disk(Subdirectories.SNAPSHOTS));
                 var store =
                         new KvStore(
-                                directory.disk(StoreOpener.DIRECTORY), config.storage().store())) {
+                                directory.disk(Subdirectories.REVISIONS),
+                                config.storage().store())) {
             writeTo(log, snapshots, member, store);
         }
     }

@@ -10,6 +10,7 @@ import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.server.startup.directory.Subdirectories;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -59,7 +60,7 @@ public final class StoppedMemberSnapshot {
         var directory = Files.createTempDirectory(parent, "balsa-store-");
         Closeable deletion = () -> FileDisk.deleteDirectory(directory);
         parts.add(deletion);
-        var files = FileDisk.open(data.resolve(StoreOpener.DIRECTORY));
+        var files = FileDisk.open(data.resolve(Subdirectories.REVISIONS));
         var overlay = new OverlayDisk(files, FileDisk.open(directory));
         return parts.add(new KvStore(overlay, StoreOptions.DEFAULT));
     }

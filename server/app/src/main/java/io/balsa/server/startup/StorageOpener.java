@@ -9,6 +9,7 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.startup.directory.ForcedCluster;
+import io.balsa.server.startup.directory.Subdirectories;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,8 @@ public final class StorageOpener {
         var dataPath = config.node().dataDirectory();
         try {
             var store =
-                    StoreOpener.open(config, directory.subdirectory(StoreOpener.DIRECTORY), parts);
+                    StoreOpener.open(
+                            config, directory.subdirectory(Subdirectories.REVISIONS), parts);
             var stores = stores(config, directory, store);
             var log = parts.add(stores.log());
             var snapshots = parts.add(stores.snapshots());
@@ -51,7 +53,7 @@ public final class StorageOpener {
     private static MemberStores stores(ServerConfig config, DataDirectory directory, KvStore store)
             throws IOException {
         var logs = LogDirectories.configured(directory, config);
-        var snapshots = directory.disk("snapshots");
+        var snapshots = directory.disk(Subdirectories.SNAPSHOTS);
         var isRepairing = config.repairsFromPeers();
         var check = RevisionFilesCheck.atStartup(store, isRepairing);
         var wanted = config.storage().log();

@@ -10,9 +10,6 @@ import java.nio.file.Path;
 
 /// Creates the empty store, which the member then restores from its snapshot and its log.
 final class StoreOpener {
-    /// The subdirectory of the revision files in a data directory.
-    static final String DIRECTORY = "revisions";
-
     private StoreOpener() {}
 
     /// @param directory for the revision files

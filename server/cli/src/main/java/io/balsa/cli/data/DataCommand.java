@@ -28,6 +28,7 @@ import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.SnapshotReport;
 import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.startup.LogDirectories;
+import io.balsa.server.startup.directory.Subdirectories;
 import io.balsa.server.startup.etcd.EtcdDataDirectory;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
@@ -70,7 +71,10 @@ public final class DataCommand {
                             DataDirectory.exists(inEtcdLayout) ? inEtcdLayout : path);
             var logs = new LogDirectories(directory, SegmentedLog.SEGMENT_BYTES);
             return new Disks(
-                    directory, logs, directory.disk("snapshots"), directory.disk("revisions"));
+                    directory,
+                    logs,
+                    directory.disk(Subdirectories.SNAPSHOTS),
+                    directory.disk(Subdirectories.REVISIONS));
         }
 
         MemberStores stores() throws IOException {

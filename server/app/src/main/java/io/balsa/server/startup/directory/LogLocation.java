@@ -20,7 +20,7 @@ import java.util.List;
 /// one. Its name is random, so a log never meets the snapshots of another member, or those of its
 /// own member after a wipe or a restore.
 public final class LogLocation {
-    static final String LINK = "wal";
+    private static final String LINK = Subdirectories.LOG_LINK;
     private static final String UNFINISHED_LINK = LINK + ".new";
 
     private LogLocation() {}
