@@ -52,7 +52,7 @@ public record AccessControl(
 
     /// Whether only the configuration proves that the client is an administrator. While
     /// authentication is enabled, the user `root` exists and has the role `root`.
-    private boolean isAlwaysAdmin(Identity client) {
+    boolean isAlwaysAdmin(Identity client) {
         return client.token() != Identity.Token.USER
                 && client.principal() instanceof Principal.User(var name, _)
                 && name.equals(AuthState.ROOT)

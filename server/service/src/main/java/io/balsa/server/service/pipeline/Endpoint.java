@@ -42,7 +42,9 @@ public record Endpoint(
         LOCAL,
 
         /// Everything that was committed before the request arrived. Needs a quorum.
-        LATEST
+        LATEST,
+        /// Like [#LATEST] if this member can catch up within a second, and otherwise like [#LOCAL].
+        RECENT
     }
 
     /// When the audit log records permitted requests. Rejections are always recorded.

@@ -81,8 +81,8 @@ public final class Endpoints {
             balsa.v1.AdminService/Transfer              ADMIN      LATEST  ADMINISTRATION  CHANGE
             balsa.v1.AdminService/RotateTokenKey        ADMIN      LATEST  ADMINISTRATION  CHANGE
             balsa.v1.AdminService/Snapshot              ADMIN      LOCAL   ADMINISTRATION  CHANGE
-            balsa.v1.DebugService/Collect               DIAGNOSIS  LOCAL   WAITING         CHANGE
-            balsa.v1.DebugService/CollectWithPassword   LOGIN      LOCAL   WAITING         CHANGE
+            balsa.v1.DebugService/Collect               DIAGNOSIS  RECENT  WAITING         CHANGE
+            balsa.v1.DebugService/CollectWithPassword   LOGIN      RECENT  WAITING         CHANGE
             grpc.health.v1.Health/Check                 PUBLIC     LOCAL   PROBE           NONE
             grpc.health.v1.Health/Watch                 PUBLIC     LOCAL   PROBE           NONE
             grpc.reflection.v1.ServerReflection/ServerReflectionInfo  PUBLIC  LOCAL  READ  NONE

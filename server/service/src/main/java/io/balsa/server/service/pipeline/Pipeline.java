@@ -3,6 +3,7 @@ package io.balsa.server.service.pipeline;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.command.Authorization;
 import io.balsa.kv.store.model.KeyRange;
@@ -53,6 +54,9 @@ import java.util.concurrent.CompletionException;
 /// may have been applied. The audit record is written on completion, so a crash can lose the record
 /// of a write that was applied.
 public final class Pipeline {
+    /// See [Endpoint.Freshness#RECENT].
+    private static final long CATCH_UP_NANOS_MAX = SECONDS.toNanos(1);
+
     private final ServiceRuntime runtime;
 
     private final AccessControl access;
@@ -141,6 +145,9 @@ public final class Pipeline {
         if (!access.canDecide(endpoint, call.identity())) {
             return authorizeOnLatest(call, request, null);
         }
+        if (endpoint.freshness() == Endpoint.Freshness.RECENT) {
+            return authorizeOnRecent(call, request);
+        }
         var rejection = access.rejection(endpoint, call.identity(), request.requirement());
         if (rejection == null && endpoint.freshness() == Endpoint.Freshness.LOCAL) {
             return completedFuture(null);
@@ -148,6 +155,16 @@ public final class Pipeline {
         return rejection != null && store.state().leader() == null
                 ? failedFuture(rejection)
                 : authorizeOnLatest(call, request, rejection);
+    }
+
+    private CompletableFuture<?> authorizeOnRecent(Call call, Request<?> request) {
+        if (store.state().leader() == null || access.isAlwaysAdmin(call.identity())) {
+            return completedFuture(null).thenRun(() -> checkAccess(call, request));
+        }
+        var attempt = store.catchUp().handle((_, _) -> true);
+        return runtime.scheduler()
+                .completeOnTimeout(attempt, true, CATCH_UP_NANOS_MAX)
+                .thenRunAsync(() -> checkAccess(call, request), call.executor());
     }
 
     /// @param localRejection returned if the member cannot catch up
@@ -163,18 +180,19 @@ public final class Pipeline {
                                         requireNonNullElse(
                                                 localRejection, FailureCauses.of(failure)));
                             }
-                            call.reauthenticate();
-                            var rejection =
-                                    access.rejection(
-                                            call.endpoint(),
-                                            call.identity(),
-                                            request.requirement());
-                            if (rejection != null) {
-                                throw new CompletionException(rejection);
-                            }
+                            checkAccess(call, request);
                             return request;
                         },
                         call.executor());
+    }
+
+    /// Throws unless the caller is permitted by this member's current state.
+    private void checkAccess(Call call, Request<?> request) {
+        call.reauthenticate();
+        var rejection = access.rejection(call.endpoint(), call.identity(), request.requirement());
+        if (rejection != null) {
+            throw new CompletionException(rejection);
+        }
     }
 
     private CompletableFuture<FairQueue.Permit> admit(Call call, Request<?> request) {

@@ -16,6 +16,8 @@ import io.balsa.wire.v1.DebugServiceGrpc.DebugServiceBlockingStub;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -70,6 +72,43 @@ class DebugTest {
                                 .hasMessageContaining("wrong user or password"));
         assertThatThrownBy(() -> debug(survivor).collect(NO_PROFILE))
                 .hasMessageContaining("user name is empty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFollowerCatchesUpBeforeItAcceptsAPasswordOrAToken(boolean byPassword) {
+        var servers = members.three();
+        servers.forEach(this::diagnosed);
+        var follower = members.followers(servers).getFirst();
+        var accounts = new Accounts(http, members.leader(servers)).enable();
+        var token = accounts.token("root");
+        members.advance(Duration.ofSeconds(1));
+        members.separate(follower);
+        var change = "{'name':'root','password':'new'}";
+        assertThat(accounts.post(token, "/v3/auth/user/changepw", change)).startsWith("200");
+        members.heal();
+
+        if (byPassword) {
+            assertThatThrownBy(() -> collectAs(follower, "root", "root"))
+                    .hasMessageContaining("wrong user or password");
+        } else {
+            var byToken = debug(follower).withInterceptors(Accounts.sending(token));
+            assertThatThrownBy(() -> byToken.collect(NO_PROFILE))
+                    .hasMessageContaining("invalid auth token");
+        }
+    }
+
+    @Test
+    void aLeaderThatHasJustLostItsQuorumWaitsOnlyASecond() {
+        var servers = members.three();
+        servers.forEach(this::diagnosed);
+        var leader = members.leader(servers);
+        new Accounts(http, leader).enable();
+        members.separate(leader);
+
+        var start = members.now();
+        assertThat(collectAs(leader, "root", "root").getFilesMap()).containsOnlyKeys("log.txt");
+        assertThat(members.now().minus(start)).isLessThan(Duration.ofMillis(1_500));
     }
 
     @Test
