@@ -69,7 +69,7 @@ record PeerCalls(PeerClient client) implements PeerNetwork {
             throws StartException {
         try (var parts = new OpenResources()) {
             var clock = parts.add(new ProcessRuntime());
-            var network = new PeerCalls(PeerPortOpener.openClient(config, parts));
+            var network = new PeerCalls(new PeerPortOpener(config, parts).openClient());
             return await(step.apply(new ClusterJoin(clock, network, peers)));
         }
     }
@@ -78,15 +78,16 @@ record PeerCalls(PeerClient client) implements PeerNetwork {
     static ClusterDiscovery.Result discover(ServerConfig config, Applicant self)
             throws StartException {
         try (var parts = new OpenResources()) {
+            var peerPort = new PeerPortOpener(config, parts);
             var discovery =
                     new ClusterDiscovery(
                             parts.add(new ProcessRuntime()),
-                            new PeerCalls(PeerPortOpener.openClient(config, parts)),
+                            new PeerCalls(peerPort.openClient()),
                             self,
                             config.raft().options().priority(),
                             ClusterId.unique(ClusterId.of(config)));
             if (self.expectedVoters() > 0) {
-                PeerPortOpener.openWithoutIdentity(config, parts)
+                peerPort.openWithoutIdentity()
                         .serve((bytes, _) ->
                                 parse(JoinRequest.parser(), bytes)
                                         .thenApply(discovery::serve)

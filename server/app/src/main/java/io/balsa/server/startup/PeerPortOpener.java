@@ -26,37 +26,36 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Opens the peer port.
-public final class PeerPortOpener {
-    private PeerPortOpener() {}
+/// Opens the peer port, and clients of other members' peer ports, which share its certificates.
+final class PeerPortOpener {
+    private final ServerConfig config;
+    private final OpenResources resources;
+    private final @Nullable Credentials credentials;
 
-    public static SocketTransport open(
-            ServerConfig config,
-            OpenResources resources,
-            ServerMetrics metrics,
-            long cluster,
-            OpenPorts ports)
+    PeerPortOpener(ServerConfig config, OpenResources resources) throws StartException {
+        this.config = config;
+        this.resources = resources;
+        var files = config.security().peers();
+        this.credentials =
+                files == null ? null : CertificateLoader.open(resources, "the peer port", files);
+    }
+
+    SocketTransport open(ServerMetrics metrics, long cluster, OpenPorts ports)
             throws StartException {
         var others = new HashMap<MemberId, PeerAddress>();
         config.cluster().peers().stream()
                 .filter(peer -> !peer.address().equals(config.node().advertised()))
                 .forEach(peer -> others.put(peer.id(), peer.address().peerAddress()));
         var identity = new Identity(cluster, config.node().id());
-        var credentials = credentials(config, resources);
         if (credentials != null) {
             metrics.bindExpiry("peer", credentials);
         }
-        var options = options(config, credentials);
         try {
             var transport =
                     resources.add(
                             SocketTransport.open(
-                                    protocol(config, ports),
-                                    identity,
-                                    listeners(config),
-                                    others,
-                                    options));
-            advertise(transport, config, ports);
+                                    protocol(ports), identity, listeners(), others, options()));
+            advertise(transport, ports);
             return transport;
         } catch (IOException failure) {
             throw cannotListen(failure);
@@ -64,14 +63,12 @@ public final class PeerPortOpener {
     }
 
     /// Opens the peer port of a process that is not a member yet, only to serve requests.
-    static SocketTransport openWithoutIdentity(ServerConfig config, OpenResources resources)
-            throws StartException {
-        var options = options(config, credentials(config, resources));
-        var protocol = protocol(config, OpenPorts.ALL);
+    SocketTransport openWithoutIdentity() throws StartException {
+        var protocol = protocol(OpenPorts.ALL);
         try {
             return resources.add(
                     SocketTransport.open(
-                            protocol, Identity.NONE, listeners(config), Map.of(), options));
+                            protocol, Identity.NONE, listeners(), Map.of(), options()));
         } catch (IOException failure) {
             throw cannotListen(failure);
         }
@@ -83,22 +80,19 @@ public final class PeerPortOpener {
     }
 
     /// Opens a client of the other members' peer ports.
-    static PeerClient openClient(ServerConfig config, OpenResources resources)
-            throws StartException {
-        var options = options(config, credentials(config, resources));
-        var own = listeners(config).getFirst();
-        return resources.add(new PeerClient(protocol(config, OpenPorts.ALL), own, options));
+    PeerClient openClient() {
+        var own = listeners().getFirst();
+        return resources.add(new PeerClient(protocol(OpenPorts.ALL), own, options()));
     }
 
-    private static List<PeerListener> listeners(ServerConfig config) {
+    private List<PeerListener> listeners() {
         return config.listenUrls(Purpose.PEERS).stream()
                 .map(url ->
                         new PeerListener(url.address().peerAddress(), url.isUnix(), url.isTls()))
                 .toList();
     }
 
-    private static TransportOptions options(
-            ServerConfig config, @Nullable Credentials credentials) {
+    private TransportOptions options() {
         return new TransportOptions(
                 MessageSizeLimits.peerLimits(config),
                 TransportTiming.DEFAULT,
@@ -107,7 +101,7 @@ public final class PeerPortOpener {
                 KvStore.VERSION);
     }
 
-    private static void advertise(SocketTransport transport, ServerConfig config, OpenPorts ports) {
+    private void advertise(SocketTransport transport, OpenPorts ports) {
         var advertised = config.node().advertised();
         if (advertised.port() != 0) {
             transport.advertise(advertised.peerAddress());
@@ -118,7 +112,7 @@ public final class PeerPortOpener {
         }
     }
 
-    private static TransportProtocol protocol(ServerConfig config, OpenPorts ports) {
+    private TransportProtocol protocol(OpenPorts ports) {
         if (ports == OpenPorts.NONE) {
             return new StandaloneProtocol();
         }
@@ -127,11 +121,5 @@ public final class PeerPortOpener {
             case HTTP -> new HttpProtocol();
             case TCP -> new TcpProtocol();
         };
-    }
-
-    private static @Nullable Credentials credentials(ServerConfig config, OpenResources resources)
-            throws StartException {
-        var files = config.security().peers();
-        return files == null ? null : CertificateLoader.open(resources, "the peer port", files);
     }
 }

@@ -108,7 +108,8 @@ public final class StartupSequence {
         var disks = StorageOpener.open(config, parts);
         var metrics =
                 parts.add(new ServerMetrics(config.node().id(), config.metrics().isExtensive()));
-        var transport = PeerPortOpener.open(config, parts, metrics, disks.cluster(), ports);
+        var peerPort = new PeerPortOpener(config, parts);
+        var transport = peerPort.open(metrics, disks.cluster(), ports);
         var member = startMember(disks, transport, metrics);
         reloads.add(changed -> new MemberStarter(config).reload(member, changed));
         var _ = member.failure().thenAccept(failure::complete);
@@ -118,7 +119,7 @@ public final class StartupSequence {
         member.health().watchCertificates(metrics::expiringCertificates);
         metrics.bindSnapshots(disks.snapshots()::chain);
         loading.join();
-        return openForClients(member, transport, metrics);
+        return openForClients(member, transport, metrics, peerPort);
     }
 
     private Member startMember(
@@ -171,7 +172,11 @@ public final class StartupSequence {
     }
 
     private OpenedMember openForClients(
-            Member member, SocketTransport transport, ServerMetrics metrics) throws StartException {
+            Member member,
+            SocketTransport transport,
+            ServerMetrics metrics,
+            PeerPortOpener peerPort)
+            throws StartException {
         var peerAddress = config.node().listen().withPort(transport.port());
         var listen = config.http().listen();
         var clientAddress =
@@ -185,10 +190,9 @@ public final class StartupSequence {
         var clientPorts = parts.add(new OpenResources());
         var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
         var grpc = apis.grpc(new MetricsDiagnostics(metrics, process));
-        var handlers = handlers(apis, grpc, metrics);
         var accepts = member.readyForConnections();
         var opener = new ClientPortOpener(config, clientPorts, failure, accepts, reloads);
-        var port = opener.open(handlers, member.pipeline().access(), metrics);
+        var port = opener.open(handlers(apis, grpc, metrics), member.pipeline().access(), metrics);
         clientAddress.set(listen.withPort(port));
         if (port != 0) {
             transport.advertiseToClients(config.clientAddress(port).peerAddress());
@@ -205,7 +209,7 @@ public final class StartupSequence {
                 clientAddress.get(),
                 peerAddress,
                 ready,
-                startWatchdog(member));
+                startWatchdog(member, peerPort));
     }
 
     private Map<Purpose, Handlers> handlers(
@@ -223,12 +227,12 @@ public final class StartupSequence {
         return handlers;
     }
 
-    private @Nullable MembershipWatchdog startWatchdog(Member member) throws StartException {
+    private @Nullable MembershipWatchdog startWatchdog(Member member, PeerPortOpener peerPort)
+            throws StartException {
         var applicant = MemberIdentity.applicant(config);
         return applicant == null
                 ? null
-                : member.startWatchdog(
-                        new PeerCalls(PeerPortOpener.openClient(config, parts)), applicant);
+                : member.startWatchdog(new PeerCalls(peerPort.openClient()), applicant);
     }
 
     private Observer observer(ServerMetrics metrics) {
