@@ -74,7 +74,7 @@ record DiskSyncLatency(int writes, long medianNanos, long p99Nanos) {
                         writes,
                         p99Nanos > electionNanos ? "more than 100%" : "more than 10%",
                         millis(electionNanos),
-                        PARTS_OF_ELECTION * Math.max(1, millis(p99Nanos)));
+                        PARTS_OF_ELECTION * (millis(p99Nanos - 1) + 1));
     }
 
     private static long millis(long nanos) {

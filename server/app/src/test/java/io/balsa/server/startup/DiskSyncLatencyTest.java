@@ -99,6 +99,8 @@ class DiskSyncLatencyTest {
                         "p99 fsync latency is 20 ms over 50 writes, more than 10%"
                                 + " of raft.election_timeout_ms (199): use a faster disk,"
                                 + " or raise the timeout to at least 200 on all members");
+        assertThat(new DiskSyncLatency(50, 20 * MILLI + 1, 20 * MILLI + 1).warning(200 * MILLI))
+                .contains("at least 210");
         assertThat(probe.isTooSlowFor(20 * MILLI)).isFalse();
         assertThat(probe.isTooSlowFor(19 * MILLI)).isTrue();
         assertThat(probe.warning(19 * MILLI)).contains("more than 100% of");

@@ -1,6 +1,7 @@
 package io.balsa.cli.debug;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.time.ZoneOffset.UTC;
 
 import io.balsa.cli.member.ClientCommandOptions;
@@ -86,6 +87,7 @@ public final class DebugCommand implements Callable<Integer> {
         var time = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(UTC);
         var name = "balsa-debug-" + time.format(Instant.now());
         var archive = file == null ? Path.of(name + ".zip") : file;
+        checkIsFile(archive);
         try {
             // Created first, so that a wrong path fails early. Only its owner can read it.
             var unfinished =
@@ -99,6 +101,18 @@ public final class DebugCommand implements Callable<Integer> {
         } catch (IOException failure) {
             throw CommandLineFailure.failed(
                     "cannot write %s: %s".formatted(archive, failure), failure);
+        }
+    }
+
+    /// The archive replaces what is there, which must not be a device such as `/dev/stdout`.
+    private static void checkIsFile(Path archive) {
+        if (Files.exists(archive, NOFOLLOW_LINKS)
+                && !Files.isRegularFile(archive, NOFOLLOW_LINKS)) {
+            throw CommandLineFailure.usage("--file %s is not a regular file".formatted(archive));
+        }
+        var directory = archive.toAbsolutePath().getParent();
+        if (!Files.isDirectory(directory)) {
+            throw CommandLineFailure.usage("the directory %s does not exist".formatted(directory));
         }
     }
 

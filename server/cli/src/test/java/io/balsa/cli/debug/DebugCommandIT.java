@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -37,6 +38,16 @@ class DebugCommandIT {
             assertThat(zip.stream().map(ZipEntry::getName))
                     .filteredOn(name -> name.matches(".*/member-\\d/metrics-recent.csv"))
                     .hasSize(2);
+        }
+    }
+
+    @Test
+    void rejectsAPathThatIsNoFileBeforeItCallsAMember() {
+        for (var path : List.of(directory, directory.resolve("missing/debug.zip"))) {
+            var outcome =
+                    CliRunner.run("debug", "-e", TestCluster.unusedEndpoint(), "--file=" + path);
+
+            assertThat(outcome.exitCode()).isEqualTo(ExitCode.USAGE);
         }
     }
 

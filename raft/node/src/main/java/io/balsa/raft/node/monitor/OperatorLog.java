@@ -142,7 +142,7 @@ public final class OperatorLog {
             log.warn(
                     "member {} was isolated by its leader: it lost entries that it"
                             + " had acknowledged, because its disk was lost or an old copy was"
-                            + " restored. It is ignored until it is replaced or readmitted",
+                            + " restored. Replace it, unless it is readmitted automatically",
                     self);
         } else if (before == LogTrust.ISOLATED) {
             log.info("member {} was readmitted", self);
@@ -183,7 +183,8 @@ public final class OperatorLog {
         log.error(
                 "member {} had acknowledged the log up to entry {}, but its log"
                         + " now ends with {}: its disk was lost, or an old copy was"
-                        + " restored. It does not participate until it is replaced or readmitted",
+                        + " restored. It is isolated: replace it, unless it is readmitted"
+                        + " automatically",
                 revert.member(),
                 revert.acknowledged(),
                 revert.found());

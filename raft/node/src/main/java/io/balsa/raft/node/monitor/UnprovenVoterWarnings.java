@@ -65,7 +65,7 @@ final class UnprovenVoterWarnings {
 
     private static String reason(FollowerProgress progress) {
         if (progress.phase() == Phase.ISOLATED) {
-            return "it is isolated until it is replaced or readmitted";
+            return "it is isolated, and must be replaced";
         }
         return progress.heardAt() == Message.NO_STAMP
                 ? "it has not responded yet"

@@ -76,7 +76,7 @@ class UnprovenVoterWarningsTest {
         assertThat(lines.take())
                 .singleElement()
                 .asString()
-                .endsWith("it is isolated until it is replaced or readmitted");
+                .endsWith("it is isolated, and must be replaced");
     }
 
     @Test
