@@ -75,10 +75,9 @@ public final class ForcedCluster {
                 RevisionBump.at(Instant.now()));
         LOG.warn(
                 "forced a new cluster {} with only this member, and its log up to entry {}. Writes"
-                        + " that only the others had ({}) are lost. They are now rejected: add"
+                        + " that only the other members had are lost. They are now rejected: add"
                         + " them again with empty data directories",
                 Long.toHexString(cluster),
-                forced.last(),
-                forced.previous());
+                forced.last());
     }
 }

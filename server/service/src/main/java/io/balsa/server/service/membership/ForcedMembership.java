@@ -83,11 +83,6 @@ public final class ForcedMembership {
         return snapshot == null ? null : snapshot.membership();
     }
 
-    /// The membership that is replaced.
-    public Membership previous() {
-        return previous;
-    }
-
     /// The last entry that the new cluster inherits.
     public EntryId last() {
         return last;
