@@ -83,7 +83,7 @@ final class IdentityConfigReader {
     }
 
     Cluster cluster(Node node) {
-        var name = settings.text("cluster.name", "balsa");
+        var name = settings.text("cluster.name", Cluster.DEFAULT_NAME);
         var bootstrap = settings.flag("cluster.bootstrap", false);
         var isJoining = settings.flag(JOIN, false);
         var peerList = new PeerListReader(settings, node, isJoining);

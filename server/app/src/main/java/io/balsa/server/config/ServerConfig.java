@@ -258,6 +258,8 @@ public record ServerConfig(
             @Nullable Discovery discovery,
             boolean hasStrictReconfigCheck,
             boolean forcesNew) {
+        public static final String DEFAULT_NAME = "balsa";
+
         public Cluster {
             peers = List.copyOf(peers);
         }

@@ -29,9 +29,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// Carries the requests of joining members over the peer port.
-record PeerCalls(PeerClient client) implements PeerNetwork {
+///
+/// @param filter applied to each response
+record PeerCalls(PeerClient client, UnaryOperator<JoinResponse> filter) implements PeerNetwork {
+    PeerCalls(PeerClient client) {
+        this(client, UnaryOperator.identity());
+    }
+
     @Override
     public CompletableFuture<JoinResponse> call(Address peer, JoinRequest request) {
         return response(client.call(peer.peerAddress(), request.toByteString()));
@@ -50,8 +57,8 @@ record PeerCalls(PeerClient client) implements PeerNetwork {
                 Thread::startVirtualThread);
     }
 
-    private static CompletableFuture<JoinResponse> response(CompletableFuture<ByteString> call) {
-        return call.thenCompose(bytes -> parse(JoinResponse.parser(), bytes));
+    private CompletableFuture<JoinResponse> response(CompletableFuture<ByteString> call) {
+        return call.thenCompose(bytes -> parse(JoinResponse.parser(), bytes)).thenApply(filter);
     }
 
     static void serve(SocketTransport transport, JoinRequests requests) {
@@ -82,7 +89,7 @@ record PeerCalls(PeerClient client) implements PeerNetwork {
             var discovery =
                     new ClusterDiscovery(
                             parts.add(new ProcessRuntime()),
-                            new PeerCalls(peerPort.openClient()),
+                            new PeerCalls(peerPort.openClient(), each -> checkName(config, each)),
                             self,
                             config.raft().options().priority(),
                             ClusterId.unique(ClusterId.of(config)));
@@ -95,6 +102,22 @@ record PeerCalls(PeerClient client) implements PeerNetwork {
             }
             return await(discovery.start());
         }
+    }
+
+    /// Replaces the response of a cluster with another name by an error. A process that was given
+    /// no name joins any cluster.
+    static JoinResponse checkName(ServerConfig config, JoinResponse response) {
+        var name = config.cluster().name();
+        if (response.getCluster() == 0
+                || name.equals(ServerConfig.Cluster.DEFAULT_NAME)
+                || ClusterId.haveSameName(response.getCluster(), ClusterId.of(config))) {
+            return response;
+        }
+        var error = "its cluster is not named \"%s\": check cluster.name and the join addresses";
+        return JoinResponse.newBuilder()
+                .setError(error.formatted(name))
+                .setIsRetryable(true)
+                .build();
     }
 
     private static <T> T await(CompletableFuture<T> result) throws StartException {

@@ -7,6 +7,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.wire.v1.JoinResponse;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,17 @@ class MemberIdentityTest {
 
     private ServerConfig initial(String name, String list) throws Exception {
         return MemberIdentity.asInitialMember(config(name, "cluster.initial_members=" + list));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"production, true", "balsa, true", "staging, false"})
+    void joinsNoClusterWithAnotherNameUnlessItWasGivenNone(String name, boolean joins)
+            throws Exception {
+        var cluster = ClusterId.unique(ClusterId.of(config("a", "cluster.name=production")));
+        var response = JoinResponse.newBuilder().setCluster(cluster).build();
+        var joining = config("b", "cluster.join_addrs=127.0.0.1:1 cluster.name=" + name);
+
+        assertThat(PeerCalls.checkName(joining, response).getError().isEmpty()).isEqualTo(joins);
     }
 
     @Test
