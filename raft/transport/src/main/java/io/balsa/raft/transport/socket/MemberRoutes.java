@@ -97,9 +97,10 @@ final class MemberRoutes {
         });
     }
 
-    /// The first message for a new member comes just before its address.
-    private void warnIfUnknown(MemberId member) {
-        if (unknown.contains(member)) {
+    /// The first message for a new member comes just before its address, and a removed member's
+    /// address may have passed to its successor.
+    private synchronized void warnIfUnknown(MemberId member) {
+        if (unknown.contains(member) && !book.isRemoved(member)) {
             rateLimitedLog.warn(
                     "unknown members",
                     "dropping messages for member %s, whose address is not known"
