@@ -176,12 +176,14 @@ record ForegroundMember(
         if (DataDirectory.exists(configuration.node().dataDirectory())) {
             explain(configuration.node().dataDirectory(), isUp);
         }
+        var hook = ProcessShutdown.onSignalWhileStarting();
         try {
             return Server.start(configuration, OpenPorts.ALL, process);
         } catch (StartException failure) {
             throw cannotStart(failure);
         } finally {
             isUp.set(true);
+            var _ = ProcessShutdown.cancel(hook);
         }
     }
 

@@ -34,7 +34,20 @@ final class ProcessShutdown {
     ///
     /// @return the hook, for [#cancel]
     static Thread onSignal(Server server) {
-        var hook = new Thread(() -> end(server), "ending");
+        return addHook(() -> end(server));
+    }
+
+    /// Like [#onSignal], for a member that is still starting, and may wait for its cluster
+    /// indefinitely. A start is safe against a crash at any point, so the process exits at once.
+    static Thread onSignalWhileStarting() {
+        return addHook(() -> {
+            LoggerFactory.getLogger(Server.class).info("stopping before the member has started");
+            halt(ExitCode.OK);
+        });
+    }
+
+    private static Thread addHook(Runnable task) {
+        var hook = new Thread(task, "ending");
         Runtime.getRuntime().addShutdownHook(hook);
         return hook;
     }

@@ -28,6 +28,20 @@ class ServeIT {
 
     @TempDir private Path directory;
 
+    @Test
+    void exitsWithZeroOnSigtermWhileItWaitsForItsCluster() throws Exception {
+        var own = "--listen-addr=127.0.0.1:" + FreePorts.choose(1).getFirst();
+        var clients = "--set=http.listen_addr=" + ANY;
+        var data = "--data-dir=" + directory;
+        try (var member =
+                ServeProcess.of("serve", "--name=a", "--join=127.0.0.1:1", own, clients, data)) {
+            member.await("waiting to join a cluster");
+            member.sendSigterm();
+
+            assertThat(member.exitCode()).isZero();
+        }
+    }
+
     /// Includes lines from libraries, such as the warning that the trace collector is unreachable.
     /// The certificates and the token are checked before logging is configured.
     @Test
