@@ -24,6 +24,7 @@ nav:
       - docs/use/usage-guide.md
       - docs/use/usage-guide.zh.md
       - docs/use/command-line.md
+      - docs/use/undo.md
       - docs/use/api.md
       - docs/use/console.md
       - docs/use/client.md

@@ -86,4 +86,9 @@ public final class Admin {
     public EntryId snapshot(Endpoint member) {
         return BlockingCalls.change(admin.snapshot(member));
     }
+
+    /// See [AsyncAdmin#revisionSamples].
+    public List<RevisionSample> revisionSamples(Endpoint member) {
+        return BlockingCalls.read(admin.revisionSamples(member));
+    }
 }

@@ -11,10 +11,12 @@ import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.ChangeMembershipRequest;
 import io.balsa.wire.v1.ClusterHealthRequest;
 import io.balsa.wire.v1.InitRequest;
+import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.MembershipResponse;
 import io.balsa.wire.v1.MoveRequest;
 import io.balsa.wire.v1.PromoteRequest;
 import io.balsa.wire.v1.RemoveRequest;
+import io.balsa.wire.v1.RevisionTimesRequest;
 import io.balsa.wire.v1.SnapshotRequest;
 import io.balsa.wire.v1.StatusRequest;
 import io.balsa.wire.v1.TransferRequest;
@@ -22,6 +24,7 @@ import io.grpc.MethodDescriptor;
 
 import java.io.OutputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -83,6 +86,24 @@ public final class AsyncAdmin {
                         member,
                         RetryPolicy.NEVER)
                 .thenApply(AdminMessages::health);
+    }
+
+    /// A member's record of when the store had which revision, in revision order. It has gaps where
+    /// the member was down. Not retried: if the member is down, this fails immediately.
+    public CompletableFuture<List<RevisionSample>> revisionSamples(Endpoint member) {
+        return one(
+                        KVServiceGrpc.getRevisionTimesMethod(),
+                        RevisionTimesRequest.getDefaultInstance(),
+                        member,
+                        RetryPolicy.NEVER)
+                .thenApply(response ->
+                        response.getSamplesList().stream()
+                                .map(sample ->
+                                        new RevisionSample(
+                                                sample.getRevision(),
+                                                Instant.ofEpochMilli(sample.getExistedUnixMs()),
+                                                Instant.ofEpochMilli(sample.getLatestUnixMs())))
+                                .toList());
     }
 
     /// Delivers the member's status to `listener`, now and after every change, until either side

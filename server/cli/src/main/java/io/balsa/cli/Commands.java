@@ -16,11 +16,14 @@ import io.balsa.cli.debug.DebugCommand;
 import io.balsa.cli.demo.DemoCommand;
 import io.balsa.cli.help.HelpCommand;
 import io.balsa.cli.help.VersionCommand;
+import io.balsa.cli.history.ExportCommand;
+import io.balsa.cli.history.HistoryCommand;
+import io.balsa.cli.history.ImportCommand;
+import io.balsa.cli.history.RevertCommand;
 import io.balsa.cli.keys.CasCommand;
 import io.balsa.cli.keys.CompactCommand;
 import io.balsa.cli.keys.DelCommand;
 import io.balsa.cli.keys.GetCommand;
-import io.balsa.cli.keys.HistoryCommand;
 import io.balsa.cli.keys.PutCommand;
 import io.balsa.cli.keys.RangeCommand;
 import io.balsa.cli.keys.TxnCommand;
@@ -59,6 +62,9 @@ final class Commands {
                     add(KEYS, "txn", TxnCommand.class),
                     add(KEYS, "watch", WatchKeysCommand.class),
                     add(KEYS, "history", HistoryCommand.class),
+                    add(KEYS, "revert", RevertCommand.class),
+                    add(KEYS, "export", ExportCommand.class),
+                    add(KEYS, "import", ImportCommand.class),
                     add(KEYS, "compact", CompactCommand.class),
                     add(COORDINATION, "lease", LeaseCommand.class),
                     add(COORDINATION, "lock", LockCommand.class),

@@ -45,6 +45,9 @@ class EveryCommandIT {
             del b $C
             watch a --revision 2 --changes 1 $C
             history a $C
+            revert a --to 2 --yes $C
+            export a $C
+            import /dev/null $C
             compact 2 $C
             lease grant 1h $C
             lease list $C

@@ -43,6 +43,7 @@ import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.lock.ClientElections;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.pipeline.Endpoints;
+import io.balsa.server.telemetry.metrics.RevisionTimes;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
@@ -88,10 +89,12 @@ public final class ClientApis implements AutoCloseable {
     }
 
     /// Creates the gRPC services. Call it once.
-    public List<BindableService> grpc(Diagnostics diagnostics) {
+    public List<BindableService> grpc(Diagnostics diagnostics, RevisionTimes times) {
         var pipeline = member.pipeline();
         var grpc = new ArrayList<>(etcd);
-        grpc.add(new KvService(member.requests(), errors, responseTimeoutNanos()).bind(pipeline));
+        grpc.add(
+                new KvService(member.requests(), times, errors, responseTimeoutNanos())
+                        .bind(pipeline));
         grpc.add(new LeaseService(member.leases(), errors).bind(pipeline));
         grpc.replaceAll(this::traced);
         grpc.add(admin.bind(pipeline));

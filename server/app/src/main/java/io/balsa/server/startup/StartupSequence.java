@@ -115,6 +115,10 @@ public final class StartupSequence {
         var _ = member.failure().thenAccept(failure::complete);
         var _ = transport.failure().thenAccept(failure::complete);
         PeerCalls.serve(transport, member.joinRequests());
+        var runtime = member.environment().runtime();
+        parts.add(
+                RevisionTimesFile.open(
+                        config.node().dataDirectory(), metrics.revisionTimes(), runtime));
         metrics.bind(member, transport::statistics);
         member.health().watchCertificates(metrics::expiringCertificates);
         metrics.bindSnapshots(disks.snapshots()::chain);
@@ -189,7 +193,7 @@ public final class StartupSequence {
                         peer -> transport.clientAddress(peer).map(Address::of));
         var clientPorts = parts.add(new OpenResources());
         var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
-        var grpc = apis.grpc(new MetricsDiagnostics(metrics, process));
+        var grpc = apis.grpc(new MetricsDiagnostics(metrics, process), metrics.revisionTimes());
         var accepts = member.readyForConnections();
         var opener = new ClientPortOpener(config, clientPorts, failure, accepts, reloads);
         var port = opener.open(handlers(apis, grpc, metrics), member.pipeline().access(), metrics);

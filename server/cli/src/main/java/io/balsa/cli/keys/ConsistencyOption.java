@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import java.util.List;
 
 /// The option `--consistency` of a read.
-final class ConsistencyOption {
+public final class ConsistencyOption {
     @Option(
             names = "--consistency",
             defaultValue = "linearizable",
@@ -20,7 +20,7 @@ final class ConsistencyOption {
             })
     private Consistency consistency = Consistency.LINEARIZABLE;
 
-    Consistency consistency() {
+    public Consistency consistency() {
         return consistency;
     }
 

@@ -23,7 +23,7 @@ public final class KeyValueArguments {
     /// Converts a key.
     ///
     /// @throws CommandLineFailure if the key is invalid
-    static Bytes key(String typed) {
+    public static Bytes key(String typed) {
         if (typed.isEmpty()) {
             throw CommandLineFailure.usage("KEY is empty: a key has at least one byte");
         }

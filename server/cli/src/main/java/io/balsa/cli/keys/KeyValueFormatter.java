@@ -17,11 +17,11 @@ import io.balsa.client.KvResponse;
 import java.io.PrintWriter;
 
 /// Formats the key-values of a response as newline-terminated text.
-final class KeyValueFormatter {
+public final class KeyValueFormatter {
     private KeyValueFormatter() {}
 
     /// Which part of each key-value to print.
-    enum Part {
+    public enum Part {
         KEY,
         VALUE,
         KEY_VALUE
@@ -103,7 +103,7 @@ final class KeyValueFormatter {
     }
 
     /// Adds one key-value.
-    static void put(ObjectNode json, KeyValue keyValue, Part part) {
+    public static void put(ObjectNode json, KeyValue keyValue, Part part) {
         PrintableBytes.put(json, "key", keyValue.key());
         if (part != Part.KEY) {
             PrintableBytes.put(json, "value", keyValue.value());

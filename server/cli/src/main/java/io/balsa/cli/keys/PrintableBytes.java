@@ -1,5 +1,6 @@
 package io.balsa.cli.keys;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.balsa.client.Bytes;
@@ -18,6 +19,21 @@ public final class PrintableBytes {
         } else {
             json.put(name + "_base64", base64(bytes));
         }
+    }
+
+    /// Reads what [#put] has added.
+    ///
+    /// @throws IllegalArgumentException if the field is missing or invalid
+    public static Bytes read(JsonNode json, String name) {
+        var text = json.path(name);
+        var base64 = json.path(name + "_base64");
+        if (text.isTextual() == base64.isTextual()) {
+            throw new IllegalArgumentException(
+                    "expected one of the strings %s and %s_base64".formatted(name, name));
+        }
+        return text.isTextual()
+                ? Bytes.of(text.asText())
+                : Bytes.copyOf(Base64.getDecoder().decode(base64.asText()));
     }
 
     /// For a table cell: on one line.

@@ -12,6 +12,7 @@ import io.balsa.client.Consistency;
 import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyChanges;
+import io.balsa.client.KeyWatch;
 import io.balsa.client.WatchQuery;
 import io.balsa.client.admin.AsyncAdmin;
 import io.balsa.client.admin.AsyncMaintenance;
@@ -185,6 +186,37 @@ public final class CommandLineClient implements AutoCloseable {
         try (var watch = client.asyncKeys().watch(query, consumer)) {
             awaitEnd(CompletableFuture.anyOf(enough, watch.end()));
         }
+    }
+
+    /// Passes the changes of a watch to `listener`, up to a revision that exists.
+    ///
+    /// @throws CommandLineFailure if the watch fails
+    public void watchUntil(WatchQuery query, long last, Consumer<KeyChanges.Change> listener)
+            throws InterruptedException {
+        var started = new CompletableFuture<KeyWatch>();
+        var reached = new CompletableFuture<Void>();
+        Consumer<KeyChanges> consumer =
+                response -> {
+                    response.changes().stream()
+                            .filter(change -> change.current().modRevision() <= last)
+                            .forEach(listener);
+                    if (response.revision() >= last) {
+                        reached.complete(null);
+                    } else {
+                        started.join().requestProgress();
+                    }
+                };
+        awaitCluster();
+        try (var watch = client.asyncKeys().watch(query, consumer)) {
+            started.complete(watch);
+            watch.requestProgress();
+            awaitEnd(CompletableFuture.anyOf(reached, watch.end()));
+        }
+    }
+
+    /// Whether a request has failed for this reason.
+    public static boolean isCausedBy(CommandLineFailure failure, FailureReason reason) {
+        return failure.getCause() instanceof CallFailure cause && cause.reason() == reason;
     }
 
     /// Waits for an open-ended operation to finish.

@@ -74,6 +74,11 @@ public final class CommandLineFailure extends RuntimeException {
         return new CommandLineFailure(exitCode, "" + getMessage(), changed, getCause());
     }
 
+    /// This failure with one more line in its hint.
+    public CommandLineFailure note(String line) {
+        return hint(details.hint.isEmpty() ? line : details.hint + "\n" + line);
+    }
+
     /// This failure with the member that it concerns.
     public CommandLineFailure at(String member) {
         var changed = new Details(details.code, member, details.hint, details.mayHaveBeenApplied);

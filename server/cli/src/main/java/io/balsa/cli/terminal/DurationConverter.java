@@ -6,9 +6,9 @@ import picocli.CommandLine.TypeConversionException;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-/// Reads `500ms`, `10s`, `2m` or `1h`.
+/// Reads `500ms`, `10s`, `2m`, `1h` or `7d`.
 public final class DurationConverter implements ITypeConverter<Duration> {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
 
     @Override
     public Duration convert(String text) {
@@ -22,7 +22,8 @@ public final class DurationConverter implements ITypeConverter<Duration> {
             case "ms" -> Duration.ofMillis(count);
             case "s" -> Duration.ofSeconds(count);
             case "m" -> Duration.ofMinutes(count);
-            default -> Duration.ofHours(count);
+            case "h" -> Duration.ofHours(count);
+            default -> Duration.ofDays(count);
         };
     }
 }

@@ -57,7 +57,8 @@ class AuthCommandsIT {
         endpoints = TestCluster.endpoint(cluster.alone());
         does("user", "add", "root:secret");
         does("user", "grant-role", "root", "root");
-        assertThat(Json.parse(run("user", "list", "-o", "json").out())).hasToString("{\"users\":[\"root\"]}");
+        assertThat(Json.parse(run("user", "list", "-o", "json").out()))
+                .hasToString("{\"users\":[\"root\"]}");
         does("auth", "enable");
 
         does("bench put -n 20 --warmup 0s --timeout 1m --user root:secret".split(" "));

@@ -84,23 +84,13 @@ class KeyCommandsIT {
 
         assertThat(run("get", "k", "--revision", "3").out()).isEqualTo("two\n");
         assertThat(run("range", "--revision", "2").out()).isEqualTo("k\tone\n");
-        assertThat(run("history", "k"))
-                .isEqualTo(new Outcome(0, "5\tthree\n4\t\n3\ttwo\n2\tone\n", ""));
-        assertThat(run("history", "k", "--limit", "2"))
-                .isEqualTo(
-                        new Outcome(
-                                0,
-                                "5\tthree\n4\t\n",
-                                "and earlier ones: raise --limit (1,000 at most)\n"));
         assertThat(run("compact", "3"))
                 .isEqualTo(new Outcome(0, "revisions from 3 to 5 can be read\n", ""));
         assertThat(run("compact", "3").exitCode()).isZero();
-        assertThat(run("history", "k").out()).isEqualTo("5\tthree\n4\t\n3\ttwo\n");
         var compacted = run("get", "k", "--revision", "2");
         assertThat(compacted.exitCode()).isOne();
         assertThat(compacted.err())
                 .contains("mvcc: required revision has been compacted\n'balsa get' shows the");
-        assertThat(run("history", "other").exitCode()).isOne();
     }
 
     @Test

@@ -67,8 +67,7 @@ class MigrateCommandIT {
                 .contains("at revision 6, Balsa at 3")
                 .contains("has all of etcd's data, including 1 leases");
 
-        assertThat(run("history", "a", "-e", target)).isEqualTo(run("history", "a", "-e", old));
-        assertThat(run("history", "b", "-e", target)).isEqualTo(run("history", "b", "-e", old));
+        assertThat(changes(target)).isEqualTo(changes(old));
         assertThat(CliRunner.run("put", "late", "x", "-e", old).err()).contains("space exceeded");
         run("put", "a", "4", "-e", target);
     }
@@ -83,6 +82,10 @@ class MigrateCommandIT {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.err()).contains("Balsa's data differs from etcd's at revision 4");
         run("put", "a", "3", "-e", old);
+    }
+
+    private static String changes(String endpoint) {
+        return run(("watch  --prefix --revision 2 --changes 5 -o json -e " + endpoint).split(" "));
     }
 
     private static String field(String name, String json) {

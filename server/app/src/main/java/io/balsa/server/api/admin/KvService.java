@@ -8,6 +8,7 @@ import io.balsa.server.service.pipeline.Pipeline;
 import io.balsa.server.service.pipeline.Request;
 import io.balsa.server.service.pipeline.StoreRequests;
 import io.balsa.server.service.store.StoreResult;
+import io.balsa.server.telemetry.metrics.RevisionTimes;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.KVServiceGrpc;
@@ -17,14 +18,18 @@ import io.grpc.StatusException;
 /// Balsa's own key-value service: key history, sessions, and basic put, get and delete.
 ///
 /// @param timeoutNanos how long a client may take nothing of a large response
-public record KvService(StoreRequests requests, V1Errors errors, long timeoutNanos) {
+public record KvService(
+        StoreRequests requests, RevisionTimes times, V1Errors errors, long timeoutNanos) {
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(pipeline, KVServiceGrpc.getServiceDescriptor(), errors::of)
                 .unaryOfAnySize(
                         KVServiceGrpc.getExecuteMethod(),
                         (request, _) -> execute(request),
-                        timeoutNanos);
+                        timeoutNanos)
+                .unary(
+                        KVServiceGrpc.getRevisionTimesMethod(),
+                        _ -> Request.of(call -> call.compute(times::samples)));
     }
 
     private Request<Response<ExecuteResponse>> execute(ExecuteRequest request)

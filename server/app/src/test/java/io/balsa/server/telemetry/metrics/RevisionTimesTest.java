@@ -28,6 +28,29 @@ class RevisionTimesTest {
         assertThat(times.of(2)).isEqualTo(new Span(0, 1_001));
     }
 
+    @Test
+    void aLocalReadLowersOnlyTheUpperBound() {
+        times.add(5, 1_000, 1_001);
+        times.addLocal(7, 2_000);
+        times.add(9, 6_000, 6_001);
+
+        assertThat(times.of(7)).isEqualTo(new Span(1_000, 2_000));
+        assertThat(times.of(8)).isEqualTo(new Span(1_000, 6_001));
+    }
+
+    @Test
+    void keepsItsSamplesAcrossARestartUnlessTheirRevisionsAreLost() {
+        times.add(5, 1_000, 1_001);
+        times.add(9, 2_000, 2_001);
+        var restarted = new RevisionTimes();
+        restarted.restore(times.samples());
+        assertThat(restarted.of(7)).isEqualTo(new Span(1_000, 2_001));
+
+        restarted.add(7, 9_000, 9_001);
+
+        assertThat(restarted.of(7)).isEqualTo(new Span(1_000, 9_001));
+    }
+
     /// A day of a busy store, sampled every five seconds.
     @Test
     void knowsOldRevisionsLessExactlyAndNoneWrongly() {

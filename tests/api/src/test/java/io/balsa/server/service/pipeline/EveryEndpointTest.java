@@ -54,7 +54,8 @@ class EveryEndpointTest {
                     etcdserverpb.Lease/LeaseKeepAlive, etcdserverpb.Lease/LeaseTimeToLive,
                     balsa.v1.LeaseService/Grant, balsa.v1.LeaseService/Status,
                     etcdserverpb.Cluster/MemberList, etcdserverpb.Maintenance/Status,
-                    etcdserverpb.Maintenance/Alarm, POST /storage/times
+                    etcdserverpb.Maintenance/Alarm, POST /storage/times,
+                    balsa.v1.KVService/RevisionTimes
                     """);
 
     private static final Set<String> FOR_KEYS =

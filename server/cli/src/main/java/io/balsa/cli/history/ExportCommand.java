@@ -1,0 +1,89 @@
+package io.balsa.cli.history;
+
+import io.balsa.cli.keys.KeyValueArguments;
+import io.balsa.cli.keys.PrintableBytes;
+import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.PointInTime;
+import io.balsa.client.KeyRange;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.util.concurrent.Callable;
+
+/// `balsa export PREFIX`.
+@Command(
+        name = "export",
+        description = {
+            "Prints the keys with a prefix as JSON lines, for 'balsa import'.",
+            "Each line has key and value, or key_base64 or value_base64 for binary data.",
+            "All keys are read at one revision."
+        })
+public final class ExportCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "PREFIX", description = "The prefix; '' for all keys.")
+    private String prefix = "";
+
+    @Option(
+            names = "--at",
+            paramLabel = "AGE|TIME|REVISION",
+            converter = PointInTime.Converter.class,
+            description = "Export a past state: " + PointInTime.FORMS + ".")
+    private @Nullable PointInTime point;
+
+    @Option(
+            names = "--leased",
+            description =
+                    "Include keys with a lease, such as locks. An import makes them permanent.")
+    private boolean includesLeased;
+
+    @Mixin private ClientCommandOptions options = new ClientCommandOptions();
+
+    @Override
+    public Integer call() {
+        var keys = KeyRange.startingWith(KeyValueArguments.text("PREFIX", prefix));
+        var command = spec.commandLine();
+        try (var client = options.openClient(command.getErr())) {
+            var range =
+                    new PagedRange(
+                            client, keys, point == null ? 0 : Timeline.revision(client, point));
+            var exported = 0L;
+            var skipped = 0L;
+            while (range.hasNext()) {
+                var keyValue = range.next();
+                if (keyValue.lease() != 0 && !includesLeased) {
+                    skipped++;
+                    continue;
+                }
+                var line = Json.object();
+                PrintableBytes.put(line, "key", keyValue.key());
+                PrintableBytes.put(line, "value", keyValue.value());
+                command.getOut().println(line);
+                if (command.getOut().checkError() || System.out.checkError()) {
+                    throw CommandLineFailure.failed(
+                            "cannot write to standard output: the export is incomplete");
+                }
+                exported++;
+            }
+            var omitted =
+                    skipped == 0
+                            ? ""
+                            : "; skipped for their lease: %d (see --leased)".formatted(skipped);
+            command.getErr()
+                    .printf(
+                            "keys exported at revision %d: %d%s%n",
+                            range.revision(), exported, omitted);
+            return ExitCode.OK;
+        }
+    }
+}

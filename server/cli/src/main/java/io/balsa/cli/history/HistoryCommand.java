@@ -1,0 +1,126 @@
+package io.balsa.cli.history;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.balsa.cli.keys.ConsistencyOption;
+import io.balsa.cli.keys.KeyValueArguments;
+import io.balsa.cli.keys.KeyValueFormatter;
+import io.balsa.cli.keys.KeyValueFormatter.Part;
+import io.balsa.cli.keys.PrintableBytes;
+import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputFormat;
+import io.balsa.cli.terminal.Table;
+import io.balsa.client.Consistency;
+import io.balsa.client.KeyRange;
+import io.balsa.client.KeyValue;
+import io.balsa.client.KvResponse;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/// `balsa history KEY`.
+@Command(
+        name = "history",
+        description = {
+            "Shows the changes of a key or a prefix since the last compaction, newest first.",
+            "Prints tab-separated lines: revision, approximate time, put or delete, key and value.",
+            "Exits with 1 if there are none."
+        })
+public final class HistoryCommand implements Callable<Integer> {
+    private static final int LIMIT_MAX = 1_000;
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "KEY", description = "The key; with --prefix, the prefix.")
+    private String key = "";
+
+    @Option(names = "--prefix", description = "Show the changes of all keys that start with KEY.")
+    private boolean isPrefix;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "COUNT",
+            description = "Maximum number of changes (default and upper limit: 1,000).")
+    private int limit = LIMIT_MAX;
+
+    @Mixin private ConsistencyOption consistency = new ConsistencyOption();
+
+    @Mixin private ClientCommandOptions options = new ClientCommandOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var bytes = isPrefix ? KeyValueArguments.text("KEY", key) : KeyValueArguments.key(key);
+        if (limit < 1) {
+            throw CommandLineFailure.usage("--limit must be at least 1, not " + limit);
+        }
+        var level = consistency.consistency();
+        if (isPrefix && level == Consistency.LOCAL) {
+            throw CommandLineFailure.usage("--consistency local is for one key: omit --prefix");
+        }
+        var command = spec.commandLine();
+        try (var client = options.openClient(command.getErr())) {
+            var history =
+                    isPrefix
+                            ? new PrefixHistory(client, KeyRange.startingWith(bytes))
+                                    .read(Math.min(limit, LIMIT_MAX))
+                            : client.read(level, keys -> keys.history(bytes, limit, level));
+            print(history, Timeline.of(client), Instant.now());
+            if (history.changes().isEmpty()) {
+                throw CommandLineFailure.notFound(
+                        "'%s' has no changes since the last compaction".formatted(key));
+            }
+            if (history.more() && !options.output().isJson()) {
+                command.getErr().println("and earlier ones: raise --limit (1,000 at most)");
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    private void print(KvResponse.History history, Timeline timeline, Instant now) {
+        var json = Json.object().put("revision", history.origin().revision());
+        var changes = json.put("more", history.more()).putArray("changes");
+        var table = new Table("revision", "time", "change", "key", "value");
+        var lines = new StringBuilder();
+        for (var change : history.changes()) {
+            var created = timeline.of(change.modRevision(), now);
+            var isDelete = change.version() == 0;
+            String[] cells = {
+                Long.toString(change.modRevision()),
+                created.text(now),
+                isDelete ? "delete" : "put",
+                PrintableBytes.text(change.key()),
+                PrintableBytes.text(change.value())
+            };
+            table.row(cells);
+            lines.append(String.join("\t", List.of(cells).subList(0, isDelete ? 4 : 5)))
+                    .append('\n');
+            put(changes.addObject(), change, created);
+        }
+        var isTable = options.output(OutputFormat.SIMPLE) == OutputFormat.TABLE;
+        options.print(json, isTable ? table.text() : lines.toString());
+    }
+
+    private static void put(ObjectNode json, KeyValue change, Timeline.Interval created) {
+        if (change.version() == 0) {
+            PrintableBytes.put(json.put("type", "delete"), "key", change.key());
+            json.put("mod_revision", change.modRevision());
+        } else {
+            KeyValueFormatter.put(json.put("type", "put"), change, Part.KEY_VALUE);
+        }
+        if (created.after().isAfter(Instant.EPOCH)) {
+            json.put("after", created.after().toString());
+        }
+        json.put("until", created.until().toString());
+    }
+}

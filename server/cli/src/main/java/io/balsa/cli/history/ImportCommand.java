@@ -1,0 +1,145 @@
+package io.balsa.cli.history;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+
+import io.balsa.cli.history.BatchWriter.Write;
+import io.balsa.cli.keys.PrintableBytes;
+import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.member.CommandLineClient;
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.client.Bytes;
+import io.balsa.client.KeyValue;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/// `balsa import FILE`.
+@Command(
+        name = "import",
+        description = {
+            "Writes the keys in a file from 'balsa export'.",
+            "It keeps a key that exists with another value, and then exits with 1.",
+            "An import that was interrupted can be repeated."
+        })
+public final class ImportCommand implements Callable<Integer> {
+    /// The conflicting keys to name.
+    private static final int CONFLICTS_SHOWN = 50;
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "FILE", description = "JSON lines; - reads standard input.")
+    private Path file = Path.of("");
+
+    @Option(names = "--overwrite", description = "Overwrite keys that exist.")
+    private boolean overwrites;
+
+    @Option(
+            names = "--rename",
+            arity = "2",
+            paramLabel = "OLD NEW",
+            hideParamSyntax = true,
+            description = "Replace the prefix OLD, which all keys must have, with NEW.")
+    private List<String> rename = List.of("", "");
+
+    @Mixin private ClientCommandOptions options = new ClientCommandOptions();
+
+    private final List<Bytes> firstConflicts = new ArrayList<>();
+    private long conflicts;
+    private long unchanged;
+
+    @Override
+    public Integer call() {
+        if (rename.size() != 2) {
+            throw CommandLineFailure.usage("--rename may be given only once");
+        }
+        try (var client = options.openClient(spec.commandLine().getErr());
+                var lines = open()) {
+            var writer = new BatchWriter(client, write -> onExisting(client, write));
+            var number = 1L;
+            for (var line = lines.readLine(); line != null; line = lines.readLine(), number++) {
+                try {
+                    if (!line.isBlank()) {
+                        writer.add(write(Json.parse(line)));
+                    }
+                } catch (JsonProcessingException | IllegalArgumentException invalid) {
+                    var why =
+                            invalid instanceof JsonProcessingException
+                                    ? "not JSON"
+                                    : invalid.getMessage();
+                    throw CommandLineFailure.failed("%s, line %d: %s".formatted(file, number, why))
+                            .note("Keys written before: %d.".formatted(writer.written()));
+                }
+            }
+            writer.flush();
+            return report(writer.written());
+        } catch (IOException failure) {
+            throw CommandLineFailure.failed("cannot read %s: %s".formatted(file, failure), failure);
+        }
+    }
+
+    /// Fails on bytes that are not UTF-8, instead of replacing them.
+    private BufferedReader open() throws IOException {
+        return file.toString().equals("-")
+                ? new BufferedReader(new InputStreamReader(System.in, UTF_8.newDecoder()))
+                : Files.newBufferedReader(file);
+    }
+
+    private Write write(JsonNode line) {
+        var key = PrintableBytes.read(line, "key");
+        var old = Bytes.of(rename.getFirst());
+        if (!key.startsWith(old)) {
+            throw new IllegalArgumentException("the key does not start with " + rename.getFirst());
+        }
+        var renamed = Bytes.of(rename.getLast()).concat(key.slice(old.size()));
+        if (renamed.isEmpty()) {
+            throw new IllegalArgumentException("the key is empty");
+        }
+        return new Write(
+                renamed, PrintableBytes.read(line, "value"), 0, overwrites ? BatchWriter.ANY : 0);
+    }
+
+    private void onExisting(CommandLineClient client, Write write) {
+        var existing = client.keys("comparing", keys -> keys.get(write.key()));
+        if (existing.map(KeyValue::value).equals(Optional.ofNullable(write.value()))) {
+            unchanged++;
+        } else if (conflicts++ < CONFLICTS_SHOWN) {
+            firstConflicts.add(write.key());
+        }
+    }
+
+    private int report(long written) {
+        var json = Json.object().put("written", written).put("unchanged", unchanged);
+        var keys = json.put("conflicts", conflicts).putArray("first_conflicts");
+        var text = new StringBuilder();
+        for (var key : firstConflicts) {
+            PrintableBytes.put(keys.addObject(), "key", key);
+            text.append("has another value: ").append(PrintableBytes.text(key)).append('\n');
+        }
+        options.print(
+                json, text + "keys written: %d, unchanged: %d\n".formatted(written, unchanged));
+        if (conflicts > 0) {
+            throw CommandLineFailure.failed("keys that were kept with another value: " + conflicts)
+                    .hint("Add --overwrite to replace them.");
+        }
+        return ExitCode.OK;
+    }
+}

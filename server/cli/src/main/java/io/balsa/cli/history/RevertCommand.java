@@ -1,0 +1,192 @@
+package io.balsa.cli.history;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.balsa.cli.history.BatchWriter.Write;
+import io.balsa.cli.keys.KeyValueArguments;
+import io.balsa.cli.keys.PrintableBytes;
+import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.member.CommandLineClient;
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.PointInTime;
+import io.balsa.cli.terminal.Table;
+import io.balsa.cli.terminal.Terminal;
+import io.balsa.client.Bytes;
+import io.balsa.client.KeyRange;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.util.HashMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+/// `balsa revert PREFIX --to …`.
+@Command(
+        name = "revert",
+        description = {
+            "Puts the keys with a prefix back as they were at a time or a revision.",
+            "It shows what would change, asks for confirmation, and writes new revisions.",
+            "A key that changes meanwhile is not written, and the command exits with 1.",
+            "It skips keys whose lease has ended, or that have got another lease since."
+        })
+public final class RevertCommand implements Callable<Integer> {
+    /// The changes to show before the confirmation.
+    private static final int PREVIEW_MAX = 50;
+
+    private static final int VALUE_CHARACTERS_MAX = 60;
+
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "PREFIX", description = "The prefix; '' for all keys.")
+    private String prefix = "";
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "AGE|TIME|REVISION",
+            converter = PointInTime.Converter.class,
+            description = "The state to return to: " + PointInTime.FORMS + ".")
+    private PointInTime point = new PointInTime.Revision(0);
+
+    @Option(names = "--dry-run", description = "Show all changes, and write none.")
+    private boolean isDryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Write without confirmation.")
+    private boolean isConfirmed;
+
+    @Mixin private ClientCommandOptions options = new ClientCommandOptions();
+
+    @Override
+    public Integer call() {
+        var keys = KeyRange.startingWith(KeyValueArguments.text("PREFIX", prefix));
+        try (var client = options.openClient(spec.commandLine().getErr())) {
+            var past = new PagedRange(client, keys, Timeline.revision(client, point));
+            var present = new PagedRange(client, keys, 0);
+            var leases = new HashMap<Long, Boolean>();
+            var plan =
+                    RevertPlan.of(
+                            past,
+                            present,
+                            id -> leases.computeIfAbsent(id, _ -> isLive(client, id)));
+            var json =
+                    json(plan)
+                            .put("from_revision", present.revision())
+                            .put("to_revision", past.revision());
+            options.output().printText(preview(plan, past.revision()));
+            if (isDryRun || plan.writes().isEmpty()) {
+                options.print(json.put("written", 0), "");
+                return ExitCode.OK;
+            }
+            confirm();
+            return report(plan.execute(client), present.revision(), json);
+        }
+    }
+
+    private static boolean isLive(CommandLineClient client, long lease) {
+        return client.leases("reading", leases -> leases.status(lease, false)).isPresent();
+    }
+
+    private static String action(Write write) {
+        return write.value() == null ? "delete" : write.expected() == 0 ? "create" : "update";
+    }
+
+    private static ObjectNode json(RevertPlan plan) {
+        var json = Json.object();
+        var changes = json.putArray("changes");
+        for (var write : plan.writes()) {
+            PrintableBytes.put(
+                    changes.addObject().put("action", action(write)), "key", write.key());
+        }
+        var skipped = json.putArray("skipped");
+        plan.skipped().forEach(key -> PrintableBytes.put(skipped.addObject(), "key", key));
+        return json;
+    }
+
+    private String preview(RevertPlan plan, long revision) {
+        var rows = isDryRun ? Integer.MAX_VALUE : PREVIEW_MAX;
+        var table = new Table("action", "key", "value");
+        plan.writes().stream()
+                .limit(rows)
+                .forEach(write ->
+                        table.row(
+                                action(write),
+                                PrintableBytes.text(write.key()),
+                                abbreviate(write.value())));
+        plan.skipped().stream()
+                .limit(rows)
+                .forEach(key -> table.row("skip (lease)", PrintableBytes.text(key), ""));
+        if (plan.writes().isEmpty() && plan.skipped().isEmpty()) {
+            return "nothing to revert: the keys are as at revision %d\n".formatted(revision);
+        }
+        var counts =
+                plan.writes().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        RevertCommand::action, Collectors.counting()));
+        var isCut = Math.max(plan.writes().size(), plan.skipped().size()) > rows;
+        return table.text()
+                + (isCut ? "… --dry-run shows all\n" : "")
+                + "back to revision %d: %d to create, %d to update, %d to delete, %d to skip\n"
+                        .formatted(
+                                revision,
+                                counts.getOrDefault("create", 0L),
+                                counts.getOrDefault("update", 0L),
+                                counts.getOrDefault("delete", 0L),
+                                plan.skipped().size());
+    }
+
+    private static String abbreviate(@Nullable Bytes value) {
+        var text = value == null ? "" : PrintableBytes.text(value);
+        return text.codePointCount(0, text.length()) <= VALUE_CHARACTERS_MAX
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, VALUE_CHARACTERS_MAX)) + "…";
+    }
+
+    private void confirm() {
+        if (isConfirmed) {
+            return;
+        }
+        var console =
+                Terminal.isInteractive() && !options.output().isJson() ? System.console() : null;
+        if (console == null) {
+            throw CommandLineFailure.usage("nothing was changed, because nobody can confirm it")
+                    .hint("Add --yes to write the changes, or --dry-run to see them.");
+        }
+        var response = console.readLine("Write these changes? [y/N] ");
+        if (response == null || !response.strip().matches("(?i)y(es)?")) {
+            throw CommandLineFailure.failed("nothing was changed");
+        }
+    }
+
+    /// @param before the revision that the plan started from
+    private int report(RevertPlan.Outcome outcome, long before, ObjectNode json) {
+        var conflicts = json.put("written", outcome.written()).putArray("conflicts");
+        var text = new StringBuilder();
+        for (var key : outcome.conflicts()) {
+            PrintableBytes.put(conflicts.addObject(), "key", key);
+            text.append("changed meanwhile: ").append(PrintableBytes.text(key)).append('\n');
+        }
+        text.append(
+                "keys reverted: %d. To undo it, revert to %d\n"
+                        .formatted(outcome.written(), before));
+        options.print(json, text.toString());
+        if (!outcome.conflicts().isEmpty()) {
+            throw CommandLineFailure.failed(
+                            "keys that changed meanwhile, and were not reverted: "
+                                    + outcome.conflicts().size())
+                    .hint("Run the command again to see their changes.");
+        }
+        return ExitCode.OK;
+    }
+}
