@@ -7,7 +7,10 @@ import io.balsa.client.internal.ClientRuntime;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -44,6 +47,8 @@ public final class DefaultClientRuntime implements ClientRuntime {
     private static final int QUEUED_LINES_MAX = 1_000;
 
     private static final long THREAD_RETRY_NANOS = MILLISECONDS.toNanos(10);
+
+    private static final String PROCESS_NAME = ProcessHandle.current().pid() + "@" + hostName();
 
     private final SecureRandom random = new SecureRandom();
     private final ScheduledThreadPoolExecutor control =
@@ -159,6 +164,22 @@ public final class DefaultClientRuntime implements ClientRuntime {
     @Override
     public void startAfter(long nanos, Runnable task) {
         controlAfter(nanos, () -> start(task));
+    }
+
+    @Override
+    public String processName() {
+        return PROCESS_NAME;
+    }
+
+    /// Avoids `InetAddress.getLocalHost`, whose DNS lookup can take seconds.
+    private static String hostName() {
+        try {
+            return Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).get(0);
+        } catch (IOException notLinux) {
+            var environment = System.getenv();
+            return environment.getOrDefault(
+                    "HOSTNAME", environment.getOrDefault("COMPUTERNAME", "unknown"));
+        }
     }
 
     @Override

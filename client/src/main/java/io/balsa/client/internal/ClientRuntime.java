@@ -39,6 +39,11 @@ public interface ClientRuntime {
     /// The source of backoff jitter and of session and instance ids, which must not repeat.
     RandomGenerator random();
 
+    /// This process, as `PID@HOST`, for operators who look at a lock. Empty if it has no name.
+    default String processName() {
+        return "";
+    }
+
     /// Logs a line asynchronously.
     void log(Level level, String line, @Nullable Throwable failure);
 

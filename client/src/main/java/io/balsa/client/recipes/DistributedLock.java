@@ -20,7 +20,7 @@ public final class DistributedLock {
 
     DistributedLock(Recipes recipes, List<Queue> queues) {
         this.recipes = recipes;
-        this.request = new Acquisition.Request(queues, "");
+        this.request = new Acquisition.Request(queues, recipes.holder());
     }
 
     /// Acquires the lock, waiting indefinitely.

@@ -14,7 +14,8 @@ public final class DistributedSemaphore {
     /// Publishes the number of permits, so that the web console can show which clients hold one.
     DistributedSemaphore(Recipes recipes, Queue queue) {
         this.recipes = recipes;
-        this.request = new Acquisition.Request(List.of(queue), "permits=" + queue.permits());
+        var value = ("permits=" + queue.permits() + " " + recipes.holder()).strip();
+        this.request = new Acquisition.Request(List.of(queue), value);
     }
 
     /// Acquires a permit, waiting indefinitely.

@@ -188,6 +188,12 @@ public final class Recipes {
         return callContext.runtime();
     }
 
+    /// The value of a lock's key, which tells operators who holds it.
+    String holder() {
+        var name = runtime().processName();
+        return name.isEmpty() ? "" : "holder=" + name;
+    }
+
     /// Keeps a closing client from releasing a leadership until its task has returned.
     void holdUntil(HeldLock leadership, CompletableFuture<Void> returned) {
         var lease = leadership.leaseId();

@@ -43,10 +43,14 @@ final class CommandUnderLock {
     int run(CommandLine line, String verb) throws InterruptedException {
         var exitCode = ExitCode.FAILED;
         try (var client = options.client().openClient(line.getErr())) {
-            var election = client.recipes().withTtl(options.ttl()).election(name);
+            var recipes = client.recipes().withTtl(options.ttl());
             // Before this point there is nothing to release, so the JVM may exit immediately.
             shutdown.begin();
-            try (var lock = acquire(client, election.campaignAsync(value))) {
+            var request =
+                    value.isEmpty()
+                            ? recipes.lock(name).acquireAsync()
+                            : recipes.election(name).campaignAsync(value);
+            try (var lock = acquire(client, request)) {
                 exitCode = hold(line, verb, lock);
                 return exitCode;
             }
