@@ -115,7 +115,9 @@
     <gson.version>2.14.0</gson.version>
     <h2.version>2.4.240</h2.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <codemirror.version>5.65.21</codemirror.version>
     <htm.version>3.1.1</htm.version>
+    <js-yaml.version>4.3.1</js-yaml.version>
     <jackson.version>2.22.4</jackson.version>
     <java-jwt.version>4.6.2</java-jwt.version>
     <jetcd.version>0.8.7</jetcd.version>
@@ -386,6 +388,23 @@
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
         <classifier>${rocksdb.platform}</classifier>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>codemirror</artifactId>
+        <version>${codemirror.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>js-yaml</artifactId>
+        <version>${js-yaml.version}</version>
+        <exclusions>
+          <!-- Only its command line uses it. -->
+          <exclusion>
+            <groupId>org.webjars.npm</groupId>
+            <artifactId>argparse</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>

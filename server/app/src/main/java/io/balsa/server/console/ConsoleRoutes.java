@@ -2,10 +2,10 @@ package io.balsa.server.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
-import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 
+import io.balsa.raft.core.MemberId;
 import io.balsa.server.api.binding.HttpApi;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.HttpRequest;
@@ -15,7 +15,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -23,15 +22,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Serves the console's files under `/console/`.
 ///
-/// The content security policy lets the page load files only from this member, and send requests
-/// only to cluster members. It forbids inline scripts and styles, so a value that contains HTML
-/// cannot run, and it forbids framing.
+/// The content security policy lets the page load files from and send requests to this member only.
+/// It forbids inline scripts and styles, so a value that contains HTML cannot run, and it forbids
+/// framing.
 public final class ConsoleRoutes {
     private static final String INDEX = "index.html";
     private static final String SETTINGS = "settings.json";
@@ -48,18 +46,24 @@ public final class ConsoleRoutes {
                     "activity.js",
                     "api.js",
                     "audit.js",
+                    "backups.js",
                     "bytes.js",
                     "charts.js",
                     "chinese.js",
+                    "code.js",
                     "components.js",
                     "diff.js",
+                    "editor.js",
                     "entry.js",
                     "events.js",
+                    "formats.js",
                     "history.js",
                     "i18n.js",
                     "icon.svg",
+                    "icons.js",
                     "keys.js",
                     "leases.js",
+                    "libraries.js",
                     "locks.js",
                     "main.js",
                     "measurements.js",
@@ -68,13 +72,18 @@ public final class ConsoleRoutes {
                     "permissions.js",
                     "prefixes.js",
                     "queues.js",
+                    "restore.js",
                     "router.js",
                     "services.js",
                     "storage.js",
                     "style.css",
                     "times.js",
                     "transaction.js",
+                    "transfer.js",
+                    "tree.js",
                     "watch.js");
+
+    private static final String CODEMIRROR = "/META-INF/resources/webjars/codemirror/5.65.21/";
 
     /// Unmodified third-party files, by name.
     static final Map<String, String> LIBRARIES =
@@ -84,7 +93,21 @@ public final class ConsoleRoutes {
                     "uplot.js",
                     "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.iife.min.js",
                     "uplot.css",
-                    "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.min.css");
+                    "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.min.css",
+                    "codemirror.js",
+                    CODEMIRROR + "lib/codemirror.js",
+                    "codemirror.css",
+                    CODEMIRROR + "lib/codemirror.css",
+                    "codemirror-runmode.js",
+                    CODEMIRROR + "addon/runmode/runmode.js",
+                    "codemirror-json.js",
+                    CODEMIRROR + "mode/javascript/javascript.js",
+                    "codemirror-toml.js",
+                    CODEMIRROR + "mode/toml/toml.js",
+                    "codemirror-yaml.js",
+                    CODEMIRROR + "mode/yaml/yaml.js",
+                    "js-yaml.js",
+                    "/META-INF/resources/webjars/js-yaml/4.3.1/dist/js-yaml.mjs");
 
     private static final Map<String, String> CONTENT_TYPES =
             Map.of(
@@ -94,40 +117,38 @@ public final class ConsoleRoutes {
                     "svg", "image/svg+xml");
 
     private final Map<String, CompletableFuture<ConsoleFile>> files = new ConcurrentHashMap<>();
-    private final Supplier<? extends Collection<String>> members;
     private final Executor loader;
 
     /// A hash of all files; unknown until the page is first requested.
     private final AtomicReference<String> version = new AtomicReference<>("unknown");
 
-    private ConsoleRoutes(
-            ConsoleMode mode, Supplier<? extends Collection<String>> members, Executor loader) {
-        this.members = members;
+    /// What the page is told about the member that serves it.
+    public record Settings(ConsoleMode mode, String cluster, MemberId member) {}
+
+    private ConsoleRoutes(Settings settings, Executor loader) {
         this.loader = loader;
-        var settings =
+        var json =
                 JsonNodeFactory.instance
                         .objectNode()
-                        .put("changes", mode == ConsoleMode.ON)
+                        .put("changes", settings.mode == ConsoleMode.ON)
+                        .put("cluster", settings.cluster)
+                        .put("member", settings.member.toString())
                         .toString();
         files.put(
                 SETTINGS,
                 CompletableFuture.completedFuture(
-                        ConsoleFile.of("application/json", settings.getBytes(UTF_8))));
+                        ConsoleFile.of("application/json", json.getBytes(UTF_8))));
     }
 
     /// Adds the console's routes.
     ///
-    /// @param members the members' origins, such as `http://10.0.0.1:*`
     /// @param loader reads and compresses a file on its first request, off the event loop
-    public static void addTo(
-            HttpApi routes,
-            ConsoleMode mode,
-            Supplier<? extends Collection<String>> members,
-            Executor loader) {
-        if (mode == ConsoleMode.OFF) {
+    public static void addTo(HttpApi routes, Settings settings, Executor loader) {
+        if (settings.mode == ConsoleMode.OFF) {
             return;
         }
-        var console = new ConsoleRoutes(mode, members, loader);
+        var console = new ConsoleRoutes(settings, loader);
+        routes.on(HttpMethod.POST, "/console/toml", new TomlCheck());
         routes.onHandler(HttpMethod.GET, "/", _ -> redirect("console/"));
         routes.onHandler(HttpMethod.GET, "/console", _ -> redirect("console/"));
         routes.onHandler(HttpMethod.GET, "/console/{+file}", console::file);
@@ -192,16 +213,12 @@ public final class ConsoleRoutes {
         }
     }
 
-    private HttpResponse secured(HttpResponse response) {
-        // A content security policy cannot express IPv6 addresses.
-        var sites =
-                members.get().stream().filter(site -> !site.contains("[")).collect(joining(" "));
+    private static HttpResponse secured(HttpResponse response) {
         var policy =
                 """
                 default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
-                connect-src 'self' %s; base-uri 'none'; form-action 'none'; frame-ancestors 'none'\
-                """
-                        .formatted(sites);
+                connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'\
+                """;
         return response.with("content-security-policy", policy)
                 .with("x-content-type-options", "nosniff")
                 .with("x-frame-options", "DENY")

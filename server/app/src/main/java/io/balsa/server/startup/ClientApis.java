@@ -169,14 +169,9 @@ public final class ClientApis implements AutoCloseable {
         api.on(HttpMethod.GET, "/audit", new AuditRoute(parts.add(RecentAuditLines.attached())));
         ConsoleRoutes.addTo(
                 api,
-                config.console(),
-                () -> urls.reachable(members.get()),
+                new ConsoleRoutes.Settings(config.console(), self.cluster(), self.id()),
                 member.environment().runtime().background());
-        var pages =
-                new WebOrigins(
-                        routes,
-                        config.http().corsOrigins(),
-                        () -> urls.origins(members.get().members()));
+        var pages = new WebOrigins(routes, config.http().corsOrigins());
         var hosts =
                 new AllowedHosts(
                         pages,

@@ -8,7 +8,6 @@ import io.balsa.server.config.Listener;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.membership.Address;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,8 +26,6 @@ public record ClientUrls(
         Address peer,
         Supplier<Address> own,
         Function<MemberId, Optional<Address>> announced) {
-    private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1");
-
     /// What this member tells the cluster about itself, once its client port is open.
     public MemberAttributes attributes() {
         var given = config.advertised();
@@ -64,20 +61,6 @@ public record ClientUrls(
                 .or(() -> announced.apply(member));
     }
 
-    /// The web origins of these members. A loopback address has two.
-    Set<String> origins(Collection<MemberId> members) {
-        var origins = new TreeSet<String>();
-        for (var member : members) {
-            address(member)
-                    .ifPresent(address -> {
-                        for (var host : names(address.host())) {
-                            origins.add(scheme() + new Address(host, address.port()));
-                        }
-                    });
-        }
-        return origins;
-    }
-
     /// The host names that this member listens on, and those that the members know each other by.
     Set<String> hosts(Membership membership) {
         var hosts = new TreeSet<String>();
@@ -95,21 +78,5 @@ public record ClientUrls(
                 .values()
                 .forEach(other -> hosts.add(PeerAddress.parse(other).host()));
         return hosts;
-    }
-
-    private static Set<String> names(String host) {
-        return LOOPBACK.contains(host) ? LOOPBACK : Set.of(host);
-    }
-
-    /// The origins that this member's console may connect to. Includes all ports on the members'
-    /// hosts, because a member's client port may be unknown when the page loads.
-    Set<String> reachable(Membership membership) {
-        var found = origins(membership.members());
-        for (var other : membership.addresses().values()) {
-            for (var host : names(PeerAddress.parse(other).host())) {
-                found.add(scheme() + host + ":*");
-            }
-        }
-        return found;
     }
 }

@@ -1,5 +1,7 @@
 package io.balsa.server.startup;
 
+import io.balsa.server.api.admin.LeadershipRoute;
+import io.balsa.server.api.admin.health.ClusterEventsRoute;
 import io.balsa.server.api.admin.health.HealthRoutes;
 import io.balsa.server.api.admin.metrics.MetricsRoute;
 import io.balsa.server.api.admin.metrics.RecentMetricsRoute;
@@ -14,6 +16,7 @@ import io.balsa.server.api.openapi.OpenApiRoute;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.http.HttpMethod;
 import io.balsa.server.net.http.LocalMember;
+import io.balsa.server.service.health.ClusterEvents;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.grpc.BindableService;
@@ -37,6 +40,14 @@ record HttpRouteTable(
         var asJson = new OpenraftMetrics(store::state);
         HealthRoutes.addProbes(api, member, config.http().showsHealthDetails());
         HealthRoutes.addStatus(api, store);
+        var events =
+                ClusterEvents.start(
+                        member.health(),
+                        store,
+                        member.compactions(),
+                        member.environment().runtime());
+        api.onHandler(HttpMethod.GET, "/cluster/events", new ClusterEventsRoute(events))
+                .on(HttpMethod.POST, "/cluster/leader", new LeadershipRoute(member.membership()));
         if (config.metrics().enabled()) {
             api.on(HttpMethod.GET, "/metrics", new MetricsRoute(metrics, asJson))
                     .on(HttpMethod.GET, "/metrics/recent", new RecentMetricsRoute(metrics.recent()))

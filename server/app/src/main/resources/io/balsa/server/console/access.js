@@ -2,9 +2,9 @@
 import {html, useState} from './preact.js';
 import {Change, quoted} from './actions.js';
 import {connection, read} from './api.js';
-import {Bytes, after, ofText, toText} from './bytes.js';
-import {Empty, Failure, Field, Table, Title, useLive} from './components.js';
-import {ROOT, permission, reason} from './permissions.js';
+import {Bytes, after, ofText, shown, toText} from './bytes.js';
+import {Card, Empty, Failure, Field, Filter, Notice, Table, Title, useLive} from './components.js';
+import {ROOT, isRoot, permission, reason} from './permissions.js';
 import {currentRoute, replaceRoute} from './router.js';
 import {t} from './i18n.js';
 
@@ -50,7 +50,6 @@ function PermissionCheck({access, route}) {
     const put = name => event =>
         replaceRoute('access', {user: ofText(user), ...currentRoute().values, [name]: ofText(event.target.value)});
     return html`
-        <h2>${t('Check permissions')}</h2>
         <div class="bar">
             ${t('Can')}
             <select aria-label=${t('User')} value=${user} onChange=${put('user')}>
@@ -143,7 +142,8 @@ function dialogs(access) {
             },
         }),
         forbid: (role, {key, end}) => ({
-            title: t('Revoke this permission from {0}?', role), verb: t('Revoke'), isDangerous: true, fields: [],
+            title: t('Revoke the permission for {1} from {0}?', role, key === '\0' ? t('all keys') : shown(key)),
+            verb: t('Revoke'), isDangerous: true, fields: [],
             request: () => ({call: 'auth/role/revoke', body: {role, key: btoa(key), range_end: btoa(end)},
                 ...revokeCommand(quoted(ofText(role)), key, end)}),
         }),
@@ -153,7 +153,8 @@ function dialogs(access) {
             request: () => ({call: 'auth/enable', body: {}, balsa: 'auth enable'}),
         }),
         disable: () => ({
-            title: t('Disable authentication?'), verb: t('Disable'), isDangerous: true, fields: [],
+            title: t('Disable authentication in the cluster {0}?', connection.cluster),
+            verb: t('Disable'), isDangerous: true, fields: [],
             text: t('Anyone who can reach a member will be able to read and write all keys.'),
             request: () => ({call: 'auth/disable', body: {}, balsa: 'auth disable'}),
         }),
@@ -182,7 +183,27 @@ function AccessDialog({title, verb, isDangerous, text, fields, request, onClose,
         <//>`;
 }
 
+/** For a user without the role `root`, who cannot list the others. */
+function OwnAccess() {
+    const {user, grants: {roles, permissions}} = connection;
+    const columns = [
+        {name: t('Keys'), cell: each => html`<${Keys} of=${each} />`},
+        {name: t('Access type'), cell: ({kind}) => t(KINDS[kind])},
+    ];
+    return html`
+        <${Title} title=${t('Access')}>${t('You are logged in as {0}.', user)}<//>
+        <${Card} title=${t('Your permissions')} aside=${roles.map(role => html`<span class="tag">${role}</span>`)}>
+            ${permissions.length
+                ? html`<${Table} caption=${t('Your permissions')} columns=${columns} rows=${permissions} id=${JSON.stringify} />`
+                : html`<${Empty} icon="access">${t('Your roles grant access to no keys.')}<//>`}
+        <//>`;
+}
+
 export default function Access({route}) {
+    return isRoot() ? html`<${UsersAndRoles} route=${route} />` : html`<${OwnAccess} />`;
+}
+
+function UsersAndRoles({route}) {
     const [dialog, open] = useState(null);
     const {value: access, error, reload} = useLive(load, [], 10_000);
     if (!access) {
@@ -190,7 +211,8 @@ export default function Access({route}) {
     }
     const kinds = dialogs(access);
     const button = (text, dialog, label) => connection.changes && html`
-        <button class="quiet" aria-label=${label ?? text} onClick=${() => open(dialog)}>${text}</button>`;
+        <button class="quiet ${dialog.isDangerous ? 'danger' : ''}" aria-label=${label ?? text}
+            onClick=${() => open(dialog)}>${text}</button>`;
     const users = [
         {name: t('User'), kind: 'narrow', cell: ({name}) => html`<strong>${name}</strong>`},
         {name: t('Roles'), cell: ({name, roles}) => html`
@@ -211,25 +233,32 @@ export default function Access({route}) {
             ${name === ROOT ? t('everything') : button(t('Grant permission …'), kinds.permit(name))}`},
         {name: '', kind: 'end', cell: ({name}) => button(t('Delete'), kinds.deleteRole(name))},
     ];
+    const filter = toText(route.filter ?? '') ?? '';
+    const list = (title, columns, all, action) => {
+        const rows = all.filter(({name, roles: own = []}) => [name, ...own].some(each => each.includes(filter)));
+        return html`
+            <${Card} title=${title} aside=${connection.changes && html`
+                <button onClick=${() => open(action)}>${action.title}</button>`}>
+                ${rows.length
+                    ? html`<${Table} caption=${title} columns=${columns} rows=${rows} id=${({name}) => name} />`
+                    : html`<${Empty}>${all.length ? t('Nothing matches the filter.') : t('None yet.')}<//>`}
+            <//>`;
+    };
     return html`
         <${Title} title=${t('Access')} actions=${html`
-            <button onClick=${() => open(kinds.addUser())}>${t('Add a user')}</button> ${' '}
-            <button onClick=${() => open(kinds.addRole())}>${t('Add a role')}</button> ${' '}
-            <button onClick=${() => open(access.isOn ? kinds.disable() : kinds.enable())}>
-                ${access.isOn ? t('Disable authentication') : t('Enable authentication')}</button>`} />
-        <p class=${access.isOn ? '' : 'notice'}>${access.isOn
+            <${Filter} placeholder=${t('Filter by user or role')} />
+            ${connection.changes && html`
+                <button class=${access.isOn ? 'danger' : 'main'}
+                    onClick=${() => open(access.isOn ? kinds.disable() : kinds.enable())}>
+                    ${access.isOn ? t('Disable authentication') : t('Enable authentication')}</button>`}`} />
+        <${Notice} level=${access.isOn ? 'good' : 'warning'}>${access.isOn
             ? t('Authentication is enabled: requests require a user whose roles permit them.')
-            : t('Authentication is disabled: anyone who can reach a member can read and write everything. To enable it, first add the user root with the role root.')}</p>
+            : t('Authentication is disabled: anyone who can reach a member can read and write everything. To enable it, first add the user root with the role root.')}<//>
         <${Failure} error=${error} />
-        ${access.users.length
-            ? html`
-                <h2>${t('Users')}</h2>
-                <${Table} caption=${t('Users')} columns=${users} rows=${access.users} id=${({name}) => name} />`
-            : html`<${Empty}>${t('No users yet.')}<//>`}
-        ${access.roles.length > 0 && html`
-            <h2>${t('Roles')}</h2>
-            <${Table} caption=${t('Roles')} columns=${roles} rows=${access.roles} id=${({name}) => name} />`}
-        ${access.users.length > 0 && html`<${PermissionCheck} access=${access} route=${route} />`}
+        ${list(t('Users'), users, access.users, kinds.addUser())}
+        ${list(t('Roles'), roles, access.roles, kinds.addRole())}
+        ${access.users.length > 0 && html`
+            <${Card} title=${t('Check permissions')} kind="padded"><${PermissionCheck} access=${access} route=${route} /><//>`}
         ${dialog && html`
             <${AccessDialog} key=${dialog.title} ...${dialog} onClose=${() => open(null)} onDone=${reload} />`}`;
 }

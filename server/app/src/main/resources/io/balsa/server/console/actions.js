@@ -1,6 +1,6 @@
 /** User actions: copy, download and change. Separate from `components.js`, because the first view needs none of them. */
 import {html, useState} from './preact.js';
-import {change, connection} from './api.js';
+import {change, connection, home} from './api.js';
 import {toText} from './bytes.js';
 import {Dialog, Failure} from './components.js';
 import {t} from './i18n.js';
@@ -56,13 +56,13 @@ export function quoted(bytes) {
  * Shows the equivalent `balsa` command, if any, and curl command, whose output may go through `pipe`.
  * `ConsoleCommandsTest` parses the `balsa` commands of all views.
  */
-export function Commands({balsa, call, body, pipe}) {
-    const {address, user} = connection;
+export function Commands({balsa, call, body, pipe, path = call && `v3/${call}`}) {
+    const {user} = connection;
     const token = user ? ' -H "Authorization: Bearer $TOKEN"' : '';
-    const json = JSON.stringify(body).replaceAll("'", "'\\''");
+    const json = JSON.stringify(body ?? {}).replaceAll("'", "'\\''");
     const lines = [
         balsa && `balsa ${balsa}`,
-        call && `curl${token} -d '${json}' ${address}v3/${call}${pipe ? ` | ${pipe}` : ''}`,
+        path && `curl${token} -d '${json}' ${home}${path}${pipe ? ` | ${pipe}` : ''}`,
     ].filter(Boolean);
     return html`
         <details class="commands">
@@ -74,7 +74,7 @@ export function Commands({balsa, call, body, pipe}) {
 /**
  * A confirmation dialog for a change, which also shows the equivalent commands.
  *
- * `request` holds the etcd API `call`, its `body`, and the `balsa` arguments. `execute` optionally overrides
+ * `request` holds the etcd API `call` or another `path`, its `body`, and the `balsa` arguments. `execute` optionally overrides
  * how it is sent. `onDone` receives the response after the dialog has closed.
  */
 export function Change(props) {
@@ -84,7 +84,7 @@ export function Change(props) {
         event.preventDefault();
         set({isBusy: true});
         try {
-            const response = await (execute ? execute() : change(request.call, request.body));
+            const response = await (execute ? execute() : change(request.call, request.body, request.path));
             onClose();
             onDone?.(response);
         } catch (error) {
@@ -92,14 +92,14 @@ export function Change(props) {
         }
     };
     return html`
-        <${Dialog} title=${title} onClose=${onClose}>
+        <${Dialog} title=${title} isDangerous=${isDangerous} onClose=${onClose}>
             <form onSubmit=${submit}>
                 ${children}
                 <${Failure} error=${state.error} />
                 <div class="buttons">
-                    <button class=${isDangerous ? 'danger' : 'main'}
+                    <button class=${isDangerous ? 'main danger' : 'main'}
                         disabled=${state.isBusy || !isReady}>${verb}</button>
-                    <button type="button" onClick=${onClose}>${t('Cancel')}</button>
+                    <button type="button" autofocus=${isDangerous} onClick=${onClose}>${t('Cancel')}</button>
                 </div>
                 ${request && html`<${Commands} ...${request} />`}
             </form>

@@ -1,6 +1,6 @@
 /**
- * Requests to the members, as the logged-in user. Reads fail over to another member. Writes do not, because
- * the first member may have applied them.
+ * Requests to the member that served this page, as the logged-in user. The page never contacts another
+ * member: behind a tunnel or a proxy it could not, and that would say nothing about the member's health.
  */
 import {useLayoutEffect, useReducer} from './preact.js';
 import {t} from './i18n.js';
@@ -10,33 +10,30 @@ const SESSION = 'balsa.session';
 /** Longer than a member waits for a leader before it reports that there is none. */
 const TIMEOUT_MILLIS = 10_000;
 
-/** Membership rarely changes. */
-const MEMBERS_MILLIS = 15_000;
+const HEALTH_MILLIS = 2000;
 
 /** A session expires after this much inactivity. */
 const IDLE_MILLIS = 30 * 60_000;
 
 /** The base URL of the member that served this page. */
-const home = new URL('..', location.href).href;
+export const home = new URL('..', location.href).href;
 
 /** The connection state. Use `useConnection` in views. */
 export const connection = {
-    /** The address of the member that this page currently uses. */
-    address: home,
-    /** The addresses of the members by id. */
-    members: new Map(),
-    /** A notice about a failover, or null. */
-    notice: null,
-    /** Whether the member that served this page was removed. The others then reject the page's origin. */
-    isRemoved: false,
-    /** Whether all members are unreachable. */
+    /** The name of the cluster, and the id of the member that served this page. */
+    cluster: '',
+    member: '',
+    /** The cluster's verdict on its health. Null while the member does not respond. */
+    verdict: null,
     isDisconnected: false,
     /** The name of the user; null if no user is logged in. */
     user: null,
+    /** What the user may do (see `permissions.js`); null until that is known. */
+    grants: null,
     /** Whether the session has expired, or a login is required. */
     needsLogin: false,
     /** False if the console is read-only. */
-    changes: true,
+    changes: false,
 };
 
 let session = JSON.parse(sessionStorage.getItem(SESSION) ?? 'null');
@@ -51,12 +48,9 @@ for (const event of ['pointerdown', 'keydown']) {
 
 const listeners = new Set();
 
-function update(changes) {
-    const isNew = Object.keys(changes).some(name => connection[name] !== changes[name]);
+export function update(changes) {
     Object.assign(connection, changes);
-    if (isNew) {
-        listeners.forEach(listener => listener());
-    }
+    listeners.forEach(listener => listener());
 }
 
 /** Returns the connection state, and re-renders the view when it changes. */
@@ -69,140 +63,111 @@ export function useConnection() {
     return connection;
 }
 
-/** A failed request, with a human-readable message. */
+/** Whether the member is known to have no leader, so that only local reads can succeed. */
+export function isLeaderless() {
+    return connection.verdict?.leader === '0';
+}
+
+/** The name of a member, or a description if it has none yet. */
+export function memberName(id) {
+    return connection.verdict?.members.find(member => member.id === id)?.name || t('Member {0}', id);
+}
+
+/** A failed request, with a human-readable message. The status is 0 if there was no response. */
 export class ApiError extends Error {
     constructor(message, status = 0) {
         super(message);
         this.status = status;
     }
+
+    /** Whether the same request may succeed later. */
+    get isTemporary() {
+        return [0, 401, 429, 502, 503, 504].includes(this.status);
+    }
 }
 
 /** Calls a read-only method of the etcd API. */
-export async function read(call, body = {}, signal = undefined) {
-    return (await fetchAnywhere(`v3/${call}`, body, signal)).json();
+export function read(call, body = {}, signal = undefined) {
+    return post(`v3/${call}`, body, signal);
+}
+
+/** A range request that is served locally if the member has no leader. The page then says so. */
+export function rangeRequest(fields) {
+    return {...fields, serializable: isLeaderless()};
+}
+
+export function readRange(fields, signal = undefined) {
+    return read('kv/range', rangeRequest(fields), signal);
 }
 
 /** Sends a GET to one of Balsa's own routes. */
-export async function get(path, signal = undefined) {
-    return (await fetchAnywhere(path, undefined, signal)).json();
+export function get(path, signal = undefined) {
+    return post(path, undefined, signal);
 }
 
 /** Sends a read-only POST to one of Balsa's own routes. */
 export async function post(path, body, signal = undefined) {
-    return (await fetchAnywhere(path, body, signal)).json();
+    const signals = [AbortSignal.timeout(TIMEOUT_MILLIS), signal].filter(Boolean);
+    return (await send(path, body, AbortSignal.any(signals))).json();
 }
 
-/** Calls a mutating method of the etcd API. Never retries. */
-export async function change(call, body = {}, address = connection.address) {
+/** Calls a mutating method of the etcd API, or another route. Never retries. */
+export async function change(call, body = {}, path = `v3/${call}`) {
     try {
-        return await (await fetchFrom(address, `v3/${call}`, body)).json();
+        return await post(path, body);
     } catch (error) {
-        if (isUnreachable(error)) {
-            read('cluster/member/list').catch(() => {}); // Triggers a failover.
+        if (error.status === 0) {
             throw new ApiError(
                 t('The member did not respond. The change may have been applied: check before retrying.'));
         }
         throw error;
-    } finally {
-        invalidateMembers();
     }
-}
-
-/** Queries one specific member, without failover. Times out after `millis`. */
-export async function fetchJson(address, path, body = undefined, millis = 3000) {
-    return (await fetchFrom(address, path, body, AbortSignal.timeout(millis))).json();
 }
 
 /** Yields the messages of a streaming call, such as a watch. Throws an `ApiError` if the stream fails. */
 export async function* stream(call, body, signal) {
-    const response = await fetchAnywhere(`v3/${call}`, body, signal, true);
+    const response = await send(`v3/${call}`, body, signal);
     const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
     let rest = '';
     for (;;) {
-        const {value, done} = await reader.read();
+        const {value, done} = await reader.read().catch(noResponse);
         if (done) {
             return;
         }
-        const lines = (rest + value).split('\n');
+        const lines = value.split('\n');
+        lines[0] = rest + lines[0];
         rest = lines.pop();
         for (const line of lines.filter(Boolean)) {
-            const message = JSON.parse(line);
-            if (message.error) {
-                throw new ApiError(plain(message.error.message), message.error.http_code);
+            const {result, error} = JSON.parse(line);
+            if (error) {
+                throw new ApiError(plain(error.message), error.http_code);
             }
-            yield message.result;
+            yield result;
         }
     }
 }
 
-function isUnreachable(error) {
-    return error instanceof TypeError || error.name === 'TimeoutError';
+function noResponse() {
+    throw new ApiError(t('The member does not respond.'));
 }
 
-/** Whether the member reported that it is unavailable. Another member may not be. */
-function isUnavailable(error) {
-    return [502, 503, 504].includes(error.status);
-}
-
-async function fetchAnywhere(path, body, signal, isStream = false) {
-    const others = [...connection.members.values(), home]
-        .filter(address => address !== connection.address);
-    let unavailable = null;
-    for (const address of [connection.address, ...new Set(others)]) {
-        const limits = isStream ? [] : [AbortSignal.timeout(TIMEOUT_MILLIS)];
-        const until = AbortSignal.any([...limits, ...(signal ? [signal] : [])]);
-        try {
-            const response = await fetchFrom(address, path, body, until);
-            failOver(address);
-            return response;
-        } catch (error) {
-            if (signal?.aborted || !(isUnreachable(error) || isUnavailable(error))) {
-                throw error;
-            }
-            unavailable ??= isUnavailable(error) ? error : null;
-        }
-    }
-    if (unavailable) {
-        throw unavailable;
-    }
-    update({isDisconnected: true});
-    throw new ApiError(t('No member is reachable.'));
-}
-
-/** Dismisses the failover notice. */
-export function dismissNotice() {
-    update({notice: null});
-}
-
-function failOver(address) {
-    if (address !== connection.address) {
-        const [from, to] = [connection.address, address].map(each => new URL(each).host);
-        invalidateMembers();
-        update({
-            address,
-            notice: t('{0} stopped responding. Switched to {1}.', from, to),
-        });
-    }
-    update({isDisconnected: false});
-}
-
-async function fetchFrom(address, path, body, signal = AbortSignal.timeout(TIMEOUT_MILLIS)) {
-    const send = () =>
-        fetch(address + path, {
+async function send(path, body, signal) {
+    const attempt = () =>
+        fetch(home + path, {
             method: body === undefined ? 'GET' : 'POST',
             headers: {accept: 'application/json', ...(session && {authorization: `Bearer ${session.token}`})},
             body: body === undefined ? undefined : json(body),
             signal,
-        });
-    let response = await send();
+        }).catch(noResponse);
+    let response = await attempt();
     if (response.status === 401 && await renew()) {
-        response = await send();
+        response = await attempt();
     }
     if (response.ok) {
         return response;
     }
     const data = await response.json().catch(() => ({}));
-    const message = plain(data.message ?? data.error ?? response.statusText);
+    const message = plain(data.message ?? data.error?.message ?? data.error ?? `HTTP ${response.status}`);
     if (response.status === 401 || message === 'user name is empty') {
         update({needsLogin: true});
     }
@@ -228,10 +193,10 @@ async function renew() {
 }
 
 export async function logIn(name, secret) {
-    const response = await fetch(`${connection.address}v3/auth/authenticate`, {
+    const response = await fetch(`${home}v3/auth/authenticate`, {
         method: 'POST',
         body: JSON.stringify({name, password: secret}),
-    });
+    }).catch(noResponse);
     const data = await response.json();
     if (!response.ok) {
         throw new ApiError(plain(data.message ?? data.error), response.status);
@@ -242,13 +207,18 @@ export async function logIn(name, secret) {
 
 /** Uses the token of the file `admin.token_file`. */
 export function useAdminToken(token) {
-    remember({name: t('administrator'), token});
+    remember({name: t('administrator'), token, isAdmin: true});
+}
+
+export function hasAdminToken() {
+    return Boolean(session?.isAdmin);
 }
 
 function remember(next) {
+    const grants = next.name === session?.name ? connection.grants : null;
     session = next;
     sessionStorage.setItem(SESSION, JSON.stringify(session));
-    update({user: session.name, needsLogin: false});
+    update({user: session.name, grants, needsLogin: false});
 }
 
 export function logOut() {
@@ -256,44 +226,17 @@ export function logOut() {
     location.reload();
 }
 
-let found = null;
-let foundAt = 0;
-
-/** Returns etcd's member list. The result is cached for a few seconds and shared by all views. */
-export function findMembers() {
-    if (!found || Date.now() - foundAt > MEMBERS_MILLIS) {
-        foundAt = Date.now();
-        found = readMembers();
-        found.catch(invalidateMembers);
-    }
-    return found;
+/** Fetches the verdict. An old one is dropped, because it may no longer be true. */
+export async function refreshHealth() {
+    const [verdict, settings] = await Promise.all([
+        get('cluster/health', AbortSignal.timeout(2 * HEALTH_MILLIS)),
+        connection.member ? {} : get('console/settings.json'),
+    ]).catch(() => [null, {}]);
+    update({...settings, verdict, isDisconnected: !verdict});
 }
 
-/** Invalidates the cached member list. */
-export function invalidateMembers() {
-    found = null;
-}
-
-async function readMembers() {
-    const {header, members = []} = await read('cluster/member/list');
-    const known = new Map();
-    for (const member of members) {
-        const url = member.ID === header.member_id ? connection.address : member.clientURLs?.[0];
-        if (url) {
-            known.set(member.ID, url.replace(/\/*$/, '/'));
-        }
-    }
-    connection.members = known;
-    update({isRemoved: connection.address === home && !members.some(({ID}) => ID === header.member_id)});
-    return members;
-}
-
-/** Fetches the settings, auth status and members in the background. */
-export function begin() {
-    get('console/settings.json').then(({changes}) => update({changes}), () => {});
-    read('auth/status').then(
-        ({enabled}) => update({needsLogin: Boolean(enabled) && !session}),
-        () => {},
-    );
-    findMembers().catch(() => {});
+/** Polls the verdict for as long as the page is open. */
+export async function pollHealth() {
+    await refreshHealth();
+    setTimeout(pollHealth, HEALTH_MILLIS);
 }

@@ -47,10 +47,11 @@ function escapeInvisible(character) {
 
 /** A key or value on one line, with everything visible. */
 export function Bytes({of, from = 0, max = 200}) {
-    const text = shown(of.slice(from, from + max));
     const rest = of.length > from + max ? '…' : '';
-    const isText = toText(of.slice(from, from + max)) !== null || rest;
-    return html`<bdi class=${isText ? 'bytes' : 'bytes binary'}>${text || t('(empty)')}${rest}</bdi>`;
+    // Do not cut a character in two.
+    const part = rest ? of.slice(from, from + max + 1).replace(/[^\x80-\xbf]?[\x80-\xbf]{0,3}$/, '') : of.slice(from);
+    const kind = toText(part) === null ? 'bytes binary' : 'bytes';
+    return html`<bdi class=${kind}>${shown(part) || t('(empty)')}${rest}</bdi>`;
 }
 
 /** Encodes bytes as hex. */

@@ -52,12 +52,22 @@ export function size(bytes) {
 export function duration(seconds) {
     const left = Math.max(0, Math.round(seconds));
     const [hours, minutes] = [Math.floor(left / 3600), Math.floor(left / 60) % 60];
-    if (hours) {
-        return `${count(hours)} h ${minutes} min`;
+    if (hours >= 48) {
+        return `${count(Math.floor(hours / 24))} d ${hours % 24} h`;
     }
-    return minutes ? `${minutes} min ${left % 60} s` : `${left} s`;
+    if (hours) {
+        return `${count(hours)} h ${minutes} min`.replace(' 0 min', '');
+    }
+    return minutes ? `${minutes} min ${left % 60} s`.replace(' 0 s', '') : `${left} s`;
 }
 
 export function clockTime(date) {
-    return date.toLocaleTimeString(language, {hour12: false});
+    return date.toLocaleTimeString(language, {hourCycle: 'h23'});
+}
+
+/** Formats a time in Unix milliseconds, with its date unless that is today. */
+export function dateTime(millis) {
+    const date = new Date(millis);
+    const isToday = date.toDateString() === new Date().toDateString();
+    return isToday ? clockTime(date) : `${date.toLocaleDateString(language, {dateStyle: 'medium'})} ${clockTime(date)}`;
 }

@@ -1,32 +1,72 @@
 /** The application shell: navigation, login and connection status. */
 import {html, render, useEffect, useLayoutEffect, useState} from './preact.js';
-import {begin, dismissNotice, logIn, logOut, useAdminToken, useConnection} from './api.js';
-import {Dialog, Failure, Field, useLive, usePainted} from './components.js';
+import {
+    connection, isLeaderless, logIn, logOut, memberName, pollHealth, read, useAdminToken, useConnection,
+} from './api.js';
+import {Badge, Dialog, Empty, Failure, Field, Notice, Title, useLive, usePainted} from './components.js';
+import {Icon} from './icons.js';
+import {summary} from './overview.js';
+import {isRoot, mayReadPrefix, readablePrefixes, readableRanges, refreshGrants} from './permissions.js';
 import {currentRoute, link, useRoute} from './router.js';
 import {LANGUAGES, language, setLanguage, t} from './i18n.js';
 
 /** Each view is a lazily loaded module of the same name. */
 const VIEWS = [
-    {heading: 'Cluster', views: {overview: 'Overview', charts: 'Charts', members: 'Members', storage: 'Storage'}},
+    {heading: 'Cluster', views: {
+        overview: 'Overview', charts: 'Charts', members: 'Members', storage: 'Storage', backups: 'Backups',
+    }},
     {heading: 'Data', views: {keys: 'Keys', history: 'History', watch: 'Watch'}},
     {heading: 'Coordination', views: {locks: 'Locks and elections', services: 'Services', leases: 'Leases'}},
     {heading: 'Security', views: {access: 'Access', audit: 'Audit'}},
 ];
+
+const TITLES = Object.assign({}, ...VIEWS.map(({views}) => views));
+
+/** These views need no login. */
+const PUBLIC_VIEWS = ['overview', 'charts'];
 
 const icon = new URL('icon.svg', import.meta.url).href;
 
 const THEME = 'balsa.theme';
 const THEMES = {auto: 'System', light: 'Light', dark: 'Dark'};
 
-function Navigation({view}) {
+/** Whether the user's roles permit a view. `values` are its parameters. */
+function isPermitted(view, values = {}) {
+    switch (view) {
+        case 'keys':
+            return readableRanges().length > 0;
+        case 'history': case 'watch': case 'locks': case 'services':
+            return 'key' in values || readablePrefixes().length > 0;
+        case 'storage': case 'leases':
+            return 'id' in values || mayReadPrefix('');
+        case 'audit':
+            return isRoot();
+        default:
+            return true;
+    }
+}
+
+function Navigation({view, onLeave}) {
+    const isPainted = usePainted(); // The language names trigger a slow font lookup.
+    const groups = VIEWS.map(({heading, views}) => ({
+        heading,
+        names: Object.keys(views).filter(name => !connection.grants || isPermitted(name)),
+    }));
     return html`
         <nav class="views" aria-label=${t('Views')}>
-            ${VIEWS.map(({heading, views}) => html`
+            ${groups.filter(({names}) => names.length).map(({heading, names}) => html`
                 <h2>${t(heading)}</h2>
                 <ul>
-                    ${Object.entries(views).map(([name, title]) => html`
-                        <li><a href=${link(name)} aria-current=${name === view ? 'page' : null}>${t(title)}</a></li>`)}
+                    ${names.map(name => html`
+                        <li key=${name}>
+                            <a href=${link(name)} aria-current=${name === view ? 'page' : null} onClick=${onLeave}>
+                                <${Icon} name=${name} />${t(TITLES[name])}</a></li>`)}
                 </ul>`)}
+            ${isPainted && html`
+                <div class="preferences">
+                    <${Choice} label=${t('Language')} value=${language} options=${LANGUAGES} onChange=${setLanguage} />
+                    <${Theme} />
+                </div>`}
         </nav>`;
 }
 
@@ -81,27 +121,20 @@ function Login() {
         <//>`;
 }
 
-/** Loads a view's module, or returns the error. A view that exports `begin` prefetches its data. */
-async function load(name) {
-    const isKnown = VIEWS.some(({views}) => name in views);
-    try {
-        const module = await import(`./${isKnown ? name : 'overview'}.js`);
-        return {name, View: module.default, begun: module.begin?.()};
-    } catch (error) {
-        return {name, error};
-    }
+/** Loads a view's module, or returns the error. */
+function load(name) {
+    return import(`./${name in TITLES ? name : 'overview'}.js`)
+        .then(module => ({name, View: module.default}), error => ({name, error}));
 }
 
 function useView(name) {
     const [view, set] = useState(first);
     useLayoutEffect(() => {
-        if (view.name !== name) {
-            load(name).then(set);
-        }
+        let isCurrent = true;
+        load(name).then(loaded => isCurrent && set(loaded));
+        return () => (isCurrent = false);
     }, [name]);
     useEffect(() => {
-        // On phones, the navigation bar is wider than the page.
-        document.querySelector('.views [aria-current]')?.scrollIntoView({block: 'nearest', inline: 'center'});
         // Move the focus to the new view, for screen readers.
         if (document.activeElement?.closest('.views')) {
             document.querySelector('main h1')?.focus();
@@ -110,55 +143,80 @@ function useView(name) {
     return view;
 }
 
-/**
- * Whether the first view has been painted with its data. Other requests wait for this, as does anything slow
- * to render: the icon, and the language names, which trigger a font lookup.
- */
-function useSettled() {
-    const {value: hasData} = useLive(() => Promise.resolve(first.begun).then(() => true), []);
-    const isSettled = usePainted(Boolean(hasData)) || !first.begun;
-    useLayoutEffect(() => {
-        if (isSettled) {
-            begin();
-        }
-    }, [isSettled]);
-    return isSettled;
+/** The client URLs of the other members. */
+async function loadOthers(signal) {
+    const {members = []} = await read('cluster/member/list', {}, signal);
+    return members.filter(({ID}) => ID !== connection.member)
+        .map(({clientURLs = []}) => clientURLs[0])
+        .filter(url => /^https?:/.test(url) && URL.canParse(url));
+}
+
+/** Warns if the member cannot tell the cluster's current state, and links to the consoles of the others. */
+function ConnectionNotice() {
+    const {isDisconnected, verdict, grants, member} = connection;
+    const isAlone = isDisconnected || isLeaderless();
+    const [others, setOthers] = useState([]);
+    useLive(async signal => grants && !isAlone && setOthers(await loadOthers(signal)),
+        [Boolean(grants), isAlone, verdict?.members.map(({name}) => name).join()]);
+    return isAlone && html`
+        <${Notice} level=${isDisconnected ? 'bad' : 'warning'}>
+            ${isDisconnected
+                ? t('The member that serves this page does not respond. What you see may be outdated. Retrying automatically.')
+                : t('{0} has no leader. What you see is its local state, which may be outdated.', memberName(member))}
+            ${others.map(url => html`
+                ${' '}<a href=${new URL('console/', url)}>${t('Continue at {0}', new URL(url).host)}</a>`)}
+        <//>`;
+}
+
+function Header({isMenuOpen, onMenu}) {
+    const {cluster, member, verdict, user} = connection;
+    const {level, word} = summary(verdict);
+    return html`
+        <header class="top">
+            <button class="menu" aria-label=${t('Menu')} aria-expanded=${isMenuOpen} onClick=${onMenu}>
+                <${Icon} name="menu" /></button>
+            <a class="name" href=${link('overview')} aria-label="Balsa"><img src=${icon} alt="" /><span>Balsa</span></a>
+            <strong class="cluster">${cluster}</strong>
+            <a href=${link('overview')}><${Badge} level=${level}><${Icon} name=${level} />${word}<//></a>
+            <span class="space"></span>
+            ${member && html`<small class="via">${t('Connected to {0}', memberName(member))}</small>`}
+            ${user && html`<span class="user">${user}</span><button class="quiet" onClick=${logOut}>${t('Log out')}</button>`}
+        </header>`;
+}
+
+function Content({route}) {
+    const {name, View, error} = useView(route.view);
+    const {user, grants} = connection;
+    if (!View || name !== route.view || !(grants || PUBLIC_VIEWS.includes(name))) {
+        return html`<${Failure} error=${error} />`;
+    }
+    if (!isPermitted(name, route.values)) {
+        return html`
+            <${Title} title=${t(TITLES[name])} />
+            <${Empty} icon="locks">${t('Your roles do not include this view.')} <a href=${link('access')}>${t('Your permissions')}</a><//>`;
+    }
+    return html`<${View} key=${`${name} ${user}`} route=${route.values} />`;
 }
 
 function Page() {
     const route = useRoute();
-    const {address, notice, isDisconnected, user, needsLogin} = useConnection();
-    const {name, View, error} = useView(route.view);
-    const isSettled = useSettled();
+    const {user, needsLogin} = useConnection();
+    const [isMenuOpen, openMenu] = useState(false);
+    useLive(refreshGrants, [user, needsLogin, isLeaderless()], 30_000);
+    // A login needs a quorum, and must not hide why there is none.
+    const showsLogin = needsLogin && !(isLeaderless() && PUBLIC_VIEWS.includes(route.view));
     return html`
         <a class="skip" href="#main" onClick=${event => {
             event.preventDefault();
             document.querySelector('main h1')?.focus();
         }}>${t('Skip to content')}</a>
-        <header class="top">
-            <a class="name" href=${link('overview')}>
-                <span class="icon">${isSettled && html`<img src=${icon} alt="" />`}</span>Balsa</a>
-            <span class="address">${new URL(address).host}</span>
-            <span class="space"></span>
-            ${user && html`<span>${user}</span><button class="quiet" onClick=${logOut}>${t('Log out')}</button>`}
-            ${isSettled && html`
-                <${Choice} label=${t('Language')} value=${language} options=${LANGUAGES} onChange=${setLanguage} />
-                <${Theme} />`}
-        </header>
-        <${Navigation} view=${route.view} />
-        <main>
-            ${isDisconnected && html`
-                <p class="notice" role="alert">${t('No member is reachable. Retrying automatically.')}</p>`}
-            ${!isDisconnected && notice && html`
-                <p class="notice" role="status">
-                    ${notice} <button class="quiet" onClick=${dismissNotice}>${t('Dismiss')}</button>
-                </p>`}
-            <${Failure} error=${error} />
-            ${View && name === route.view && html`<${View} key=${`${name} ${user}`} route=${route.values} />`}
-        </main>
-        ${needsLogin && html`<${Login} />`}`;
+        <${Header} isMenuOpen=${isMenuOpen} onMenu=${() => openMenu(!isMenuOpen)} />
+        <${Navigation} view=${route.view} onLeave=${() => openMenu(false)} />
+        <main><${ConnectionNotice} /><${Content} route=${route} /></main>
+        ${showsLogin && html`<${Login} />`}`;
 }
 
-const first = await load(currentRoute().view);
+const [first] = await Promise.all([load(currentRoute().view), pollHealth()]);
 document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? 'auto';
+document.body.replaceChildren();
 render(html`<${Page} />`, document.body);

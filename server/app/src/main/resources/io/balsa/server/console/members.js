@@ -1,11 +1,13 @@
-/** Membership: adding, promoting and removing members, leadership transfer, and backups. */
-import {html, useRef, useState} from './preact.js';
-import {Change, Commands, Copy, download, quoted} from './actions.js';
-import {change, connection, stream} from './api.js';
-import {ofText, toArray} from './bytes.js';
-import {Health, MemberTable, loadCluster} from './overview.js';
-import {Dialog, Failure, Field, Title, useLive} from './components.js';
-import {size, t} from './i18n.js';
+/** Membership: adding, promoting and removing members, and leadership transfer. */
+import {html, useState} from './preact.js';
+import {Change, Copy, quoted} from './actions.js';
+import {connection, memberName, read, refreshHealth} from './api.js';
+import {ofText} from './bytes.js';
+import {Health, condition, role} from './overview.js';
+import {Badge, Card, Dialog, Failure, Field, Notice, Table, Title, useLive} from './components.js';
+import {Icon} from './icons.js';
+import {mayAdminister} from './permissions.js';
+import {t} from './i18n.js';
 
 function AddMember({onClose, onDone}) {
     const [address, setAddress] = useState('');
@@ -56,101 +58,84 @@ function Added({response, onClose}) {
 }
 
 /** The actions available for a member, each with its dialog text and request. */
-function actions(member, members) {
-    const {ID, isLearner, status} = member;
-    const leader = members.find(each => each.status?.leader === each.ID);
+function actions({id, voter, state}, verdict) {
+    const name = memberName(id);
     const found = [];
-    if (isLearner) {
+    if (!voter) {
         found.push({
             verb: t('Promote'),
-            title: t('Promote member {0} to voter?', ID),
+            title: t('Promote {0} to voter?', name),
             text: t('It will count towards the quorum. It must have caught up with the leader.'),
-            request: {call: 'cluster/member/promote', body: {ID}, balsa: `cluster promote ${ID}`},
+            request: {call: 'cluster/member/promote', body: {ID: id}, balsa: `cluster promote ${id}`},
         });
-    } else if (leader && leader !== member && status) {
+    } else if (id !== verdict.leader && state === 'UP') {
         found.push({
             verb: t('Make leader'),
-            title: t('Transfer leadership to member {0}?', ID),
+            title: t('Transfer leadership to {0}?', name),
             text: t('Writes pause briefly. No data is lost.'),
-            request: {call: 'maintenance/transfer-leadership', body: {targetID: ID}, balsa: `cluster transfer ${ID}`},
-            address: leader.address,
+            request: {path: 'cluster/leader', body: {member: id}, balsa: `cluster transfer ${id}`},
         });
     }
-    found.push({
-        verb: t('Remove'),
-        isDangerous: true,
-        title: t('Remove member {0} permanently?', ID),
-        text: t('Its id can never be reused. Stop its process afterwards. To restore the cluster size, add a new member.'),
-        request: {call: 'cluster/member/remove', body: {ID}, balsa: `cluster remove ${ID}`},
-    });
+    if (verdict.members.length > 1) {
+        found.push({
+            verb: t('Remove'),
+            isDangerous: true,
+            title: t('Remove {0} from the cluster {1}?', name, connection.cluster),
+            text: t('Its id can never be reused. Stop its process afterwards. To restore the cluster size, add a new member.'),
+            warning: state === 'UP' && t('This member is healthy.'),
+            request: {call: 'cluster/member/remove', body: {ID: id}, balsa: `cluster remove ${id}`},
+        });
+    }
     return found;
 }
 
-/** Downloads the store as one file, which `balsa snapshot restore` and etcd's tools read. */
-function Backup() {
-    const [state, set] = useState({});
-    const running = useRef(null);
-    const save = async () => {
-        running.current = new AbortController();
-        const parts = [];
-        let bytes = 0;
-        try {
-            for await (const {blob} of stream('maintenance/snapshot', {}, running.current.signal)) {
-                const part = toArray(atob(blob ?? ''));
-                parts.push(new Blob([part]));
-                bytes += part.length;
-                set({bytes});
-            }
-            download(`balsa-${new Date().toISOString().slice(0, 10)}.db`, parts);
-            set({done: bytes});
-        } catch (error) {
-            set({error});
-        }
-    };
+/** `listed` is etcd's member list, which has the addresses. */
+function MemberTable({verdict, listed, onAction}) {
+    const url = kind => ({id}) => html`<code>${listed.find(({ID}) => ID === id)?.[kind]?.[0] ?? '–'}</code>`;
+    const columns = [
+        {name: t('Member'), kind: 'word', cell: ({id, name}) => html`
+            <strong>${name || t('not started yet')}</strong> <small>${t('id {0}', id)}</small>`},
+        {name: t('Role'), kind: 'word', cell: member => (member.id === verdict.leader
+            ? html`<span class="leads"><${Icon} name="leader" /> ${role(member, verdict)}</span>`
+            : role(member, verdict))},
+        {name: t('State'), kind: 'word', cell: member => {
+            const {level, text} = condition(member);
+            return html`<${Badge} level=${level}>${text}<//>`;
+        }},
+        {name: t('Client URL'), cell: url('clientURLs')},
+        {name: t('Peer URL'), kind: 'minor', cell: url('peerURLs')},
+        {name: t('Version'), kind: 'word minor', cell: ({version}) => version || '–'},
+        {name: '', kind: 'end', cell: member => mayAdminister() && verdict.leader !== '0'
+            && actions(member, verdict).map(action => html`
+                <button class="quiet ${action.isDangerous ? 'danger' : ''}" aria-label=${`${action.verb} ${member.id}`}
+                    onClick=${() => onAction(action)}>${action.verb}</button>`)},
+    ];
     return html`
-        <h2>${t('Backup')}</h2>
-        <p>${t('A snapshot of all keys, leases, users and roles. Both balsa and etcd can restore it.')}</p>
-        <div class="buttons">
-            ${state.bytes === undefined
-                ? html`<button onClick=${save}>${t('Download a backup')}</button>`
-                : html`<button onClick=${() => running.current.abort()}>${t('Stop')}</button>`}
-            <span role="status">${state.bytes !== undefined && size(state.bytes)}
-                ${state.done && t('Downloaded {0}.', size(state.done))}</span>
-        </div>
-        <${Failure} error=${state.error} />
-        <${Commands} balsa=${'snapshot save balsa.db'}
-            call="maintenance/snapshot" body=${{}} pipe="jq -r '.result.blob // empty' | base64 -d > balsa.db" />`;
+        <${Card}><${Table} caption=${t('Members')} columns=${columns} rows=${verdict.members} id=${({id}) => id} /><//>`;
 }
 
 export default function Members() {
     const [dialog, open] = useState(null);
-    const {value: cluster, error, reload} = useLive(loadCluster, [], 3000);
-    const members = cluster?.members;
+    const {verdict} = connection;
+    const {value, error} = useLive(
+        signal => read('cluster/member/list', {}, signal), [verdict?.members.length], 5000);
     const close = () => open(null);
-    const more = connection.changes ? [{
-        name: '',
-        kind: 'end',
-        cell: member => actions(member, members).map(action => html`
-            <button class="quiet" aria-label=${`${action.verb} ${member.ID}`} onClick=${() => open(action)}>
-                ${action.verb}</button>`),
-    }] : [];
     return html`
-        <${Title} title=${t('Members')} actions=${html`
-            <button onClick=${() => open('add')}>${t('Add a member')}</button>`} />
-        <${Failure} error=${error} />
-        ${members && html`
-            <${Health} verdict=${cluster.verdict} />
-            <${MemberTable} members=${members} more=${more} />`}
-        <${Backup} />
+        <${Title} title=${t('Members')} actions=${mayAdminister() && html`
+            <button class="main" onClick=${() => open('add')}><${Icon} name="plus" />${t('Add a member')}</button>`} />
+        <${Health} verdict=${verdict} />
+        ${verdict?.members.length > 0 && html`
+            <${Failure} error=${error} />
+            <${MemberTable} verdict=${verdict} listed=${value?.members ?? []} onAction=${open} />`}
         ${dialog === 'add' && html`
             <${AddMember} onClose=${close} onDone=${response => {
-                reload();
+                refreshHealth();
                 open({response});
             }} />`}
         ${dialog?.response && html`<${Added} response=${dialog.response} onClose=${close} />`}
         ${dialog?.request && html`
-            <${Change} ...${dialog} onClose=${close} onDone=${reload}
-                execute=${() => change(dialog.request.call, dialog.request.body, dialog.address)}>
+            <${Change} ...${dialog} onClose=${close} onDone=${refreshHealth}>
+                ${dialog.warning && html`<${Notice}>${dialog.warning}<//>`}
                 <p>${dialog.text}</p>
             <//>`}`;
 }

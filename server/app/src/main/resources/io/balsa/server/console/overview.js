@@ -1,141 +1,162 @@
-/** The cluster's verdict on its health, and its members. */
+/** The cluster's verdict on its health, and a picture of its members. */
 import {html} from './preact.js';
-import {fetchJson, connection, findMembers, get, invalidateMembers} from './api.js';
-import {Failure, Table, Title, useLive, usePainted} from './components.js';
-import {count, many, size, t} from './i18n.js';
+import {connection, memberName} from './api.js';
+import {Badge, Card, Meter, Stat, Title, useLive, usePainted} from './components.js';
+import {Icon} from './icons.js';
+import {link} from './router.js';
+import {count, duration, many, size, t} from './i18n.js';
 
-/** A member's status; null if this page cannot reach it. */
-function loadStatus(address) {
-    return fetchJson(address, 'v3/maintenance/status', {}).catch(() => null);
-}
-
-/** The cluster's verdict on its health, and its members. */
-export async function loadCluster() {
-    const [verdict, members] = await Promise.all([get('cluster/health'), loadMembers()]);
-    const seen = ({ID}) => verdict.members.find(({id}) => id === ID);
+/** The verdict as a level, a word and a sentence. `verdict` is null if it is unknown. */
+export function summary(verdict) {
+    if (!verdict) {
+        return {level: 'unknown', word: t('Unknown'), sentence: t('The health of the cluster is unknown.')};
+    }
+    if (verdict.leader === '0') {
+        const sentence = t('The cluster is unavailable, as far as {0} knows.', memberName(verdict.computed_by));
+        return {level: 'bad', word: t('Unavailable'), sentence};
+    }
     return {
-        verdict,
-        members: members.map(member => ({...member, seen: seen(member), isLeader: member.ID === verdict.leader})),
-    };
+        HEALTHY: {level: 'good', word: t('Healthy'), sentence: t('The cluster is healthy.')},
+        DEGRADED: {level: 'warning', word: t('Degraded'), sentence: t('The cluster is degraded.')},
+    }[verdict.status] ?? {level: 'bad', word: t('Unavailable'), sentence: t('The cluster does not accept writes.')};
 }
 
-/** All members with their status. The current member is queried before the list arrives. */
-async function loadMembers() {
-    const nearest = connection.address;
-    const first = loadStatus(nearest);
-    const members = await findMembers();
-    const loaded = await Promise.all(members.map(async member => {
-        const address = connection.members.get(member.ID);
-        const status = address === nearest ? first : address && loadStatus(address);
-        return {...member, address, status: await status ?? null};
-    }));
-    if (loaded.some(({status}) => !status)) {
-        invalidateMembers();
-    }
-    return loaded;
-}
-
-/** Whether the cluster has lost the member. That this page cannot reach it means nothing. */
-function isLost({seen}) {
-    return ['UNREACHABLE', 'ISOLATED'].includes(seen?.state);
-}
-
-/** The member's Raft role. */
-function role(member) {
-    if (isLost(member)) {
-        return member.seen.state === 'ISOLATED' ? t('isolated') : t('unreachable');
-    }
-    if (member.isLearner) {
-        return t('learner');
-    }
-    return member.isLeader ? t('leader') : t('follower');
-}
-
-/** The cluster's verdict in one line. Its problems and remedies are in English. */
-function headline({status, leader, computed_by: source, failures_tolerated: failures}) {
-    if (leader === '0') {
-        return {level: 'bad', state: t('The cluster is unavailable, as far as member {0} knows.', source)};
-    }
-    const [level, state] = {
-        HEALTHY: ['good', t('The cluster is healthy.')],
-        DEGRADED: ['warning', t('The cluster is degraded.')],
-    }[status] ?? ['bad', t('The cluster does not accept writes.')];
-    const advice = failures
+function tolerance({failures_tolerated: failures}) {
+    return failures
         ? many(failures, 'It tolerates the failure of one member.', 'It tolerates the failure of {0} members.')
         : t('It tolerates no member failure.');
-    return {level, state, advice};
 }
 
+/** The verdict with its problems and remedies, which are in English. */
 export function Health({verdict}) {
-    if (connection.isRemoved) {
-        return html`
-            <section class="health bad" role="status">
-                <strong>${t('The member serving this page is not part of a cluster.')}</strong> ${' '}
-                ${[...connection.members.values()].map(address => html`
-                    <a href="${address}console/">${t('Continue at {0}', new URL(address).host)}</a> `)}
-            </section>`;
-    }
-    const {level, state, advice} = headline(verdict);
+    const {level, sentence} = summary(verdict);
     return html`
-        <section class="health ${level}" role="status" elementtiming="health">
-            <strong>${state}</strong> <span>${advice}</span>
-            ${verdict.problems.map(({description, remedy}) => html`<p lang="en">${description} <small>${remedy}</small></p>`)}
+        <section class="health ${level}" role="status">
+            <${Icon} name=${level} />
+            <div>
+                <p elementtiming="health"><strong>${sentence}</strong> ${verdict && verdict.leader !== '0' && tolerance(verdict)}</p>
+                <ul lang="en">
+                    ${verdict?.problems.map(({description, remedy}) => html`<li>${description} <small>${remedy}</small></li>`)}
+                </ul>
+            </div>
         </section>`;
 }
 
-/** The member table. Other views add their own columns. */
-export function MemberTable({members, more = []}) {
-    const columns = [
-        {name: t('Member'), kind: 'word', cell: ({ID, name, address}) => html`
-            <strong>${ID}</strong> <small>${name || t('not started yet')} ${address && new URL(address).host}</small>`},
-        {name: t('Role'), kind: 'word', cell: member => html`
-            <span class=${isLost(member) ? 'bad' : member.isLeader && 'leader'}>${role(member)}</span>`},
-        {name: t('Lag'), kind: 'number', cell: member => {
-            const entries = member.seen?.lag_entries;
-            return entries === undefined ? '–' : many(Number(entries), '{0} entry', '{0} entries');
-        }},
-        {name: t('DB size'), kind: 'number', cell: ({status}) => (status ? size(status.dbSize ?? 0) : '–')},
-        {name: t('Disk'), kind: 'word', cell: diskOf},
-        {name: t('Term'), kind: 'number', cell: ({status}) => (status ? count(status.raftTerm) : '–')},
-        {name: t('Version'), kind: 'word', cell: ({seen}) => seen?.version || '–'},
-        ...more,
-    ];
-    return html`<${Table} caption=${t('Members')} columns=${columns} rows=${members} id=${member => member.ID} />`;
-}
-
-function diskOf(member) {
-    const problem = {DISK_FULL: t('full'), DISK_STALLED: t('stalled')}[member.seen?.state];
-    if (problem) {
-        return html`<span class="bad">${problem}</span>`;
+export function role({id, voter}, verdict) {
+    if (id === verdict.leader) {
+        return t('leader');
     }
-    return member.seen && !isLost(member) ? t('writable') : '–';
+    if (!voter) {
+        return t('learner');
+    }
+    return verdict.leader === '0' ? t('voter') : t('follower');
 }
 
-let prefetched = null;
-
-/** Prefetches the members before the view renders. Resolves when they have responded. */
-export function begin() {
-    prefetched = loadCluster();
-    return prefetched.then(() => {}, () => {}); // The view shows the error.
+/** A member's state, as a level and a text. */
+export function condition({state, lag_entries: lag, last_contact_ms_ago: silence}) {
+    const behind = Number(lag) > 0 && many(lag, '{0} entry behind', '{0} entries behind');
+    switch (state) {
+        case 'UP':
+            return {level: 'good', text: behind || (lag === undefined ? t('up') : t('in sync'))};
+        case 'LAGGING':
+            return {level: 'warning', text: behind || t('catching up')};
+        case 'UNREACHABLE':
+            return {level: 'bad', text: silence ? t('unreachable for {0}', duration(silence / 1000)) : t('unreachable')};
+        case 'DISK_FULL':
+            return {level: 'bad', text: t('disk full')};
+        case 'DISK_STALLED':
+            return {level: 'bad', text: t('disk stalled')};
+        default:
+            return {level: 'bad', text: t('isolated')};
+    }
 }
 
-function loadNext() {
-    const loaded = prefetched ?? loadCluster();
-    prefetched = null;
-    return loaded;
+function Node({member, verdict}) {
+    const isLeader = member.id === verdict.leader;
+    const {level, text} = condition(member);
+    return html`
+        <div class="node ${level} ${isLeader ? 'leader' : ''}">
+            <${Icon} name=${isLeader ? 'leader' : 'members'} />
+            <div>
+                <strong>${memberName(member.id)}</strong>
+                <small>${role(member, verdict)}${isLeader && ` · ${t('term {0}', count(verdict.term))}`}</small>
+            </div>
+            ${(!isLeader || level !== 'good') && html`<${Badge} level=${level}>${text}<//>`}
+        </div>`;
+}
+
+/** The leader, with a line to each member that it replicates to. */
+function Topology({verdict}) {
+    const leader = verdict.members.find(({id}) => id === verdict.leader);
+    const others = verdict.members.filter(member => member !== leader);
+    return html`
+        <div class="topology ${leader ? '' : 'leaderless'}">
+            ${leader
+                ? html`<${Node} member=${leader} verdict=${verdict} />`
+                : html`<div class="node vacant"><${Icon} name="leader" /><strong>${t('No leader')}</strong></div>`}
+            ${others.length > 0 && html`
+                <ul>
+                    ${others.map(member => html`
+                        <li key=${member.id} class=${condition(member).level}>
+                            <${Node} member=${member} verdict=${verdict} /></li>`)}
+                </ul>`}
+        </div>`;
+}
+
+function hasProblem({problems}, ...kinds) {
+    return problems.some(({kind}) => kinds.includes(kind));
+}
+
+export function Quota({verdict}) {
+    const [used, quota] = [Number(verdict.quota_used_bytes), Number(verdict.quota_bytes)];
+    const level = hasProblem(verdict, 'NO_SPACE') ? 'bad' : hasProblem(verdict, 'QUOTA_NEARLY_REACHED') ? 'warning' : '';
+    const percent = Math.floor(100 * used / quota);
+    return quota > 0
+        ? html`
+            <${Stat} name=${t('Quota used')} value=${used && !percent ? '< 1%' : `${percent}%`} level=${level}>
+                <${Meter} share=${used / quota} level=${level} />${t('{0} of {1}', size(used), size(quota))}<//>`
+        : html`<${Stat} name=${t('Quota used')} value=${size(used)}>${t('no limit')}<//>`;
+}
+
+export function BackupAge({verdict, children}) {
+    const {backup_age_seconds: age} = verdict;
+    const value = age === undefined ? t('None') : t('{0} ago', duration(age));
+    const level = hasProblem(verdict, 'BACKUP_OVERDUE') ? 'warning' : '';
+    return html`<${Stat} name=${t('Latest backup')} value=${value} level=${level}>${children}<//>`;
+}
+
+function Figures({verdict}) {
+    const voters = verdict.members.filter(({voter}) => voter);
+    const up = verdict.members.filter(({state}) => state === 'UP');
+    return html`
+        <dl class="stats">
+            <${Stat} name=${t('Failures tolerated')} value=${verdict.failures_tolerated}>
+                ${t('A quorum is {0} of {1} voters', Math.floor(voters.length / 2) + 1, voters.length)}<//>
+            <${Stat} name=${t('Members up')} value=${`${up.length} / ${verdict.members.length}`}>
+                <span class="pips">${verdict.members.map(member => html`<i class=${condition(member).level}></i>`)}</span>
+            <//>
+            <${Quota} verdict=${verdict} />
+            <${BackupAge} verdict=${verdict}><a href=${link('backups')}>${t('Backups')}</a><//>
+        </dl>`;
 }
 
 export default function Overview() {
-    const {value: cluster, error} = useLive(loadNext, [], 5000);
+    const {cluster, verdict} = connection;
     // Loaded lazily, so that it does not delay the first paint.
-    const isPainted = usePainted(Boolean(cluster));
+    const isPainted = usePainted();
     const {value: activity} = useLive(async () => isPainted && import('./activity.js'), [isPainted]);
     return html`
-        <${Title} title=${t('Overview')} />
-        <${Failure} error=${error} />
-        ${cluster && html`
-            <${Health} verdict=${cluster.verdict} />
-            <h2>${t('Members')}</h2>
-            <${MemberTable} members=${cluster.members} />
-            ${activity && html`<${activity.default} />`}`}`;
+        <${Title} title=${t('Overview')}>${t('Cluster {0}', cluster)}<//>
+        <${Health} verdict=${verdict} />
+        ${verdict?.members.length > 0 && html`
+            <${Figures} verdict=${verdict} />
+            <div class="columns">
+                <${Card} title=${t('Members')} aside=${html`<a href=${link('members')}>${t('Details')}</a>`}>
+                    <${Topology} verdict=${verdict} />
+                <//>
+                <${Card} title=${t('Recent events')} aside=${t('as seen by {0}', memberName(connection.member))}>
+                    ${activity && html`<${activity.Events} />`}
+                <//>
+            </div>
+            ${activity && html`<${activity.Trends} />`}`}`;
 }

@@ -2,96 +2,70 @@
  * Locks, elections and semaphores are queues of keys: `NAME/LEASE`, in the order in which they were
  * created. Those of readers are `NAME/read-LEASE`. Other keys with the same prefix do not count.
  */
-import {read} from './api.js';
+import {readRange} from './api.js';
 import {startingWith} from './bytes.js';
-import {leaseName, loadLeases} from './leases.js';
+import {leaseName} from './leases.js';
+import {decoded, findLeased, readKeys} from './prefixes.js';
 
-const CLIENTS_MAX = 100;
+/** The values of further clients of a queue are not read. */
+export const CLIENTS_SHOWN = 20;
 
-/** Members reject larger transactions. */
-const QUEUES_PER_REQUEST = 100;
-
-/** The names of the queues that contain a leased key. */
-async function namesOfQueues(signal) {
-    const {leases} = await loadLeases(signal);
-    const names = new Set();
-    for (const {id, keys} of leases) {
-        const end = new RegExp(`/(read-)?${leaseName(id)}$`);
-        keys.filter(key => end.test(key)).forEach(key => names.add(key.replace(end, '')));
-    }
-    return [...names].sort();
+function prefixOf({key}) {
+    return key.slice(0, key.lastIndexOf('/') + 1);
 }
 
-/** Reads many ranges in batched transactions. Returns the key-values and count of each. */
-export async function readRanges(ranges, signal) {
-    const found = [];
-    while (found.length < ranges.length) {
-        const part = ranges.slice(found.length, found.length + QUEUES_PER_REQUEST);
-        const body = {success: part.map(range => ({request_range: range}))};
-        const {responses} = await read('kv/txn', body, signal);
-        found.push(...responses.map(({response_range: {kvs = [], count = 0}}) => ({
-            kvs: kvs.map(kv => ({...kv, key: atob(kv.key), value: atob(kv.value ?? '')})),
-            count: Number(count),
-        })));
-    }
-    return found;
+function isReader(kv) {
+    return kv.key.startsWith(`${prefixOf(kv)}read-`);
 }
 
-/** All queues, with their holders and waiters. */
-export async function loadQueues(signal) {
-    const names = await namesOfQueues(signal);
-    const found = await readRanges(names.map(name => inOrder(`${name}/`, CLIENTS_MAX)), signal);
-    return found.map(({kvs: all, count}, at) => {
-        const name = names[at];
-        const kvs = all.filter(kv => isEntry(name, kv.key, kv.lease));
-        if (kvs.some(kv => isReader(name, kv.key))) {
-            kvs.forEach(kv => (kv.access = isReader(name, kv.key) ? 'read' : 'write'));
-        }
-        const first = kvs.findIndex((_, index) => !isHolder(kvs, index));
-        const holders = first < 0 ? kvs.length : first;
+/** The first `max` queues whose name contains `filter`, with their holders and waiters. */
+export async function loadQueues(filter, max, signal) {
+    const groupOf = kv => (prefixOf(kv).includes(filter) ? prefixOf(kv) : null);
+    const {groups, isPart} = await findLeased({only: 'locks', text: filter}, groupOf, max, signal);
+    groups.forEach(([, kvs]) => kvs.sort((a, b) => a.create_revision - b.create_revision));
+    const values = await readKeys(groups.flatMap(([, kvs]) => kvs.slice(0, CLIENTS_SHOWN).map(({key}) => key)), signal);
+    const queues = groups.map(([prefix, kvs]) => {
+        const hasReaders = kvs.some(isReader);
+        const clients = kvs.filter((kv, at) => at >= CLIENTS_SHOWN || values.has(kv.key)).map(kv => ({
+            ...kv,
+            ...parse(values.get(kv.key)?.value ?? ''),
+            access: hasReaders && (isReader(kv) ? 'read' : 'write'),
+        }));
+        const holders = countHolders(clients);
         return {
-            name,
-            kind: kindOf(kvs[0]),
-            holders: kvs.slice(0, holders),
-            waiting: kvs.slice(holders),
-            total: count - (all.length - kvs.length),
+            name: prefix.slice(0, -1),
+            kind: clients.length && kindOf(clients[0]),
+            permits: clients[0]?.permits ?? 1,
+            holders: clients.slice(0, holders),
+            waiting: clients.slice(holders),
         };
-    }).filter(({holders}) => holders.length);
+    });
+    return {queues: queues.filter(({holders}) => holders.length), isPart};
 }
 
-function isEntry(name, key, lease) {
-    return Boolean(lease) && [`${name}/`, `${name}/read-`].some(prefix => key === prefix + leaseName(lease));
+/** Balsa's client writes `permits=3 holder=PID@HOST`, or a part of it. Any other value is that of a candidate. */
+function parse(value) {
+    const fields = value.match(/^(?:permits=(\d+) ?)?(?:holder=(.+))?$/);
+    return fields ? {permits: fields[1] && Number(fields[1]), who: fields[2]} : {isCandidate: true, who: value};
 }
 
-function isReader(name, key) {
-    return key.startsWith(`${name}/read-`);
-}
-
-function inOrder(prefix, limit) {
-    return {...startingWith(prefix), sort_target: 'CREATE', sort_order: 'ASCEND', limit};
-}
-
-/** The number of concurrent holders. Semaphores store it in their values. */
-function permits({value}) {
-    return Number(value.match(/^permits=(\d+)$/)?.[1] ?? 1);
-}
-
-function kindOf(first) {
-    if (first?.access) {
+function kindOf({access, permits, isCandidate}) {
+    if (access) {
         return 'read-write lock';
     }
-    if (first?.value.startsWith('permits=')) {
+    if (permits) {
         return 'semaphore';
     }
-    return first?.value ? 'election' : 'lock';
+    return isCandidate ? 'election' : 'lock';
 }
 
 /** Readers wait only for writers; others wait until a permit is free. */
-function isHolder(kvs, index) {
-    const ahead = kvs.slice(0, index);
-    return kvs[index].access === 'read'
-        ? ahead.every(({access}) => access === 'read')
-        : ahead.length < permits(kvs[index]);
+function countHolders(clients) {
+    if (clients[0]?.access !== 'read') {
+        return clients[0]?.permits ?? 1;
+    }
+    const writer = clients.findIndex(({access}) => access !== 'read');
+    return writer < 0 ? clients.length : writer;
 }
 
 /** Caches each holder's acquisition revision, by its key and create revision. */
@@ -101,20 +75,20 @@ const since = new Map();
  * The revision at which a holder acquired: the one in which the last client ahead of it left. Found by binary
  * search over the history. If that part was compacted, `isKnown` is false and the revision is an upper bound.
  */
-export async function heldSince({name}, holder, now, signal) {
+export async function heldSince(queue, holder, now, signal) {
     const id = `${holder.create_revision} ${holder.key}`;
     if (!since.has(id)) {
-        since.set(id, await search(name, holder, now, signal));
+        since.set(id, await search(queue, holder, now, signal));
     }
     return since.get(id);
 }
 
-async function search(name, holder, now, signal) {
-    const created = Number(holder.create_revision);
+async function search(queue, holder, now, signal) {
+    const created = holder.create_revision;
     let [before, held] = [created - 1, now];
     let isKnown = true;
     for (let revision = created; before + 1 < held; revision = Math.floor((before + held) / 2)) {
-        const state = await stateAt(name, holder, revision, signal);
+        const state = await stateAt(queue, holder, revision, signal);
         if (state === 'held') {
             held = revision;
         } else {
@@ -125,9 +99,19 @@ async function search(name, holder, now, signal) {
     return {revision: held, isKnown};
 }
 
-async function stateAt(name, holder, revision, signal) {
-    const range = {...inOrder(`${name}/`, CLIENTS_MAX), keys_only: true, revision: String(revision)};
-    const found = await read('kv/range', range, signal).catch(error => {
+/** How many of the keys that precede a holder are examined, newest first. */
+const PREDECESSORS_MAX = 1000;
+
+async function stateAt({name, permits}, holder, revision, signal) {
+    const found = await readRange({
+        ...startingWith(`${name}/`),
+        max_create_revision: holder.create_revision - 1,
+        sort_target: 'CREATE',
+        sort_order: 'DESCEND',
+        limit: PREDECESSORS_MAX,
+        keys_only: true,
+        revision: String(revision),
+    }, signal).catch(error => {
         if (error.status === 400) {
             return null; // It was compacted.
         }
@@ -136,9 +120,8 @@ async function stateAt(name, holder, revision, signal) {
     if (!found) {
         return 'compacted';
     }
-    const ahead = (found.kvs ?? [])
-        .filter(kv => Number(kv.create_revision) < Number(holder.create_revision))
-        .filter(kv => isEntry(name, atob(kv.key), kv.lease))
-        .filter(kv => holder.access !== 'read' || !isReader(name, atob(kv.key)));
-    return ahead.length < permits(holder) ? 'held' : 'waiting';
+    const isEntry = ({key, lease}) =>
+        lease && [leaseName(lease), `read-${leaseName(lease)}`, lease].includes(key.slice(name.length + 1));
+    const ahead = (found.kvs ?? []).map(decoded).filter(isEntry).filter(kv => holder.access !== 'read' || !isReader(kv));
+    return ahead.length < permits ? 'held' : 'waiting';
 }

@@ -1,99 +1,92 @@
-/** Service discovery: the Java client's registry, and etcd's gRPC naming endpoints. */
-import {html} from './preact.js';
-import {Commands, quoted} from './actions.js';
-import {Bytes, ofText, startingWith, toText} from './bytes.js';
-import {Countdown, leaseName, loadLeases} from './leases.js';
-import {Empty, Failure, Table, Title, useLive} from './components.js';
+/** Service discovery: leased keys whose value is an address, as the Java client and etcd's gRPC naming write them. */
+import {html, useState} from './preact.js';
+import {Bytes, ofText, toText} from './bytes.js';
+import {parseJson} from './formats.js';
+import {Countdown, loadLease} from './leases.js';
+import {Badge, Card, Empty, Failure, Filter, More, Table, Title, useLive} from './components.js';
+import {findLeased, readKeys} from './prefixes.js';
 import {link} from './router.js';
-import {readRanges} from './queues.js';
 import {Time, timesOf} from './times.js';
 import {count, duration, many, t} from './i18n.js';
 
-const INSTANCES_MAX = 200;
+const SERVICES_PER_PAGE = 10;
+const INSTANCES_PER_PAGE = 10;
 
-/** The format of the Java client's instance ids. */
-const ID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
-
-/**
- * Parses an instance's address and metadata. The value is either the address, or a JSON object that contains
- * it. Null if the leased key is not an instance.
- */
-function instanceOf({key, value}, prefix) {
-    let fields = null;
-    try {
-        fields = JSON.parse(toText(value));
-    } catch {
-        // The value is the address.
-    }
-    const {Addr, address = Addr, Op, Metadata, ...others} = Object(fields);
-    if (typeof address === 'string') {
-        const more = typeof (Metadata ?? {}) === 'object' ? Metadata : {metadata: Metadata};
-        return {address: ofText(address), metadata: {...others, ...more}};
-    }
-    return ID.test(key.slice(prefix.length)) ? {address: value, metadata: {}} : null;
+/** The leaves of a JSON value, each with its path. */
+function leaves(value, path) {
+    return typeof value === 'object' && value !== null
+        ? Object.entries(value).flatMap(([name, inner]) => leaves(inner, path ? `${path}.${name}` : name))
+        : [[path || 'metadata', String(value)]];
 }
 
-/** The services and their instances. Each instance is a leased key below its service's prefix. */
-async function load(signal) {
-    const {leases} = await loadLeases(signal);
-    const byId = new Map(leases.map(lease => [lease.id, lease]));
-    const keys = leases.flatMap(({id, keys: own}) => own.filter(key => !key.endsWith(leaseName(id))));
-    const prefixes = [...new Set(keys.map(key => key.slice(0, key.lastIndexOf('/') + 1)))].filter(Boolean).sort();
-    const found = await readRanges(prefixes.map(each => ({...startingWith(each), limit: INSTANCES_MAX})), signal);
-    const services = prefixes.map((prefix, at) => ({
+/** An instance's address and metadata. The value is either the address, or a JSON object that contains it. */
+function instanceOf({value}) {
+    const {Addr, address = Addr, Op, Metadata, ...others} = Object(parseJson(toText(value) ?? ''));
+    return typeof address === 'string'
+        ? {address: ofText(address), metadata: [...leaves(others), ...leaves(Metadata ?? {})]}
+        : {address: value, metadata: []};
+}
+
+/** The services whose name contains `filter`. Each instance is a leased key below its service's prefix. */
+async function load(filter, pages, signal) {
+    const groupOf = ({key}) => {
+        const prefix = key.slice(0, key.lastIndexOf('/') + 1) || key;
+        return prefix.includes(filter) ? prefix : null;
+    };
+    const {groups, isPart} = await findLeased({only: 'services', text: filter}, groupOf, pages * SERVICES_PER_PAGE, signal);
+    const found = await readKeys(groups.flatMap(([, kvs]) => kvs.map(({key}) => key)), signal);
+    const times = await timesOf([...found.values()].map(kv => kv.create_revision), signal);
+    const services = groups.map(([prefix, kvs]) => ({
         prefix,
-        total: found[at].count,
-        instances: found[at].kvs
-            .map(kv => ({...kv, ...(kv.lease && instanceOf(kv, prefix)), held: byId.get(kv.lease)}))
-            .filter(({address}) => address !== undefined),
-    })).filter(({instances}) => instances.length);
-    const times = await timesOf(services.flatMap(({instances}) => instances.map(kv => kv.create_revision)));
-    return services.map(service => ({...service, times}));
+        instances: kvs.map(({key}) => found.get(key)).filter(kv => kv?.lease)
+            .map(kv => ({...kv, ...instanceOf(kv), since: times.get(kv.create_revision)})),
+    }));
+    return {services: services.filter(({instances}) => instances.length), isPart};
 }
 
-/** A live instance renews its lease long before it expires. */
-function Health({held}) {
-    if (!held) {
-        return '–';
-    }
-    const sinceRenewal = held.granted - (held.expiresAt - Date.now()) / 1000;
-    return sinceRenewal > held.granted / 2
-        ? html`<span class="bad">${t('not renewed for {0}', duration(sinceRenewal))}</span>`
-        : t('healthy');
+/** A live instance renews its lease long before it expires. The remaining TTL is rounded down to seconds. */
+function LeaseState({id}) {
+    const {value: lease} = useLive(signal => loadLease(id, signal, false).then(found => found && {
+        ...found, sinceRenewal: found.granted - (found.expiresAt - Date.now()) / 1000,
+    }), [id], 3000);
+    return lease && html`
+        <a class="lease" href=${link('leases', {id})}>
+            ${lease.sinceRenewal > lease.granted / 2 + 1
+                ? html`<${Badge} level="warning">${t('not renewed for {0}', duration(lease.sinceRenewal))}<//>`
+                : html`<${Badge} level="good">${t('healthy')}<//>`}
+            <${Countdown} lease=${lease} />
+        </a>`;
 }
 
-function Metadata({of}) {
-    return Object.entries(of).map(([name, value]) => html`
-        <span class="tag">${name}: ${typeof value === 'string' ? value : JSON.stringify(value)}</span> `);
-}
-
-function Service({service: {prefix, total, instances, times}}) {
+function Service({service: {prefix, instances}}) {
     const columns = [
         {name: t('Address'), cell: ({key, address}) => html`
-            <a href=${link('keys', {in: prefix, key})}><${Bytes} of=${address} /></a>`},
-        {name: t('Health'), kind: 'word', cell: instance => html`<${Health} ...${instance} />`},
-        {name: t('Metadata'), cell: ({metadata}) => html`<${Metadata} of=${metadata} />`},
-        {name: t('Since'), kind: 'word', cell: kv => html`<${Time} of=${times.get(kv.create_revision)} />`},
-        {name: t('Lease expires in'), kind: 'number', cell: ({lease, held}) => html`
-            <a href=${link('leases', {id: lease})}>${held ? html`<${Countdown} expiresAt=${held.expiresAt} />` : leaseName(lease)}</a>`},
+            <a href=${link('keys', {key})}><${Bytes} of=${address} /></a>`},
+        {name: t('Metadata'), cell: ({metadata}) => (metadata.length
+            ? metadata.map(([name, value]) => html`<span class="tag">${name}: ${value}</span>`)
+            : '–')},
+        {name: t('Since'), kind: 'word minor', cell: ({since}) => html`<${Time} of=${since} />`},
+        {name: t('Lease'), kind: 'state', cell: ({lease}) => html`<${LeaseState} id=${lease} />`},
     ];
     return html`
-        <section class="service" aria-label=${prefix}>
-            <h2><${Bytes} of=${prefix.slice(0, -1)} /> ${' '}
-                <small>${many(instances.length, '{0} instance', '{0} instances')}</small></h2>
-            <${Table} caption=${prefix} columns=${columns} rows=${instances} id=${({key}) => key} />
-            ${total > INSTANCES_MAX && html`
-                <p><a href=${link('keys', {in: prefix})}>${t('All {0} keys', count(total))}</a></p>`}
-            <${Commands} balsa=${`get --prefix ${quoted(prefix)}`} call="kv/range" body=${startingWith(prefix)} />
-        </section>`;
+        <${Card} kind="service" title=${html`<${Bytes} of=${prefix.replace(/\/$/, '')} />`}
+            aside=${many(instances.length, '{0} instance', '{0} instances')}>
+            <${Table} caption=${prefix} columns=${columns} rows=${instances} id=${({key}) => key}
+                pageSize=${INSTANCES_PER_PAGE} />
+        <//>`;
 }
 
-export default function Services() {
-    const {value: services, error} = useLive(load, [], 2000);
+export default function Services({route: {filter = ''}}) {
+    const [pages, setPages] = useState(1);
+    const {value, error} = useLive(signal => load(filter, pages, signal), [filter, pages], 2000);
     return html`
-        <${Title} title=${t('Services')}>${t('An instance is listed while its process is running and reports itself healthy.')}<//>
+        <${Title} title=${t('Services')} actions=${html`<${Filter} placeholder=${t('Filter by name')} />`}>
+            ${t('Keys with a lease whose value is an address.')}<//>
         <${Failure} error=${error} />
-        ${services?.map(service => html`<${Service} key=${service.prefix} service=${service} />`)}
-        ${services && !services.length && html`
-            <${Empty}>${t('No services are registered. Register one from the Java client with recipes().registry("services").')}<//>`}`;
+        ${value?.services.map(service => html`<${Service} key=${service.prefix} service=${service} />`)}
+        ${value?.isPart && html`
+            <${More} onClick=${() => setPages(pages + 1)}>${t('Showing the first {0}.', count(value.services.length))}<//>`}
+        ${value?.services.length === 0 && html`
+            <${Card}><${Empty} icon="services">${filter ? t('Nothing matches the filter.')
+                : t('No services are registered. Put an address under a lease, or use recipes().registry("services") in Java.')}<//><//>`}`;
 }

@@ -1,95 +1,115 @@
 /** Storage usage and compaction. */
 import {html, useState} from './preact.js';
 import {Change} from './actions.js';
-import {fetchJson, connection, findMembers, post, read} from './api.js';
+import {connection, get, memberName, post} from './api.js';
 import {Bytes} from './bytes.js';
 import {currentRevision} from './events.js';
-import {list} from './prefixes.js';
-import {Empty, Failure, Table, Title, useLive} from './components.js';
+import {Quota} from './overview.js';
+import {mayAdminister} from './permissions.js';
+import {Path, listPages} from './prefixes.js';
+import {Card, Empty, Failure, Filter, Meter, More, Stat, Table, Title, useLive} from './components.js';
 import {link} from './router.js';
 import {count, many, size, t} from './i18n.js';
 
-async function load(prefix, signal) {
-    const [status, {entries, next}] = await Promise.all([
-        read('maintenance/status', {}, signal),
-        list({prefix, separator: '/'}, signal),
-    ]);
+/** Members reject more. */
+const PREFIXES_PER_REQUEST = 1000;
+
+async function sizesOf(prefixes, signal) {
+    const found = [];
+    for (let at = 0; at < prefixes.length; at += PREFIXES_PER_REQUEST) {
+        const some = prefixes.slice(at, at + PREFIXES_PER_REQUEST);
+        const {sizes} = await post('storage/sizes', {prefixes: some.map(btoa)}, signal);
+        found.push(...sizes.map((each, index) => ({prefix: some[index], ...each})));
+    }
+    return found;
+}
+
+async function load(prefix, pages, signal) {
+    const {entries, next} = await listPages({prefix, separator: '/'}, pages, signal);
     const names = entries.filter(entry => entry.prefix).map(entry => entry.prefix);
-    const {sizes} = await post('storage/sizes', {prefixes: names.map(btoa)}, signal);
-    const prefixes = sizes.map((size, at) => ({prefix: names[at], ...size}));
+    const [store, level, ...prefixes] = await sizesOf(['', prefix, ...names], signal);
     return {
-        status,
+        store,
+        level,
         prefixes: prefixes.sort((a, b) => b.bytes - a.bytes),
-        single: entries.length - prefixes.length,
+        listed: entries.length,
         isPart: next !== null,
     };
 }
 
-function Sizes({status}) {
-    const all = Number(status.dbSize ?? 0);
-    const latest = Number(status.dbSizeInUse ?? 0);
-    const quota = Number(status.dbSizeQuota ?? 0);
-    const facts = {
-        [t('Current data')]: size(latest),
-        [t('History')]: size(all - latest),
-        [t('Quota')]: quota ? size(quota) : t('no limit'),
-    };
+function Sizes({store}) {
+    const {verdict} = connection;
     return html`
-        <dl class="facts large">
-            ${Object.entries(facts).map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}
-        </dl>
-        ${quota > 0 && html`<progress max=${quota} value=${latest} aria-label=${t('Quota usage')}></progress>`}`;
+        <dl class="stats">
+            <${Stat} name=${t('Current data')} value=${size(store.bytes)}>${many(store.keys, '{0} key', '{0} keys')}<//>
+            ${verdict && html`
+                <${Stat} name=${t('History and overhead')} value=${size(Math.max(0, verdict.quota_used_bytes - store.bytes))}>
+                    ${t('Compaction removes the history')}<//>
+                <${Quota} verdict=${verdict} />`}
+        </dl>`;
 }
 
-/** The log and snapshot state of each reachable member. */
-async function loadLogs() {
-    await findMembers();
-    const found = await Promise.all([...connection.members].map(async ([id, address]) => {
-        const [{Ok: data}, parts] = await Promise.all([
-            fetchJson(address, 'metrics').catch(() => ({})),
-            fetchJson(address, 'metrics/snapshot').catch(() => null),
-        ]);
-        return data && {
-            id, parts, last: data.last_log_index, purged: data.purged?.index ?? 0, snapshot: data.snapshot?.index ?? 0,
-        };
-    }));
-    return found.filter(Boolean);
+function Prefixes({usage: {level, prefixes, listed, isPart}, filter, onMore}) {
+    const rows = prefixes.filter(({prefix}) => prefix.includes(filter));
+    const single = listed - prefixes.length;
+    const columns = [
+        {name: t('Prefix'),
+            cell: ({prefix}) => html`<a href=${link('storage', {in: prefix})}><${Bytes} of=${prefix} /></a>`},
+        {name: t('Keys'), kind: 'number', cell: ({keys}) => count(keys)},
+        {name: t('Size'), kind: 'number', cell: ({bytes}) => size(bytes)},
+        {name: t('Share'), kind: 'share', cell: ({bytes}) => html`<${Meter} share=${bytes / level.bytes} />`},
+    ];
+    return html`
+        <${Card} title=${t('Keys by prefix')}
+            aside=${html`<${Filter} key=${level.prefix} placeholder=${t('Filter by prefix')} />`}>
+            ${level.prefix && html`<${Path} prefix=${level.prefix} target=${each => link('storage', {in: each})} />`}
+            ${rows.length
+                ? html`<${Table} caption=${t('Keys by prefix')} columns=${columns} rows=${rows} id=${each => each.prefix} />`
+                : html`<${Empty}>${filter ? t('Nothing matches the filter.') : t('No prefixes at this level.')}<//>`}
+            ${isPart
+                ? html`<${More} onClick=${onMore}>${t('Covers the first {0} entries at this level.', count(listed))}<//>`
+                : single > 0 && html`<p class="more">${many(single,
+                    'Plus {0} key directly at this level.', 'Plus {0} keys directly at this level.')}</p>`}
+        <//>`;
 }
 
-/** A full base snapshot, and the deltas that have not been merged into it yet. */
-function Parts({of}) {
-    return of && html`${size(of.base_bytes)}${of.deltas > 0
-        && html` + ${many(of.deltas, '{0} delta', '{0} deltas')}, ${size(of.delta_bytes)}`}`;
-}
-
-function Merges({of}) {
-    return of && html`${count(of.merges)}${of.failed_merges > 0
-        && html`, <strong>${t('{0} failed', count(of.failed_merges))}</strong>`}`;
+async function loadLog(signal) {
+    const [{Ok: log}, parts] = await Promise.all([
+        get('metrics', signal),
+        get('metrics/snapshot', signal).catch(() => null), // Metrics may be disabled.
+    ]);
+    return {parts, last: log.last_log_index, purged: log.purged?.index ?? 0, snapshot: log.snapshot?.index ?? 0};
 }
 
 /** A snapshot covers all entries up to an index, so the log before it can be purged. */
-function Logs() {
-    const {value: logs = []} = useLive(loadLogs, [], 5000);
-    const columns = [
-        {name: t('Member'), kind: 'narrow', cell: ({id}) => html`<strong>${id}</strong>`},
-        {name: t('Latest snapshot'), kind: 'number',
-            cell: ({snapshot}) => (snapshot ? t('up to index {0}', count(snapshot)) : t('none yet'))},
-        {name: t('Size'), kind: 'number', cell: ({parts}) => html`<${Parts} of=${parts} />`},
-        {name: t('Merges'), kind: 'number', cell: ({parts}) => html`<${Merges} of=${parts} />`},
-        {name: t('Entries since snapshot'), kind: 'number', cell: ({last, snapshot}) => count(last - snapshot)},
-        {name: t('Log entries'), kind: 'number', cell: ({last, purged}) => count(last - purged)},
-        {name: '', cell: () => null},
-    ];
-    return logs.length > 0 && html`
-        <h2>${t('Snapshots and logs')}</h2>
-        <${Table} caption=${t('Snapshots and logs')} columns=${columns} rows=${logs} id=${({id}) => id} />`;
+function Log() {
+    const {value: log} = useLive(loadLog, [], 5000);
+    if (!log) {
+        return null;
+    }
+    const {parts, last, purged, snapshot} = log;
+    const facts = {
+        [t('Latest snapshot')]: snapshot ? t('up to index {0}', count(snapshot)) : t('none yet'),
+        [t('Size')]: parts && html`${size(parts.base_bytes)}${parts.deltas > 0
+            && ` + ${many(parts.deltas, '{0} delta', '{0} deltas')}, ${size(parts.delta_bytes)}`}`,
+        [t('Merges')]: parts && html`${count(parts.merges)}${parts.failed_merges > 0
+            && html`, <strong class="bad">${t('{0} failed', count(parts.failed_merges))}</strong>`}`,
+        [t('Entries since snapshot')]: count(last - snapshot),
+        [t('Log entries')]: count(last - purged),
+    };
+    return html`
+        <${Card} title=${t('Snapshot and log')} aside=${memberName(connection.member)} kind="padded">
+            <dl class="facts">
+                ${Object.entries(facts).map(([name, value]) => value && html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}
+            </dl>
+        <//>`;
 }
 
 function Compact({onClose, onDone}) {
     const {value: revision} = useLive(currentRevision, []);
     return html`
-        <${Change} title=${t('Compact the history?')} verb=${t('Compact history')} isDangerous
-            isReady=${Boolean(revision)}
+        <${Change} title=${t('Compact the history of the cluster {0}?', connection.cluster)} verb=${t('Compact history')}
+            isDangerous isReady=${Boolean(revision)}
             request=${{call: 'kv/compaction', body: {revision: String(revision)}, balsa: `compact ${revision}`}}
             onClose=${onClose} onDone=${onDone}>
             <p>${t('Current values are kept. Revisions before {0} can no longer be read or restored.', count(revision ?? 0))}</p>
@@ -97,34 +117,17 @@ function Compact({onClose, onDone}) {
 }
 
 export default function Storage({route}) {
-    const {in: prefix = ''} = route;
+    const {in: prefix = '', filter = ''} = route;
     const [isCompacting, compact] = useState(false);
-    const {value, error, reload} = useLive(signal => load(prefix, signal), [prefix], 5000);
-    const most = value?.prefixes[0]?.bytes;
-    const columns = [
-        {name: t('Prefix'),
-            cell: each => html`<a href=${link('storage', {in: each.prefix})}><${Bytes} of=${each.prefix} /></a>`},
-        {name: t('Keys'), kind: 'number', cell: ({keys}) => count(keys)},
-        {name: t('Size'), kind: 'number', cell: ({bytes}) => size(bytes)},
-        {name: '', kind: 'share',
-            cell: ({bytes}) => html`<progress max=${most} value=${bytes} aria-hidden="true"></progress>`},
-    ];
+    const [pages, setPages] = useState(1);
+    const {value, error, reload} = useLive(signal => load(prefix, pages, signal), [prefix, pages], 5000);
     return html`
-        <${Title} title=${t('Storage')}
-            actions=${html`<button onClick=${() => compact(true)}>${t('Compact history')}</button>`} />
+        <${Title} title=${t('Storage')} actions=${mayAdminister() && html`
+            <button class="danger" onClick=${() => compact(true)}>${t('Compact history')}</button>`} />
         <${Failure} error=${error} />
         ${value && html`
-            <${Sizes} status=${value.status} />
-            <h2>${prefix ? html`<${Bytes} of=${prefix} /> <a href=${link('storage')}>${t('All keys')}</a>`
-                : t('Keys by prefix')}</h2>
-            ${value.prefixes.length
-                ? html`<${Table} caption=${t('Keys by prefix')} columns=${columns} rows=${value.prefixes}
-                    id=${each => each.prefix} />`
-                : html`<${Empty}>${t('No prefixes at this level.')}<//>`}
-            ${value.single > 0
-                && html`<p class="weak">${many(value.single, 'Plus {0} key directly at this level.',
-                'Plus {0} keys directly at this level.')}</p>`}
-            ${value.isPart && html`<p class="weak">${t('Showing only the first entries. See Keys for the full list.')}</p>`}`}
-        <${Logs} />
-        ${isCompacting && connection.changes && html`<${Compact} onClose=${() => compact(false)} onDone=${reload} />`}`;
+            <${Sizes} store=${value.store} />
+            <${Prefixes} usage=${value} filter=${filter} onMore=${() => setPages(pages + 1)} />`}
+        <${Log} />
+        ${isCompacting && html`<${Compact} onClose=${() => compact(false)} onDone=${reload} />`}`;
 }

@@ -3,11 +3,13 @@ import {html, useState} from './preact.js';
 import {Change, quoted} from './actions.js';
 import {change} from './api.js';
 import {Bytes} from './bytes.js';
+import {Notice} from './components.js';
 import {Diff} from './diff.js';
 import {many, t} from './i18n.js';
 
 /** Outlives the view, so that the user can navigate away and back. */
 let kept = [];
+addEventListener('beforeunload', event => kept.length && event.preventDefault());
 
 /**
  * The pending changes. `add` takes the `kv` as it was read and the new `value`; null deletes the key. A later
@@ -57,11 +59,11 @@ export function PendingChanges({transaction, onDone}) {
         }
     };
     return html`
-        <p class="notice" role="status">
+        <${Notice}>
             ${many(pending.length, '{0} change is pending.', '{0} changes are pending in a transaction.')} ${' '}
             <button class="quiet" onClick=${() => open(true)}>${t('Review')}</button>
-            <button class="quiet" onClick=${clear}>${t('Discard')}</button>
-        </p>
+            <button class="quiet danger" onClick=${clear}>${t('Discard')}</button>
+        <//>
         ${isOpen && html`
             <${Change} title=${t('Commit these changes in one transaction?')} verb=${t('Commit')} request=${request}
                 execute=${execute} onClose=${() => open(false)} onDone=${() => {

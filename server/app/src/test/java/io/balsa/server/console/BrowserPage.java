@@ -183,11 +183,14 @@ final class BrowserPage implements WebSocket.Listener {
         var found = "field(%s)".formatted(literal(label));
         await(found);
         evaluate("(%s.focus(), %s.select())".formatted(found, found));
+        evaluate("%s.closest('.CodeMirror')?.CodeMirror.execCommand('selectAll')".formatted(found));
         if (text.isEmpty()) {
             key("Delete");
         } else {
             send("Input.insertText", Map.of("text", text));
         }
+        // Lets the page render what was typed.
+        evaluate("await new Promise(requestAnimationFrame)");
     }
 
     /// Chooses the option with this text in the field with this label.
@@ -219,6 +222,27 @@ final class BrowserPage implements WebSocket.Listener {
                             "text", type.equals("keyDown") ? text : "",
                             "windowsVirtualKeyCode", code));
         }
+    }
+
+    /// Makes these origins unreachable.
+    void block(List<URI> origins) throws Exception {
+        send("Network.enable", Map.of());
+        var patterns = origins.stream().map(origin -> origin + "*").toList();
+        send("Network.setBlockedURLs", Map.of("urls", patterns));
+    }
+
+    /// Chooses a file in the field with this label.
+    void upload(String label, Path file) throws Exception {
+        await("field(%s)".formatted(literal(label)));
+        var expression = "(() => {%s return field(%s);})()".formatted(FINDERS, literal(label));
+        var field = send("Runtime.evaluate", Map.of("expression", expression));
+        send(
+                "DOM.setFileInputFiles",
+                Map.of(
+                        "objectId",
+                        field.at("/result/objectId").asText(),
+                        "files",
+                        List.of(file.toString())));
     }
 
     /// Clears the browser cache.

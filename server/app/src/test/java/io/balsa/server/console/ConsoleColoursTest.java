@@ -19,9 +19,27 @@ class ConsoleColoursTest {
 
     @ParameterizedTest
     @CsvSource({
-        "text, page", "text, side", "text, tint", "text, bad-tint", "text, warning-tint",
-        "text, added", "text, removed", "weak, page", "weak, side", "accent, page",
-        "accent, tint", "on-accent, accent", "bad, page", "bad, side"
+        "text, page",
+        "text, side",
+        "text, tint",
+        "text, bad-tint",
+        "text, warning-tint",
+        "text, added",
+        "text, removed",
+        "weak, page",
+        "weak, side",
+        "accent, page",
+        "accent, tint",
+        "on-accent, accent",
+        "bad, page",
+        "bad, side",
+        "bad, bad-tint",
+        "good, good-tint",
+        "warning, warning-tint",
+        "on-accent, bad",
+        "orange, side",
+        "violet, side",
+        "accent, side"
     })
     void canBeReadInBothThemes(String text, String ground) throws Exception {
         for (var theme = 1; theme <= 2; theme++) {

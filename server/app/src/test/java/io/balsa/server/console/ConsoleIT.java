@@ -11,6 +11,8 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.server.TestHttpClient;
 import io.balsa.server.TestMembers;
 import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.LeaseGrantRequest;
+import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.TxnRequest;
 
 import org.junit.jupiter.api.MethodOrderer;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /// What the console shows of one member, and changes in it.
 @Order(1) // The slowest class starts first.
@@ -127,7 +130,7 @@ class ConsoleIT {
                     .find(chart => chart.innerText.includes('Heap in use'))
                     .querySelector('canvas')) > 5
                 """);
-        page.awaitText("Member 1");
+        page.awaitText("member-1");
 
         var files =
                 """
@@ -136,7 +139,7 @@ class ConsoleIT {
                 """;
         var inside = ".filter(({url}) => url.pathname.startsWith('/console/'))";
         var sum = ".reduce((bytes, file) => bytes + file.transferSize, 0)";
-        assertThat(page.evaluate(files + inside + sum).asInt()).isBetween(30_000, 50_000);
+        assertThat(page.evaluate(files + inside + sum).asInt()).isBetween(30_000, 65_000);
         assertThat(
                         page.evaluate(
                                 "[...new Set(%s.map(({url}) => url.host))].join()"
@@ -148,7 +151,7 @@ class ConsoleIT {
     @Test
     void downloadsABackup(@TempDir Path directory) throws Exception {
         put("in/the/backup", "whole");
-        var page = open("members");
+        var page = open("backups");
         page.awaitText("Download a backup");
         page.downloadTo(directory);
         page.press("Download a backup");
@@ -174,9 +177,9 @@ class ConsoleIT {
         campaign("scheduler", "worker 7");
         var page = open("locks");
         page.awaitText("worker 7");
-        page.await("/Since\\s+\\d\\d:\\d\\d:\\d\\d/.test(text())");
+        page.await("/\\d\\d:\\d\\d:\\d\\d/.test(text())");
         page.press("Force release");
-        page.awaitText("The current holder is not notified.");
+        page.awaitText("Force the release of scheduler?");
         page.press("Force release");
         page.await("!text().includes('worker 7')");
 
@@ -192,10 +195,14 @@ class ConsoleIT {
     void showsServicesWhileTheyAreRegistered() throws Exception {
         register("services/web/0e37df36-f698-11e6-8dd4-cb9ced3df976", "10.0.0.5:8080");
         register("services/mail/a", "{\"Addr\":\"10.0.0.9:25\",\"Metadata\":{\"zone\":\"b\"}}");
+        register("services/ids/a", "{\"Addr\":\"a:1\",\"id\":9007199254740993}");
+        register("services/web/1", "10.0.0.1:80"); // As in the usage guide.
         var page = open("services");
         page.awaitText("10.0.0.5:8080");
+        page.awaitText("10.0.0.1:80");
         page.awaitText("10.0.0.9:25");
         page.awaitText("zone: b");
+        page.awaitText("id: 9007199254740993");
         page.awaitText("healthy");
         page.awaitText("9 min");
 
@@ -215,7 +222,7 @@ class ConsoleIT {
         page.fill("Key", "app/motd");
         page.fill("Value", "one");
         page.press("Create");
-        page.awaitText("one");
+        page.awaitCount("dialog", 0);
 
         page.press("Edit");
         put("app/motd", "theirs");
@@ -224,9 +231,10 @@ class ConsoleIT {
         page.awaitText("Another client modified this key.");
         assertThat(value("app/motd")).isEqualTo("theirs");
 
-        page.press("Keep editing mine");
+        page.press("Use mine");
+        page.press("Review the result");
         page.press("Save");
-        page.awaitText("mine");
+        page.await("named('Edit') && text().includes('mine')");
         assertThat(value("app/motd")).isEqualTo("mine");
 
         page.press("Edit");
@@ -235,13 +243,142 @@ class ConsoleIT {
         page.fill("Value", "mine again");
         page.press("Save");
         page.awaitText("Another client deleted this key.");
-        page.press("Keep editing mine");
         page.press("Save");
-        page.awaitText("mine again");
+        page.await("named('Edit') && text().includes('mine again')");
         page.press("Delete");
-        page.awaitText("Delete this key?");
+        page.awaitText("Delete the key app/motd?");
         page.press("Delete");
         page.awaitText("This key does not exist.");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void mergesConcurrentEditsValidatesThemAndKeepsThemAcrossViews() throws Exception {
+        put("merged.yaml", "a: 1\nb: 2\nc: 3\n");
+        var page = open("keys?key=merged.yaml");
+        page.press("Edit");
+        page.fill("Value", "a: [");
+        page.await("named('Save anyway')");
+        page.press("TOML");
+        page.awaitText("Line 1:");
+        page.press("YAML");
+        page.fill("Value", "a: 10\nb: 2\nc: 3\n");
+        page.awaitText("Valid YAML");
+
+        page.press("Overview");
+        page.press("Keys");
+        page.awaitText("You have unsaved changes");
+        page.press("merged.yaml");
+        put("merged.yaml", "a: 1\nb: 20\nc: 3\nd: 4\n");
+        page.press("Save");
+        page.awaitText("Its changes were merged with yours.");
+        page.await("document.querySelector('.added mark').innerText === '10'");
+        page.press("Save");
+        page.await("named('Edit')");
+
+        assertThat(value("merged.yaml")).isEqualTo("a: 10\nb: 20\nc: 3\nd: 4\n");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void showsAndCopiesValuesUnaltered() throws Exception {
+        var json = "{\"id\":9007199254740993,\"2\":1.50,\"1\":1e400,\"1\":\"\\u0041\"}";
+        put("exact/json", json);
+        put("exact/pod", "k8s\0\n\t\n\2v1\22\3Pod\22\t\n\7\n\5web-0");
+        var page = open("keys?key=exact/json");
+        page.awaitText("\"id\": 9007199254740993,");
+        page.awaitCount("pre .cm-number", 3);
+        var shown = page.evaluate("document.querySelector('.entry pre').textContent").asText();
+        page.evaluate("navigator.clipboard.writeText = async text => (self.copied = text)");
+        page.press("Copy");
+
+        assertThat(shown).isEqualToIgnoringWhitespace(json);
+        assertThat(page.evaluate("self.copied").asText()).isEqualTo(json);
+        page.press("pod");
+        page.await("/kind\\s+Pod\\s+name\\s+web-0/.test(text())");
+    }
+
+    @Test
+    void restoresADeletedKeyFromItsHistory() throws Exception {
+        put("undeleted", "last value");
+        call("kv/deleterange", "{'key':'%s'}".formatted(base64(Bytes.of("undeleted"))));
+        var page = open("history?key=undeleted");
+        page.awaitCount("tbody tr", 2);
+        page.evaluate("document.querySelector('tbody button').click()"); // The deletion's.
+        page.awaitText("Restore undeleted?");
+        page.press("Restore 1 key");
+        page.awaitCount("tbody tr", 3);
+
+        assertThat(value("undeleted")).isEqualTo("last value");
+    }
+
+    @Test
+    void importsWhatItExports(@TempDir Path directory) throws Exception {
+        putMany("moved/%03d"::formatted, 250);
+        put("moved/249", "exported");
+        var page = open("keys?in=moved/");
+        page.awaitText("Export");
+        page.downloadTo(directory);
+        page.press("Export");
+        TestMembers.await(
+                () -> directory.toFile().list((_, name) -> name.endsWith(".json")).length > 0);
+        call(
+                "kv/deleterange",
+                "{'key':'%s','range_end':'%s'}"
+                        .formatted(base64(Bytes.of("moved/001")), base64(Bytes.of("moved0"))));
+        put("moved/249", "changed");
+
+        page.press("Import");
+        page.upload("File", directory.toFile().listFiles()[0].toPath());
+        page.awaitText("New: 248. Different: 1. Identical: 1.");
+        page.evaluate("field('Overwrite keys that have a different value').click()");
+        page.press("Write 249 keys");
+        page.awaitCount("dialog", 0);
+
+        assertThat(value("moved/249")).isEqualTo("exported");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
+    void resumesAWatchAfterA503WithoutMissingAChange() throws Exception {
+        try (var proxy = new ReverseProxy(TestMembers.uri(MEMBER.server(), "/"))) {
+            var page = BROWSER.open(proxy.uri("/console/#/watch?in=resumed/"));
+            page.awaitText("Changes appear here");
+            proxy.interrupt();
+            put("resumed/a", "during the outage");
+            page.await(
+                    "performance.getEntriesByType('resource')"
+                            + ".some(each => each.name.endsWith('watch') && each.responseStatus === 503)");
+            page.awaitText("Reconnecting");
+            proxy.resume();
+
+            page.awaitText("during the outage");
+        }
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1) // Its leases would fill the first page of the other tests.
+    void findsLocksAndServicesBehindManyLeasesThatExpireSooner() throws Exception {
+        campaign("late/election", "late leader");
+        register("late/service/1", "10.0.0.77:80");
+        var leases = LeaseGrpc.newFutureStub(MEMBER.channel());
+        var request = LeaseGrantRequest.newBuilder().setTTL(300).build();
+        for (var batch = 0; batch < 11; batch++) {
+            for (var grant : Stream.generate(() -> leases.leaseGrant(request)).limit(50).toList()) {
+                var _ = grant.get();
+            }
+        }
+
+        var page = open("locks");
+        page.awaitText("late leader");
+        page.press("Services");
+        page.awaitText("10.0.0.77:80");
+        page.press("Leases");
+        page.awaitText("Showing 1 to 100 of 55");
+        page.press("Next");
+        page.awaitText("Showing 101 to 200 of 55");
+        page.fill("Filter", "late/service");
+        page.awaitText("Showing 1 to 1 of 1.");
         assertThat(page.errors()).isEmpty();
     }
 
@@ -260,7 +397,9 @@ class ConsoleIT {
         var page = open("keys?in=both/");
         for (var key : List.of("a", "b")) {
             page.press(key);
-            page.awaitText("Version");
+            page.await(
+                    "named('Edit') && document.querySelector('.entry h2').innerText === 'both/%s'"
+                            .formatted(key));
             page.press("Edit");
             page.fill("Value", "2");
             page.press("Add to transaction");
@@ -284,7 +423,7 @@ class ConsoleIT {
         put("colon:a:x", "hay");
         put("colon:a:y", "Nähnadel");
         var page = open("keys?in=colon:");
-        page.awaitText("a:x");
+        page.awaitText("colon:a:x");
         page.fill("Separator", ":");
         page.press("Search");
         page.press("a:");
@@ -311,13 +450,13 @@ class ConsoleIT {
         put("typed/a", "first value");
         put("typed/b", "second value");
         var page = open("keys?in=typed/");
-        page.awaitCount(".entries a", 2);
+        page.await("named('a') && named('b')");
 
         page.key("Tab");
         page.key("Enter"); // The first link leads to the content.
         page.await("document.activeElement.tagName === 'H1'");
-        var isInList = "document.activeElement.matches('.entries a')";
-        for (var tabs = 0; tabs < 50 && !page.evaluate(isInList).asBoolean(); tabs++) {
+        var isInList = "document.activeElement === named('a')";
+        for (var tabs = 0; tabs < 100 && !page.evaluate(isInList).asBoolean(); tabs++) {
             page.key("Tab");
         }
         page.key("ArrowDown");
@@ -388,11 +527,10 @@ class ConsoleIT {
         putMany("some/%02d/x"::formatted, 30);
 
         var page = open("keys");
-        page.awaitText(String.format(Locale.ROOT, "%,d keys", keys));
-        page.awaitText("30 keys");
+        page.awaitText(String.format(Locale.ROOT, "%,d", keys));
         page.press("many/");
         page.awaitText("000199");
-        page.press("More");
+        page.press("Show more");
         page.awaitText("000399");
         page.fill("Search", search);
         page.press("Search");
@@ -404,6 +542,9 @@ class ConsoleIT {
         page.fill("Type the number of keys to confirm", "30");
         page.press("Delete all");
         page.awaitText("No keys with this prefix.");
+        page.press("Restore 30 deleted keys");
+        page.press("Restore 30 keys");
+        page.await("named('29/')");
         assertThat(page.errors()).isEmpty();
     }
 
@@ -412,7 +553,12 @@ class ConsoleIT {
         put("config/a", "first");
         var watch = open("watch?in=config/");
         watch.awaitText("Changes appear here");
+        watch.press("Pause");
+        watch.awaitText("Paused");
+        assertThat(watch.evaluate("text()").asText()).doesNotContain("while paused");
         put("config/a", "second");
+        watch.awaitText("1 change while paused");
+        watch.press("Resume");
         watch.awaitText("second");
         watch.press("Pause");
         put("config/b", "later");
@@ -451,7 +597,7 @@ class ConsoleIT {
         page.awaitText("− old");
         page.awaitText("+ new");
 
-        page.evaluate("document.querySelector('tbody tr:last-child a').click()");
+        page.evaluate("document.querySelector('tbody tr:last-child .number a').click()");
         page.awaitText("Viewing the store at revision");
         page.press("compared/");
         page.press("a");

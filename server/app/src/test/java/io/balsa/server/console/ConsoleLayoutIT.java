@@ -22,19 +22,20 @@ import java.util.Base64;
 import java.util.List;
 
 /// Renders every view on small and large screens, in both languages. The screenshots are in
-/// `target/console`; the documentation uses copies of them.
+/// `target/console`.
 class ConsoleLayoutIT {
     /// Each view, and what it shows when it is complete.
     private static final List<View> VIEWS =
             List.of(
-                    new View("overview", ".measured"),
+                    new View("overview", ".trend"),
                     new View("charts", "canvas"),
                     new View("members", "table"),
                     new View("storage", "table"),
-                    new View("keys?in=app/&key=app/limits", ".panes:has(.entries li) .entry pre"),
+                    new View("backups", ".stat"),
+                    new View("keys?in=app/&key=app/limits", ".panes:has(.tree li) .entry pre"),
                     new View("history?in=app/", "table"),
                     new View("watch", ".empty"),
-                    new View("locks", ".lock"),
+                    new View("locks", "table"),
                     new View("services", "table"),
                     new View("leases", "table"),
                     new View("access", "table"),

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,19 +31,36 @@ class ConsoleMembersIT {
     }
 
     @Test
-    void showsClusterHealthAndFailsOverWhenTheLeaderStops() throws Exception {
+    void showsTheClustersVerdictBehindAProxyThatReachesOneMember() throws Exception {
         var servers = members.three();
         var leader = TestMembers.leader(servers);
-        var page = open(leader, "overview");
-        page.awaitText("The cluster is healthy. It tolerates the failure of one member.");
+        var followers = servers.stream().filter(server -> !server.equals(leader)).toList();
+        http.post(leader, "/kv/motd", "still readable");
+        try (var proxy = new ReverseProxy(TestMembers.uri(followers.getFirst(), "/"))) {
+            var page = BROWSER.open(URI.create("about:blank"));
+            page.block(servers.stream().map(server -> TestMembers.uri(server, "/")).toList());
+            page.go(proxy.uri("/console/"));
+            page.awaitText("The cluster is healthy. It tolerates the failure of one member.");
+            page.awaitCount(".node.good", 3);
 
-        leader.close();
+            leader.close();
+            page.awaitText("The cluster is degraded. It tolerates no member failure.");
+            page.awaitText("Member %s is unreachable at".formatted(leader.state().member()));
+            page.awaitText("was elected leader in term");
 
-        page.awaitText("Switched to");
-        page.awaitText("The cluster is degraded. It tolerates no member failure.");
-        page.awaitText("Member %s is unreachable at".formatted(leader.state().member()));
-        page.awaitCount(".leader", 1);
-        assertThat(page.errors()).isEmpty();
+            followers.getLast().close();
+            page.awaitText("The cluster is unavailable, as far as");
+            page.awaitCount(".node.bad", 2);
+            page.press("Keys");
+            page.press("motd");
+            page.awaitText("still readable");
+            page.awaitText("What you see is its local state");
+
+            page.press("Overview");
+            proxy.interrupt();
+            page.awaitText("The health of the cluster is unknown.");
+            assertThat(page.errors()).isEmpty();
+        }
     }
 
     @Test
@@ -60,8 +78,7 @@ class ConsoleMembersIT {
         page.awaitText("Its id can never be reused.");
         page.press("Remove");
         TestMembers.await(() -> servers.get(next - 1).state().membership().members().size() == 2);
-        page.awaitCount("tbody tr", 2);
-        page.awaitText("The member serving this page is not part of a cluster.");
+        page.awaitText("was removed from its cluster.");
         page.awaitText("Continue at " + servers.get(next - 1).clientAddress());
     }
 
@@ -244,7 +261,7 @@ class ConsoleMembersIT {
     }
 
     @Test
-    void showsUsersTheKeysThatTheirRolesPermit() throws Exception {
+    void offersUsersOnlyWhatTheirRolesPermit() throws Exception {
         var server = members.alone();
         http.post(server, "/kv/app%2Fa", "seen");
         var keys = "{'key':'YXBwLw==','range_end':'YXBwMA=='}"; // Those that begin with app/.
@@ -268,6 +285,19 @@ class ConsoleMembersIT {
         page.press("app/");
         page.press("a");
         page.awaitText("seen");
+        page.await("!named('Edit') && !named('New key') && !named('Audit') && !named('Storage')");
+        for (var view :
+                List.of(
+                        "History Since revision",
+                        "Watch Live",
+                        "Services No services",
+                        "Access Your permissions",
+                        "Members leader")) {
+            var texts = view.split(" ", 2);
+            page.press(texts[0]);
+            page.awaitText(texts[1]);
+            page.awaitCount(".failure", 0);
+        }
         assertThat(page.errors()).isEmpty();
     }
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -66,16 +67,32 @@ class ConsoleRoutesTest {
     }
 
     @Test
-    void restrictsConnectionsToMembersAndForbidsFraming() {
+    void restrictsConnectionsToThisMemberAndForbidsFraming() {
         var headers = http.send(members.alone(), "GET", "/console/", "").headers();
 
         assertThat(headers.firstValue("content-security-policy"))
                 .hasValueSatisfying(policy ->
                         assertThat(policy)
-                                .contains("default-src 'none'", "frame-ancestors 'none'")
+                                .contains(
+                                        "default-src 'none'",
+                                        "connect-src 'self';",
+                                        "frame-ancestors 'none'")
                                 .doesNotContain("unsafe"));
         assertThat(headers.firstValue("x-frame-options")).hasValue("DENY");
         assertThat(headers.firstValue("x-content-type-options")).hasValue("nosniff");
+    }
+
+    @Test
+    void validatesTomlOfAnyDepth() {
+        var server = members.alone();
+
+        assertThat(http.postJson(server, "/console/toml", "{'text':'a = 1'}")).isEmpty();
+        assertThat(http.postJson(server, "/console/toml", "{'text':'a = 1\\nb ='}").get("line"))
+                .hasToString("2");
+        for (var deep : List.of("a = " + "[".repeat(60_000), "a.".repeat(30_000) + "a = 1")) {
+            assertThat(http.post(server, "/console/toml", "{'text':'%s'}".formatted(deep)))
+                    .startsWith("200 ");
+        }
     }
 
     @Test

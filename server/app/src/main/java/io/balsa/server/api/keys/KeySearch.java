@@ -24,6 +24,8 @@ import java.util.List;
 /// `POST /storage/search` with `{"prefix":"YXBwLw==","text":"eA==","values":true}`, in Base64: the
 /// keys with `prefix` whose remainder, or optionally value, contains `text`. A local read.
 ///
+/// `"only":"locks"` restricts it to one kind of [LeasedKeys].
+///
 /// Each request takes a fraction of a second, however many keys there are. The next request resumes
 /// with `from`.
 record KeySearch(ReplicatedStore store) implements HttpApi.Route {
@@ -45,7 +47,8 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
                 new Criteria(
                         prefix.size(),
                         new SubstringSearch(bytes(fields, "text").array()),
-                        fields.flag("values", false));
+                        fields.flag("values", false),
+                        only(fields));
         fields.finish();
         var all = KeyRange.prefix(prefix);
         var rest = new KeyRange(from.compareTo(all.key()) > 0 ? from : all.key(), all.end());
@@ -73,14 +76,34 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
         }
     }
 
-    private record Criteria(int prefixBytes, SubstringSearch text, boolean isInValues) {
+    private static @Nullable LeasedKeys only(JsonFields fields) throws BadRequest {
+        if (!fields.has("only")) {
+            return null;
+        }
+        return switch (fields.text("only")) {
+            case "leased" -> LeasedKeys.LEASED;
+            case "locks" -> LeasedKeys.LOCKS;
+            case "services" -> LeasedKeys.SERVICES;
+            default -> throw new BadRequest("\"only\" must be leased, locks or services");
+        };
+    }
+
+    private record Criteria(
+            int prefixBytes, SubstringSearch text, boolean isInValues, @Nullable LeasedKeys only) {
         boolean matches(KeyValue keyValue) {
+            if (only != null && !only.includes(keyValue)) {
+                return false;
+            }
             return text.occursIn(keyValue.key().array(), prefixBytes)
                     || (isInValues && text.occursIn(keyValue.value().array(), 0));
         }
 
         long cost(KeyValue keyValue) {
-            return KEY_VALUE_BYTES + (isInValues ? keyValue.bytes() : keyValue.key().size());
+            var readsValue =
+                    only == null
+                            ? isInValues
+                            : keyValue.lease() != 0 && (isInValues || only.readsValue(keyValue));
+            return KEY_VALUE_BYTES + (readsValue ? keyValue.bytes() : keyValue.key().size());
         }
     }
 
@@ -118,9 +141,14 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
                     body -> {
                         var list = body.putArray("found");
                         for (var keyValue : found) {
-                            list.addObject()
-                                    .put("key", keyValue.key().array())
-                                    .put("mod_revision", keyValue.modRevision());
+                            var each =
+                                    list.addObject()
+                                            .put("key", keyValue.key().array())
+                                            .put("create_revision", keyValue.createRevision())
+                                            .put("mod_revision", keyValue.modRevision());
+                            if (keyValue.lease() != 0) {
+                                each.put("lease", Long.toString(keyValue.lease()));
+                            }
                         }
                         body.put("seen", seen);
                         if (next != null) {

@@ -1,22 +1,30 @@
 package io.balsa.server.api.keys;
 
 import io.balsa.server.api.binding.HttpApi;
+import io.balsa.server.net.http.BadRequest;
 import io.balsa.server.net.http.HttpRequest;
 import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.pipeline.Request;
 
-/// `GET /leases`: the number of leases, and the first ones with their TTLs and first keys, in
-/// Base64. The etcd API would need one request per lease.
+/// `GET /leases?id=7f&offset=500`: the number of leases whose id in hex contains `id`, and a page
+/// of them with their TTLs and first keys, in Base64. The etcd API would need one request per
+/// lease.
 record LeaseList(Leases leases) implements HttpApi.Route {
     private static final int LEASES_MAX = 500;
     private static final int KEYS_MAX = 10;
 
     @Override
-    public Request<HttpResponse> request(HttpRequest request) {
+    public Request<HttpResponse> request(HttpRequest request) throws BadRequest {
+        var id = request.parameter("id").orElse("");
+        var offset = request.parameter("offset").orElse("0");
+        if (!offset.matches("\\d{1,9}")) {
+            throw new BadRequest("offset must be a number of leases, such as 500");
+        }
+        var page = new Leases.Page(id, Integer.parseInt(offset), LEASES_MAX);
         // One extra key reveals whether there are more.
-        return leases.summary(LEASES_MAX, KEYS_MAX + 1).mapLarge(LeaseList::render);
+        return leases.summary(page, KEYS_MAX + 1).mapLarge(LeaseList::render);
     }
 
     private static HttpResponse render(Leases.Summary some) {

@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /// Decides which web pages may use the HTTP routes (CORS). Browsers send a page's origin in the
 /// `Origin` header; other clients do not.
@@ -15,12 +14,8 @@ import java.util.function.Supplier;
 /// to a member that its visitor's machine can reach, because browsers hide only the response from
 /// it.
 ///
-/// The other members' origins are allowed: their consoles fail over to this member.
-///
 /// @param allowed origins such as `https://example.com`, or `*` for all
-/// @param members the members' own origins
-public record WebOrigins(HttpHandler handler, Set<String> allowed, Supplier<Set<String>> members)
-        implements HttpHandler {
+public record WebOrigins(HttpHandler handler, Set<String> allowed) implements HttpHandler {
     /// Allows every origin.
     private static final String ALL = "*";
 
@@ -30,9 +25,7 @@ public record WebOrigins(HttpHandler handler, Set<String> allowed, Supplier<Set<
         if (origin.isEmpty() || isOwn(origin, request)) {
             return handler.handle(request);
         }
-        if (!allowed.contains(ALL)
-                && !allowed.contains(origin)
-                && !members.get().contains(origin)) {
+        if (!allowed.contains(ALL) && !allowed.contains(origin)) {
             return completedStage(
                     HttpResponse.error(
                             403,

@@ -3,7 +3,9 @@ package io.balsa.server.telemetry.debug;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.raft.core.MemberId;
 import io.balsa.server.service.debug.Diagnostics;
+import io.balsa.server.telemetry.metrics.RecentMetrics.Range;
 import io.balsa.server.telemetry.metrics.RecentMetrics.Recording;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 
@@ -14,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Adds a member's current and recent metrics to the diagnostics of its process.
-public record MetricsDiagnostics(ServerMetrics metrics, Diagnostics process)
+public record MetricsDiagnostics(MemberId member, ServerMetrics metrics, Diagnostics process)
         implements Diagnostics {
     @Override
     public Map<String, byte[]> collect(@Nullable Runnable profilePeriod) {
@@ -22,18 +24,20 @@ public record MetricsDiagnostics(ServerMetrics metrics, Diagnostics process)
         // The apply thread may be what is stuck.
         metrics.refresh().exceptionally(_ -> false).completeOnTimeout(false, 1, SECONDS).join();
         files.put("metrics.txt", metrics.scrape().getBytes(UTF_8));
-        files.put("metrics-recent.csv", csv(metrics.recent().recording()).getBytes(UTF_8));
+        var recent = metrics.recent().recording(Range.HOUR);
+        files.put("metrics-recent.csv", csv(recent).getBytes(UTF_8));
         return files;
     }
 
     /// All series have the same length, and the oldest sample comes first.
-    private static String csv(Recording recent) {
-        var text = new StringBuilder("time," + String.join(",", recent.series().keySet()) + "\n");
-        var rows = recent.series().values().stream().mapToInt(row -> row.length).min().orElse(0);
+    private String csv(Recording recent) {
+        var series = recent.members().getOrDefault(member, Map.of());
+        var text = new StringBuilder("time," + String.join(",", series.keySet()) + "\n");
+        var rows = series.values().stream().mapToInt(row -> row.length).min().orElse(0);
         for (var row = 0; row < rows; row++) {
             var age = (rows - 1 - row) * recent.intervalMillis();
             text.append(Instant.ofEpochMilli(recent.endMillis() - age));
-            for (var values : recent.series().values()) {
+            for (var values : series.values()) {
                 text.append(',').append(Double.isNaN(values[row]) ? "" : (float) values[row]);
             }
             text.append('\n');

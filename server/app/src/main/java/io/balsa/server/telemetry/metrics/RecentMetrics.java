@@ -2,43 +2,63 @@ package io.balsa.server.telemetry.metrics;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.server.service.runtime.ServiceRuntime;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
-/// A member's metrics for the last hour, kept in memory, so that the console has charts without an
-/// external collector.
+/// The metrics of all members for the last day, kept in memory, so that the console has charts
+/// without an external collector, whichever member serves it.
 public final class RecentMetrics {
-
     private static final Logger LOG = LoggerFactory.getLogger(RecentMetrics.class);
 
-    /// One hour.
+    /// Per [Range].
     static final int SAMPLES = 720;
 
     static final long INTERVAL_MILLIS = 5_000;
 
     private static final double PERCENTILE = 0.99;
 
-    private final List<Series> series = new ArrayList<>();
+    private final List<Metric> metrics = new ArrayList<>();
+    private final Map<MemberId, Map<String, Series>> members = new TreeMap<>();
     private int samples;
-    private volatile InstantSource wallClock = InstantSource.system();
+    private long sampledAtMillis;
+
+    /// How far back a recording goes.
+    public enum Range {
+        HOUR(1),
+        DAY(24);
+
+        /// How many samples make one of its values.
+        private final int stride;
+
+        Range(int stride) {
+            this.stride = stride;
+        }
+    }
+
+    /// Takes this member's sample, and returns the latest of every member.
+    @FunctionalInterface
+    interface Exchange {
+        Map<MemberId, Map<String, Double>> apply(Map<String, Double> own);
+    }
 
     /// @param next measures the interval since its previous call; NaN if there was nothing to
     ///   measure
-    /// @param values a ring buffer
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    private record Series(String name, DoubleSupplier next, double[] values) {
+    /// @param isRate whether several samples combine to their mean, instead of their maximum
+    private record Metric(String name, DoubleSupplier next, boolean isRate) {
         /// An exception would cancel the scheduled task, and with it all series.
         double measure() {
             try {
@@ -50,21 +70,56 @@ public final class RecentMetrics {
         }
     }
 
-    /// Evenly spaced samples, oldest first.
+    /// One metric of one member, in a ring buffer per range.
+    private static final class Series {
+        private final double[] hour = missing();
+        private final double[] day = missing();
+
+        private static double[] missing() {
+            var values = new double[SAMPLES];
+            Arrays.fill(values, Double.NaN);
+            return values;
+        }
+
+        void set(int sample, double value, boolean isRate) {
+            var at = sample % SAMPLES;
+            hour[at] = value;
+            var stride = Range.DAY.stride;
+            var combined = Arrays.stream(hour, at - at % stride, at + 1).filter(Double::isFinite);
+            day[sample / stride % SAMPLES] =
+                    (isRate ? combined.average() : combined.max()).orElse(Double.NaN);
+        }
+
+        double[] values(Range range, int samples) {
+            var ring = range == Range.HOUR ? hour : day;
+            var end = Math.ceilDiv(samples, range.stride);
+            return IntStream.range(Math.max(0, end - SAMPLES), end)
+                    .mapToDouble(at -> ring[at % SAMPLES])
+                    .toArray();
+        }
+    }
+
+    /// Evenly spaced values, oldest first.
     ///
     /// @param endMillis the time of the latest sample, in Unix milliseconds
-    /// @param series by name; NaN where there was nothing to measure
-    public record Recording(long endMillis, long intervalMillis, Map<String, double[]> series) {}
+    /// @param members each member's series by name; NaN where there is no value
+    public record Recording(
+            long endMillis, long intervalMillis, Map<MemberId, Map<String, double[]>> members) {}
 
     /// Adds a gauge.
-    synchronized void value(String name, DoubleSupplier value) {
-        series.add(new Series(name, value, new double[SAMPLES]));
+    void value(String name, DoubleSupplier value) {
+        add(name, false, value);
+    }
+
+    private synchronized void add(String name, boolean isRate, DoubleSupplier next) {
+        metrics.add(new Metric(name, next, isRate));
     }
 
     /// Adds the per-second rate of a counter.
     void rate(String name, DoubleSupplier counter) {
-        value(
+        add(
                 name,
+                true,
                 new DoubleSupplier() {
                     private double before = counter.getAsDouble();
 
@@ -108,31 +163,36 @@ public final class RecentMetrics {
     }
 
     /// Starts sampling, until the member stops.
-    void start(ServiceRuntime runtime) {
-        wallClock = runtime.wallClock();
-        runtime.scheduler().execute(this::sample);
-        runtime.scheduler().repeat(this::sample, MILLISECONDS.toNanos(INTERVAL_MILLIS));
+    void start(Exchange exchange, ServiceRuntime runtime) {
+        Runnable sample = () -> sample(exchange, runtime.wallClock().millis());
+        runtime.scheduler().execute(sample);
+        runtime.scheduler().repeat(sample, MILLISECONDS.toNanos(INTERVAL_MILLIS));
     }
 
-    synchronized void sample() {
-        for (var each : series) {
-            each.values[samples % SAMPLES] = each.measure();
-        }
-        samples++;
-    }
-
-    /// All samples of the last hour.
-    public synchronized Recording recording() {
-        var found = new LinkedHashMap<String, double[]>();
-        for (var each : series) {
-            var values = Arrays.copyOf(each.values, Math.min(samples, SAMPLES));
-            if (samples > SAMPLES) {
-                var oldest = samples % SAMPLES;
-                System.arraycopy(each.values, oldest, values, 0, SAMPLES - oldest);
-                System.arraycopy(each.values, 0, values, SAMPLES - oldest, oldest);
+    synchronized void sample(Exchange exchange, long nowMillis) {
+        var own = new TreeMap<String, Double>();
+        metrics.forEach(metric -> own.put(metric.name, metric.measure()));
+        var latest = exchange.apply(own);
+        members.keySet().retainAll(latest.keySet());
+        latest.forEach((member, values) -> {
+            var series = members.computeIfAbsent(member, _ -> new LinkedHashMap<>());
+            for (var metric : metrics) {
+                series.computeIfAbsent(metric.name, _ -> new Series())
+                        .set(samples, values.getOrDefault(metric.name, Double.NaN), metric.isRate);
             }
-            found.put(each.name, values);
-        }
-        return new Recording(wallClock.millis(), INTERVAL_MILLIS, found);
+        });
+        samples++;
+        sampledAtMillis = nowMillis;
+    }
+
+    /// All values in a range.
+    public synchronized Recording recording(Range range) {
+        var found = new TreeMap<MemberId, Map<String, double[]>>();
+        members.forEach((member, series) -> {
+            var values = new LinkedHashMap<String, double[]>();
+            series.forEach((name, each) -> values.put(name, each.values(range, samples)));
+            found.put(member, values);
+        });
+        return new Recording(sampledAtMillis, INTERVAL_MILLIS * range.stride, found);
     }
 }

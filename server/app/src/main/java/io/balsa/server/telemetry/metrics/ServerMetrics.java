@@ -127,7 +127,7 @@ public final class ServerMetrics implements AutoCloseable {
         if (backups != null) {
             bindBackups(backups);
         }
-        recent.start(member.environment().runtime());
+        recent.start(member.health()::exchangeSamples, member.environment().runtime());
         revisionTimes.start(member.store(), member.environment().runtime());
     }
 
@@ -154,7 +154,7 @@ public final class ServerMetrics implements AutoCloseable {
         return watchStatistics.get().get();
     }
 
-    /// The metrics of the last hour.
+    /// The metrics of the last day.
     public RecentMetrics recent() {
         return recent;
     }

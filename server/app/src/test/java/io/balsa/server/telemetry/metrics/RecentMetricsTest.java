@@ -4,29 +4,57 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.metrics.Histogram;
+import io.balsa.server.telemetry.metrics.RecentMetrics.Range;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 class RecentMetricsTest {
     private final RecentMetrics metrics = new RecentMetrics();
 
     private double[] values(String name) {
-        return requireNonNull(metrics.recording().series().get(name));
+        return values(name, Range.HOUR);
+    }
+
+    private double[] values(String name, Range range) {
+        var series = requireNonNull(metrics.recording(range).members().get(MemberId.of(1)));
+        return requireNonNull(series.get(name));
+    }
+
+    private void sample() {
+        metrics.sample(own -> Map.of(MemberId.of(1), own), 0);
+    }
+
+    @Test
+    void retainsTheMeansOfRatesAndThePeaksOfGaugesForADay() {
+        var samples = new AtomicLong();
+        metrics.value("gauge", samples::incrementAndGet);
+        metrics.rate("rate", () -> 10 * (samples.get() / 2));
+        for (var sample = 0; sample < 24 * RecentMetrics.SAMPLES + 2; sample++) {
+            sample();
+        }
+
+        assertThat(values("gauge", Range.DAY))
+                .hasSize(RecentMetrics.SAMPLES)
+                .startsWith(48, 72)
+                .endsWith(samples.get());
+        assertThat(values("rate", Range.DAY)).containsOnly(1);
     }
 
     @Test
     void retainsOneHour() {
         var value = new AtomicLong();
         metrics.value("value", value::incrementAndGet);
-        metrics.sample();
-        metrics.sample();
+        sample();
+        sample();
         assertThat(values("value")).containsExactly(1, 2);
 
         for (var more = 0; more < RecentMetrics.SAMPLES; more++) {
-            metrics.sample();
+            sample();
         }
 
         assertThat(values("value"))
@@ -45,8 +73,8 @@ class RecentMetricsTest {
 
         counter.addAndGet(10);
         times.record(2_000_000, 100);
-        metrics.sample();
-        metrics.sample();
+        sample();
+        sample();
 
         assertThat(values("rate")).containsExactly(2, 0);
         assertThat(values("percentile")[0]).isBetween(2.0, 2.2);

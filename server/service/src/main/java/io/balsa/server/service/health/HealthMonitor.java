@@ -57,6 +57,7 @@ public final class HealthMonitor {
 
     private volatile HealthReport description = HealthReport.getDefaultInstance();
     private volatile Supplier<Map<String, Instant>> certificates = Map::of;
+    private volatile Map<String, Double> samples = Map.of();
     private volatile StoreUsage usage = StoreUsage.EMPTY;
     private volatile int damagedFiles;
     private volatile boolean isMeasuring;
@@ -137,6 +138,21 @@ public final class HealthMonitor {
         return known.isFresh() ? known.report().getPriority() : -1;
     }
 
+    /// Sends this member's latest metrics with its reports, so that every member can chart all.
+    ///
+    /// @return the latest metrics of each member, including this one; none for a silent member
+    public Map<MemberId, Map<String, Double>> exchangeSamples(Map<String, Double> own) {
+        samples = own;
+        var state = parts.store.state();
+        var all = new TreeMap<MemberId, Map<String, Double>>();
+        for (var member : state.membership().members()) {
+            var known = peers.of(member);
+            all.put(member, known.isFresh() ? known.report().getSamplesMap() : Map.of());
+        }
+        all.put(state.member(), own);
+        return all;
+    }
+
     private ClusterHealth assess(RaftState state) {
         var known = new TreeMap<MemberId, Known>();
         state.membership().members().forEach(member -> known.put(member, peers.of(member)));
@@ -201,6 +217,7 @@ public final class HealthMonitor {
                         .setState(ownState(state))
                         .setAppliedIndex(state.appliedIndex())
                         .setPriority(parts.priority)
+                        .putAllSamples(samples)
                         .setDamagedFiles(damagedFiles);
         parts.store.divergedFrom().forEach(other -> report.addDivergedFrom(other.value()));
         if (parts.upkeep.space().isNearlyFull()) {

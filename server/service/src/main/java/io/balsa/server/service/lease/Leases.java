@@ -294,22 +294,34 @@ public final class Leases {
 
     /// A subset of the cluster's leases.
     ///
-    /// @param total the number of all leases
+    /// @param total the number of matching leases on all pages
     public record Summary(int total, Map<Long, Status> leases) {}
 
-    /// The first leases of [#list], each with its first keys.
-    public Request<Summary> summary(int leasesMax, int keysMax) {
+    /// A page of [#list].
+    ///
+    /// @param idPart only leases whose id in hex contains this count
+    public record Page(String idPart, int offset, int leasesMax) {
+        private List<Long> matching(List<Long> ids) {
+            return idPart.isEmpty()
+                    ? ids
+                    : ids.stream().filter(id -> Long.toHexString(id).contains(idPart)).toList();
+        }
+    }
+
+    /// A page of leases, each with its first keys.
+    public Request<Summary> summary(Page page, int keysMax) {
         return list().withAction(call ->
                 list(call)
-                        .thenCompose(found -> {
-                            var ids = found.value();
-                            var first = ids.subList(0, Math.min(ids.size(), leasesMax));
+                        .thenCompose(found -> call.compute(() -> page.matching(found.value())))
+                        .thenCompose(ids -> {
+                            var shown =
+                                    ids.stream().skip(page.offset).limit(page.leasesMax).toList();
                             return store.query(
                                     call,
                                     TO_LIST,
                                     replica ->
                                             new Summary(
-                                                    ids.size(), statuses(replica, first, keysMax)),
+                                                    ids.size(), statuses(replica, shown, keysMax)),
                                     Consistency.LOCAL);
                         }));
     }

@@ -98,6 +98,7 @@ public final class Endpoints {
             GET /readyz/{check}                         PUBLIC     LOCAL   PROBE           NONE
             GET /status                                 PUBLIC     LOCAL   MONITORING      NONE
             GET /cluster/health                         PUBLIC     LOCAL   MONITORING      NONE
+            GET /cluster/events                         PUBLIC     LOCAL   MONITORING      NONE
             GET /version                                PUBLIC     LOCAL   MONITORING      NONE
             GET /metrics                                PUBLIC     LOCAL   MONITORING      NONE
             GET /metrics/recent                         PUBLIC     LOCAL   MONITORING      NONE
@@ -106,6 +107,7 @@ public final class Endpoints {
             GET /                                       PUBLIC     LOCAL   MONITORING      NONE
             GET /console                                PUBLIC     LOCAL   MONITORING      NONE
             GET /console/{+file}                        PUBLIC     LOCAL   MONITORING      NONE
+            POST /console/toml                          USER       LOCAL   RANGE           NONE
             GET /state                                  PUBLIC     LOCAL   RANGE           READ
             GET /audit                                  ROOT       LATEST  ADMINISTRATION  NONE
             GET /leases                                 USER       LOCAL   RANGE           READ
@@ -122,6 +124,7 @@ public final class Endpoints {
             POST /storage/sizes                         USER       LOCAL   RANGE           READ
             POST /storage/search                        USER       LOCAL   RANGE           READ
             POST /storage/times                         USER       LOCAL   RANGE           READ
+            POST /cluster/leader                        ADMIN      LATEST  ADMINISTRATION  CHANGE
             POST /init                                  BOOTSTRAP  LOCAL   ADMINISTRATION  CHANGE
             POST /admin/init                            BOOTSTRAP  LOCAL   ADMINISTRATION  CHANGE
             POST /add-learner                           ADMIN      LATEST  ADMINISTRATION  CHANGE

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -94,5 +95,31 @@ class KeySearchTest {
         assertThat(http.post(server, "/storage/search", "{}"))
                 .startsWith("4")
                 .doesNotContain("found");
+    }
+
+    @Test
+    void findsLocksAndServicesAmongLeasedKeys() throws Exception {
+        var server = members.alone();
+        http.postJson(server, "/v3/lease/grant", "{'TTL':600,'ID':255}");
+        http.post(server, "/kv/static", "10.0.0.1:80");
+        Map.of(
+                        "job/ff", "10.0.0.1:80",
+                        "job/read-ff", "",
+                        "session/1", "ann",
+                        "web/1", "10.0.0.1:80",
+                        "web/2", "{\"Addr\":\"a\"}",
+                        "web/3", "https://[::1]/")
+                .forEach((key, value) ->
+                        http.postJson(
+                                server,
+                                "/v3/kv/put",
+                                "{'key':'%s','value':'%s','lease':255}"
+                                        .formatted(base64(key), base64(value))));
+
+        assertThat(keys(search(server, "", "", ",'only':'leased'"))).hasSize(6);
+        assertThat(keys(search(server, "", "", ",'only':'locks'")))
+                .containsExactly("job/ff", "job/read-ff");
+        assertThat(keys(search(server, "", "", ",'only':'services'")))
+                .containsExactly("web/1", "web/2", "web/3");
     }
 }

@@ -35,5 +35,9 @@ class LeaseListTest {
         assertThat(last.get("more").asBoolean()).isTrue();
         assertThat(last.get("ttl_ms").asLong()).isEqualTo(600_000);
         assertThat(last.get("remaining_ms").asLong()).isBetween(579_000L, 580_100L);
+        assertThat(http.json(server, "/leases?offset=1").findValuesAsText("id"))
+                .containsExactly("7");
+        assertThat(http.json(server, "/leases?id=8").findValuesAsText("id")).containsExactly("8");
+        assertThat(http.get(server, "/leases?offset=-1")).startsWith("400 ");
     }
 }

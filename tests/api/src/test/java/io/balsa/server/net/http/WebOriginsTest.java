@@ -10,7 +10,6 @@ import io.balsa.simulator.cluster.SimulatedServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import java.util.List;
 import java.util.Map;
 
 class WebOriginsTest {
@@ -51,26 +50,6 @@ class WebOriginsTest {
 
         assertThat(post(server, "https://c.example").headers().firstValue(ALLOW_ORIGIN))
                 .hasValue("https://c.example");
-    }
-
-    @Test
-    void letsTheConsoleOfAnotherMemberUseThem() {
-        var servers = members.startAll(onLoopback(VirtualMembers.settingsOfThree(Map.of())));
-        var other = "http://" + servers.get(1).address();
-        assertThat(isAllowed(servers.get(0), other)).isTrue();
-
-        assertThat(isAllowed(servers.get(0), other.replace("127.0.0.1", "localhost"))).isTrue();
-        assertThat(isAllowed(servers.get(0), other + "1")).isFalse();
-    }
-
-    private static List<Map<String, String>> onLoopback(List<Map<String, String>> settings) {
-        settings.forEach(
-                each -> each.put("http.listen_addr", "127.0.0.1:238" + each.get("node.node_id")));
-        return settings;
-    }
-
-    private boolean isAllowed(SimulatedServer server, String origin) {
-        return post(server, origin).statusCode() == 200;
     }
 
     private Response post(SimulatedServer server, String origin) {

@@ -31,7 +31,7 @@ class EveryEndpointTest {
             names(
                     """
                     balsa.v1.AdminService/Status, balsa.v1.AdminService/Watch,
-                    balsa.v1.AdminService/Health, GET /cluster/health,
+                    balsa.v1.AdminService/Health, GET /cluster/health, GET /cluster/events,
                     grpc.health.v1.Health/Check, grpc.health.v1.Health/Watch,
                     grpc.reflection.v1.ServerReflection/ServerReflectionInfo, GET /health,
                     GET /healthz, GET /ready, GET /livez, GET /livez/{check}, GET /readyz,
@@ -55,7 +55,7 @@ class EveryEndpointTest {
                     balsa.v1.LeaseService/Grant, balsa.v1.LeaseService/Status,
                     etcdserverpb.Cluster/MemberList, etcdserverpb.Maintenance/Status,
                     etcdserverpb.Maintenance/Alarm, POST /storage/times,
-                    balsa.v1.KVService/RevisionTimes
+                    balsa.v1.KVService/RevisionTimes, POST /console/toml
                     """);
 
     private static final Set<String> FOR_KEYS =
