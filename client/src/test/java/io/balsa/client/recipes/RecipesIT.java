@@ -71,6 +71,20 @@ class RecipesIT {
     }
 
     @Test
+    void aLocksKeyNamesItsHolder() throws Exception {
+        var client = client();
+        try (var held = client.recipes().lock("a").acquire()) {
+            assertThat(client.keys().range(KeyRange.startingWith("a/")).keyValues())
+                    .singleElement()
+                    .satisfies(entry -> {
+                        assertThat(entry.key()).isEqualTo(held.key());
+                        assertThat(entry.value().toString())
+                                .matches("holder=%d@.+".formatted(ProcessHandle.current().pid()));
+                    });
+        }
+    }
+
+    @Test
     void twoTasksOfOneThreadDoNotShareALock() throws Exception {
         var lock = client().recipes().withTtl(LONG).lock("a");
         var first = lock.acquire();

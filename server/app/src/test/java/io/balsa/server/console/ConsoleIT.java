@@ -347,8 +347,10 @@ class ConsoleIT {
             proxy.interrupt();
             put("resumed/a", "during the outage");
             page.await(
-                    "performance.getEntriesByType('resource')"
-                            + ".some(each => each.name.endsWith('watch') && each.responseStatus === 503)");
+                    """
+                    performance.getEntriesByType('resource')
+                        .some(each => each.name.endsWith('watch') && each.responseStatus === 503)
+                    """);
             page.awaitText("Reconnecting");
             proxy.resume();
 

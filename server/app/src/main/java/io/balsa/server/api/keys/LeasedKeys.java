@@ -29,7 +29,9 @@ enum LeasedKeys {
     /// `host:port`, an IPv4 address, or a URL.
     private static final Pattern ADDRESS =
             Pattern.compile(
-                    "([\\w.-]++|\\[[\\w:.%]++]):\\d{1,5}|(\\d{1,3}\\.){3}\\d{1,3}|[\\w+]++://\\S++");
+                    "([\\w.-]++|\\[[\\w:.%]++]):\\d{1,5}"
+                            + "|(\\d{1,3}\\.){3}\\d{1,3}"
+                            + "|[\\w+]++://\\S++");
 
     boolean includes(KeyValue keyValue) {
         return keyValue.lease() != 0
