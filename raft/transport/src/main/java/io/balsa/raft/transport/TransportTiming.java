@@ -4,7 +4,8 @@ import java.util.concurrent.TimeUnit;
 
 /// The timeouts of a transport, in nanoseconds.
 ///
-/// @param connectNanos the timeout for connecting to a member, including the handshake
+/// @param connectNanos the timeout for connecting to a member, including the handshake. With TLS,
+///   the handshakes may take four times as long
 /// @param pingNanos the interval between pings to a connected member
 /// @param pingsMissedMax the number of ping intervals without a response after which a connection
 ///   is closed

@@ -85,7 +85,7 @@ public final class OutboundChannel {
         var demands = handler.engine().getSSLParameters();
         demands.setEndpointIdentificationAlgorithm("HTTPS");
         handler.engine().setSSLParameters(demands);
-        handler.setHandshakeTimeout(sockets.timing().connectNanos(), TimeUnit.NANOSECONDS);
+        handler.setHandshakeTimeout(sockets.handshakeNanos(), TimeUnit.NANOSECONDS);
         return handler;
     }
 

@@ -14,4 +14,14 @@ public record SocketSettings(
         SocketFamily family,
         TransportLimits limits,
         TransportTiming timing,
-        @Nullable PeerTls tls) {}
+        @Nullable PeerTls tls) {
+    /// One thread runs the handshakes of all connections at once, in a JVM that may have just
+    /// started. If that takes longer than the timeout, every attempt fails, and so does every
+    /// retry.
+    private static final int TLS_TIMEOUT_FACTOR = 4;
+
+    /// The timeout for connecting and the handshakes together.
+    public long handshakeNanos() {
+        return timing.connectNanos() * (tls == null ? 1 : TLS_TIMEOUT_FACTOR);
+    }
+}

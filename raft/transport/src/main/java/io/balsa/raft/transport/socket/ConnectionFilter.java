@@ -45,7 +45,7 @@ final class ConnectionFilter extends ChannelInboundHandlerAdapter {
             Rejections rejections) {
         this.detector = detector;
         this.connections = connections;
-        this.timeoutNanos = sockets.timing().connectNanos();
+        this.timeoutNanos = sockets.handshakeNanos();
         this.tls = sockets.tls();
         this.addresses = addresses;
         this.rejections = rejections;

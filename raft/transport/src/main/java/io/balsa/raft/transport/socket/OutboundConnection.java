@@ -66,7 +66,7 @@ final class OutboundConnection implements TransportProtocol.StreamListener {
         timer =
                 loop.schedule(
                         () -> end(Disconnect.network("the connection attempt timed out")),
-                        context.timing().connectNanos(),
+                        context.sockets().handshakeNanos(),
                         TimeUnit.NANOSECONDS);
         stream.open(this);
         hello = context.handshake().hello(member, traffic);
