@@ -16,7 +16,7 @@ final class MemberSlot {
     /// Whether members use different logs.
     private static final boolean IS_MIXED = "mixed".equals(System.getProperty("chaos.storage"));
 
-    /// Enough for twice the log, which these members keep short, and two snapshots.
+    /// Enough for the log and the history, which these members keep short, and a snapshot's files.
     private static final int DISK_MEBIBYTES = 96;
 
     /// RocksDB has larger files, and its log reserves 128 MiB.
@@ -59,6 +59,8 @@ final class MemberSlot {
                 .set("raft.log_retention_entries", 500)
                 .set("raft.log_retention_bytes", 4 << 20)
                 .set("raft.log_segment_bytes", 1 << 20)
+                .set("history.retention_secs", 10)
+                .set("storage.file_bytes", 2 << 20)
                 .set("snapshot.entries_max", 2_000)
                 .set("snapshot.bytes_max", 16 << 20)
                 .set("storage.log", usesRocksDb() ? "rocksdb" : "segmented");
