@@ -42,8 +42,9 @@ final class LateRegistration {
         proxy.hold(LeaseGrpc.getLeaseRevokeMethod());
         var options = context.javaOptions().withAttemptTimeout(TIMEOUT).withTimeout(TIMEOUT);
         var registry = proxy.client(options).recipes().withTtl(TTL).registry(SharedKeys.SERVICES);
-        var _ = registry.registerAsync("late", "here", Map.of(), () -> isHealthy);
-        isHealthy = true;
+        var _ =
+                registry.registerAsync("late", "here", Map.of(), () -> isHealthy)
+                        .thenRun(() -> isHealthy = true);
         awaitPut();
     }
 
