@@ -116,7 +116,7 @@ export async function change(call, body = {}, path = `v3/${call}`) {
     try {
         return await post(path, body);
     } catch (error) {
-        if (error.status === 0) {
+        if (!error.status || error.status === 502) {
             throw new ApiError(
                 t('The member did not respond. The change may have been applied: check before retrying.'));
         }
@@ -229,7 +229,7 @@ export function logOut() {
 /** Fetches the verdict. An old one is dropped, because it may no longer be true. */
 export async function refreshHealth() {
     const [verdict, settings] = await Promise.all([
-        get('cluster/health', AbortSignal.timeout(2 * HEALTH_MILLIS)),
+        get('cluster/health', AbortSignal.timeout(3 * HEALTH_MILLIS)),
         connection.member ? {} : get('console/settings.json'),
     ]).catch(() => [null, {}]);
     update({...settings, verdict, isDisconnected: !verdict});

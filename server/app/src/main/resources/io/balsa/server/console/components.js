@@ -8,7 +8,7 @@ import {count, t} from './i18n.js';
 
 /** After a slow load, polling pauses this many times as long, which bounds the load on the member. */
 const PAUSE_FACTOR = 10;
-const PAUSE_MILLIS_MAX = 60_000;
+const PAUSE_MILLIS_MAX = 20_000;
 
 const ROWS_PER_PAGE = 100;
 

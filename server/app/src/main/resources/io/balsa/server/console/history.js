@@ -54,7 +54,7 @@ function columns({times, route, onRestore}) {
     return [
         {name: t('Key'), kind: 'key', cell: ({key, keys}) => html`
             <a href=${link('history', keys > 1 ? {in: key} : {key})}>${key && html`<${Bytes} of=${key} />`}${keys > 1 && '…'}</a>`},
-        {name: t('Value'), cell: ({value, keys}) => (keys > 1
+        {name: t('Value'), kind: 'preview', cell: ({value, keys}) => (keys > 1
             ? html`<${Badge} level="bad">${t('{0} keys deleted', count(keys))}<//>`
             : html`<${Preview} of=${value} />`)},
         {name: t('Revision'), kind: 'number', cell: ({revision}) => html`

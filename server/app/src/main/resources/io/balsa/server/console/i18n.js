@@ -61,6 +61,11 @@ export function duration(seconds) {
     return minutes ? `${minutes} min ${left % 60} s`.replace(' 0 s', '') : `${left} s`;
 }
 
+/** Like `duration`, with only its largest unit. */
+export function roughDuration(seconds) {
+    return duration(seconds).split(' ', 2).join(' ');
+}
+
 export function clockTime(date) {
     return date.toLocaleTimeString(language, {hourCycle: 'h23'});
 }

@@ -4,7 +4,7 @@ import {Change} from './actions.js';
 import {get, read} from './api.js';
 import {Bytes} from './bytes.js';
 import {Card, Empty, Failure, Filter, Meter, Table, Title, useLive} from './components.js';
-import {mayWrite, mayWriteSomeKey} from './permissions.js';
+import {mayReadPrefix, mayWrite, mayWriteSomeKey} from './permissions.js';
 import {findLeased} from './prefixes.js';
 import {link} from './router.js';
 import {count, duration, many, t} from './i18n.js';
@@ -132,8 +132,8 @@ export default function Leases({route}) {
     ];
     return html`
         <${Title} title=${t('Leases')} actions=${!route.id && html`<${Filter} placeholder=${t('Filter by id or key')} />`}>
-            ${route.id ? html`<a href=${link('leases')}>${t('Show all')}</a>`
-                : !route.filter && t('Those that expire first come first.')}
+            ${route.id ? mayReadPrefix('') && html`<a href=${link('leases')}>${t('Show all')}</a>`
+                : !route.filter && t('In order of expiry.')}
         <//>
         <${Failure} error=${error} />
         ${value && html`

@@ -81,7 +81,7 @@ export default function Locks({route: {filter = ''}}) {
             <strong><${Bytes} of=${queue.name} /></strong><small class="below">${t(queue.kind)}</small>`},
         {name: t('Holder'), cell: ({holder}) => html`<${Client} client=${holder} />`},
         {name: t('Since'), kind: 'word', cell: ({since}) => html`<${Time} of=${since} />`},
-        {name: t('Fencing token'), kind: 'number minor', cell: ({holder}) => holder.create_revision},
+        {name: t('Fencing token'), kind: 'number', cell: ({holder}) => holder.create_revision},
         {name: t('Waiting'), kind: 'word', cell: ({queue}) => html`<${Waiters} clients=${queue.waiting} />`},
         {name: '', kind: 'end', cell: row => mayWrite(row.holder.key) && html`
             <button class="quiet danger" onClick=${() => release(row)}>${t('Force release')}</button>`},

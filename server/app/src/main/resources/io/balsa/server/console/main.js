@@ -7,7 +7,7 @@ import {Badge, Dialog, Empty, Failure, Field, Notice, Title, useLive, usePainted
 import {Icon} from './icons.js';
 import {summary} from './overview.js';
 import {isRoot, mayReadPrefix, readablePrefixes, readableRanges, refreshGrants} from './permissions.js';
-import {currentRoute, link, useRoute} from './router.js';
+import {currentRoute, go, link, useRoute} from './router.js';
 import {LANGUAGES, language, setLanguage, t} from './i18n.js';
 
 /** Each view is a lazily loaded module of the same name. */
@@ -101,7 +101,7 @@ function Login() {
     };
     const isToken = kind === 'token';
     return html`
-        <${Dialog} title=${t('Log in')} onClose=${() => location.reload()}>
+        <${Dialog} title=${t('Log in')} onClose=${() => (isLeaderless() ? go('overview') : location.reload())}>
             <form onSubmit=${submit}>
                 <p>${t('This cluster requires authentication. Your roles determine what you can read and write.')}</p>
                 ${!isToken && html`

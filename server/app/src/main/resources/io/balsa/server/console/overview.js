@@ -4,7 +4,7 @@ import {connection, memberName} from './api.js';
 import {Badge, Card, Meter, Stat, Title, useLive, usePainted} from './components.js';
 import {Icon} from './icons.js';
 import {link} from './router.js';
-import {count, duration, many, size, t} from './i18n.js';
+import {count, duration, many, roughDuration, size, t} from './i18n.js';
 
 /** The verdict as a level, a word and a sentence. `verdict` is null if it is unknown. */
 export function summary(verdict) {
@@ -120,7 +120,7 @@ export function Quota({verdict}) {
 
 export function BackupAge({verdict, children}) {
     const {backup_age_seconds: age} = verdict;
-    const value = age === undefined ? t('None') : t('{0} ago', duration(age));
+    const value = age === undefined ? t('None') : t('{0} ago', roughDuration(age));
     const level = hasProblem(verdict, 'BACKUP_OVERDUE') ? 'warning' : '';
     return html`<${Stat} name=${t('Latest backup')} value=${value} level=${level}>${children}<//>`;
 }

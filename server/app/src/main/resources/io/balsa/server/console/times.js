@@ -1,4 +1,5 @@
 /** Approximate times of revisions. Revisions have no timestamp, but members keep samples in memory. */
+import {html} from './preact.js';
 import {post} from './api.js';
 import {dateTime, t} from './i18n.js';
 
@@ -28,5 +29,7 @@ export function Time({of}) {
     if (!after) {
         return t('before {0}', dateTime(until));
     }
-    return until - after < 60_000 ? dateTime(until) : t('between {0} and {1}', dateTime(after), dateTime(until));
+    return until - after < 60_000
+        ? dateTime(until)
+        : html`<span class="wraps">${t('between {0} and {1}', dateTime(after), dateTime(until))}</span>`;
 }

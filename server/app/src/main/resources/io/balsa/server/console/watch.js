@@ -87,7 +87,7 @@ function Changes({name, range, filter}) {
     };
     const columns = [
         {name: t('Key'), kind: 'key', cell: ({key}) => html`<a href=${link('keys', {key})}><${Bytes} of=${key} /></a>`},
-        {name: t('Value'), cell: ({value}) => html`<${Preview} of=${value} />`},
+        {name: t('Value'), kind: 'preview', cell: ({value}) => html`<${Preview} of=${value} />`},
         {name: t('Revision'), kind: 'number', cell: ({revision}) => revision},
         {name: t('Time'), kind: 'narrow', cell: ({time}) => clockTime(time)},
     ];

@@ -99,10 +99,7 @@ record KeySearch(ReplicatedStore store) implements HttpApi.Route {
         }
 
         long cost(KeyValue keyValue) {
-            var readsValue =
-                    only == null
-                            ? isInValues
-                            : keyValue.lease() != 0 && (isInValues || only.readsValue(keyValue));
+            var readsValue = isInValues || (only != null && only.readsValue(keyValue));
             return KEY_VALUE_BYTES + (readsValue ? keyValue.bytes() : keyValue.key().size());
         }
     }
