@@ -33,7 +33,7 @@ flags           | etcd             | tests/compatibility/flags/run.sh
 configurations  | etcdctl openssl  | tests/compatibility/configurations/run.sh
 listeners       | etcdctl openssl python3 | tests/compatibility/listeners/run.sh
 tls             | etcdctl openssl  | tests/compatibility/tls/run.sh
-metrics         | etcd etcdctl python3 | tests/compatibility/metrics/run.sh
+metrics         | ETCD37_HOME etcdctl python3 | ETCD=$ETCD37_HOME/etcd tests/compatibility/metrics/run.sh
 prometheus      | promtool openssl | tests/compatibility/prometheus/run.sh
 haproxy         | haproxy etcdctl openssl | tests/compatibility/haproxy/run.sh
 h2spec          | go openssl       | tests/compatibility/h2spec/run.sh
