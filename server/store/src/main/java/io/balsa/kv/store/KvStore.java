@@ -24,6 +24,7 @@ import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
+import io.balsa.kv.store.command.Command.StartTimeline;
 import io.balsa.kv.store.command.CommandListener;
 import io.balsa.kv.store.command.CommandRules;
 import io.balsa.kv.store.files.Checkpoint;
@@ -164,6 +165,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private volatile AuthState auth = AuthState.EMPTY;
     private long authDigest;
     private int version = FIRST_VERSION;
+    private long timeline;
     private CompactionListener compactionListener = (_, _) -> {};
     private volatile CommandListener commandListener = CommandListener.NONE;
 
@@ -239,6 +241,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                     case ChangeMember change -> changeMember(change);
                     case RejectPuts(var isRejecting) -> rejectPuts(isRejecting);
                     case RaiseVersion(var raised) -> raiseVersion(raised);
+                    case StartTimeline(var started) -> startTimeline(started);
                     case GrantLease(var lease, var ttlMillis) ->
                             leaseCommands.grant(lease, ttlMillis, id.index());
                     case RevokeLease(var lease) -> leaseCommands.revoke(lease);
@@ -271,6 +274,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
             case Compact _,
                     BumpRevision _,
+                    StartTimeline _,
                     GrantLease _,
                     RevokeLease _,
                     RejectPuts _,
@@ -360,7 +364,13 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
     private KvResult bump(long revision) {
         store.skipTo(Math.max(revision, revision() + 1));
+        timeline = 0;
         return new CompactResult(revision());
+    }
+
+    private KvResult startTimeline(long id) {
+        timeline = timeline == 0 ? id : timeline;
+        return new SettingResult(revision());
     }
 
     private KvResult setQuota(MemberId member, Quota quota) {
@@ -442,6 +452,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 store.historySizes(),
                 version,
                 space.rejectsPuts(),
+                timeline,
                 space.quotas(),
                 members.all(),
                 sessions.freeze(),
@@ -465,6 +476,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         var header =
                 StateRestoration.restore(in, store, supportedVersion, last -> setAuth(last.auth()));
         version = header.clusterVersion();
+        timeline = header.timeline();
         space.setQuotas(header.quotas());
         members.restore(header.members());
         space.rejectPuts(header.rejectsPuts());
@@ -506,7 +518,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         written = StateHash.mix(written, store.compactedRevision());
         written = StateHash.mix(written, space.digest());
         written = StateHash.mix(written, store.leases().digest()) + authDigest;
-        written = StateHash.mix(written, version) + members.digest();
+        written = StateHash.mix(written, version) + members.digest() + timeline;
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
     }
 
@@ -660,6 +672,17 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// at [#FIRST_VERSION] and is raised by [Command.RaiseVersion].
     public int version() {
         return version;
+    }
+
+    /// A random id that tells this history from any other, even of a cluster with the same id and
+    /// settings. It is 0 until a backup needs it, and again after a restore or a forced cluster.
+    public long timeline() {
+        return timeline;
+    }
+
+    /// The sum of the [StateHash]es of the latest key-values. Cheap.
+    public long keyValueHash() {
+        return store.latest().digest();
     }
 
     /// A checksum of the whole state, including sessions. Identical on all members that have

@@ -115,7 +115,11 @@ final class Model {
                 revision = Math.max(at, revision + 1);
                 yield compact(revision);
             }
-            case SetQuota _, Command.ChangeMember _, RejectPuts _, RaiseVersion _ ->
+            case SetQuota _,
+                    Command.ChangeMember _,
+                    RejectPuts _,
+                    RaiseVersion _,
+                    Command.StartTimeline _ ->
                     new SettingResult(revision);
             case GrantLease(var id, _) when leases.containsKey(id) ->
                     new Rejected(revision, Problem.LEASE_EXISTS);

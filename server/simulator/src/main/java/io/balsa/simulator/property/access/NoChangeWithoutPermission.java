@@ -74,6 +74,7 @@ public final class NoChangeWithoutPermission implements Property {
                     Command.SetQuota _,
                     Command.ChangeMember _,
                     Command.BumpRevision _,
+                    Command.StartTimeline _,
                     Command.RaiseVersion _ ->
                     true; // Only members propose these.
             case Command.OnBehalfOf _ -> false;

@@ -19,6 +19,7 @@ import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.command.Command.SetQuota;
+import io.balsa.kv.store.command.Command.StartTimeline;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.Attribute;
 import io.balsa.kv.store.model.Compare.OfNumber;
@@ -73,6 +74,7 @@ import java.util.List;
 ///     forget     = member:number
 ///     rejectPuts = isRejecting:number                           1 or 0
 ///     raise      = version:number                               at least 1
+///     timeline   = id:number
 ///     auth       = change:1 text… [key:bytes end:bytes]         see `AuthChangeFormat`
 ///     extend     = now:number count:number (token:number expiry:number)…
 ///
@@ -114,6 +116,7 @@ public final class CommandFormat {
     static final int FORGET_MEMBER = 18;
     static final int EXTEND_TOKENS = 19;
     static final int BUMP_REVISION = 20;
+    static final int START_TIMELINE = 21;
     static final int WITH_SESSION = 0x80;
     static final int WITH_TRACE = 0x40;
     static final int WITH_LIMITS = 0x20;
@@ -200,6 +203,7 @@ public final class CommandFormat {
             case RejectPuts(var isRejecting) ->
                     writeNumber(writer, REJECT_PUTS, isRejecting ? 1 : 0);
             case RaiseVersion(var version) -> writeNumber(writer, RAISE_VERSION, version);
+            case StartTimeline(var id) -> writeNumber(writer, START_TIMELINE, id);
             case GrantLease(var id, var ttlMillis) -> {
                 writer.octet(GRANT_LEASE);
                 writer.number(id);
@@ -211,15 +215,7 @@ public final class CommandFormat {
                 writer.number(ids.size());
                 ids.forEach(writer::number);
             }
-            case CheckpointLeases(var leases) -> {
-                writer.octet(CHECKPOINT_LEASES);
-                writer.number(leases.size());
-                for (var lease : leases) {
-                    writer.number(lease.id());
-                    writer.number(lease.renewals());
-                    writer.number(lease.millis());
-                }
-            }
+            case CheckpointLeases(var leases) -> writeCheckpoint(writer, leases);
             case ChangeAuth(var change) -> {
                 writer.octet(CHANGE_AUTH);
                 AuthChangeFormat.write(writer, change);
@@ -229,6 +225,16 @@ public final class CommandFormat {
                     throw new IllegalArgumentException("a command cannot have two principals");
             case Execute(var operation, var sessionSerial, var limits) ->
                     write(writer, operation, sessionSerial, limits);
+        }
+    }
+
+    private static void writeCheckpoint(CommandWriter writer, List<Command.Remaining> leases) {
+        writer.octet(CHECKPOINT_LEASES);
+        writer.number(leases.size());
+        for (var lease : leases) {
+            writer.number(lease.id());
+            writer.number(lease.renewals());
+            writer.number(lease.millis());
         }
     }
 

@@ -20,6 +20,7 @@ import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.command.Command.SetQuota;
+import io.balsa.kv.store.command.Command.StartTimeline;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.OfNumber;
@@ -84,7 +85,7 @@ public final class CommandReader {
     }
 
     private Command command(int kind) throws MalformedCommandException {
-        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.BUMP_REVISION) {
+        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.START_TIMELINE) {
             return withoutSession(kind);
         }
         var sessionSerial = (kind & CommandFormat.WITH_SESSION) == 0 ? null : sessionSerial();
@@ -110,6 +111,7 @@ public final class CommandReader {
                     new SetQuota(member(), new Quota(number(), number(), isSet()));
             case CommandFormat.REJECT_PUTS -> new RejectPuts(isSet());
             case CommandFormat.RAISE_VERSION -> raiseVersion();
+            case CommandFormat.START_TIMELINE -> new StartTimeline(number());
             case CommandFormat.PUBLISH_MEMBER -> new PublishMember(member(), text(), texts());
             case CommandFormat.SET_PEER_URLS -> new SetPeerUrls(member(), texts());
             case CommandFormat.FORGET_MEMBER -> new ForgetMember(member());

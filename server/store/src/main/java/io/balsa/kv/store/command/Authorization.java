@@ -16,6 +16,7 @@ import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
+import io.balsa.kv.store.command.Command.StartTimeline;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Operation;
@@ -64,6 +65,7 @@ public record Authorization(AuthState state, LeaseKeys leases) {
                     SetQuota _,
                     ChangeMember _,
                     BumpRevision _,
+                    StartTimeline _,
                     RaiseVersion _ ->
                     null;
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;

@@ -66,6 +66,9 @@ public sealed interface Command {
     /// `KvStore.VERSION`). Proposed once all members support it. Irreversible.
     record RaiseVersion(int version) implements Command {}
 
+    /// Sets `KvStore.timeline`, unless it is set.
+    record StartTimeline(long id) implements Command {}
+
     /// Creates a lease.
     record GrantLease(long id, long ttlMillis) implements Command {}
 

@@ -95,6 +95,13 @@ public final class KeyChangeLog {
         }
     }
 
+    /// Like [#since], up to `last`, for a reader whose pin may have outlasted a compaction.
+    ///
+    /// @throws ValueUnavailableException if the changes have been cleaned, or cannot be read
+    public List<RevisionChanges> onDisk(long first, long last, int changesMax) {
+        return files.changes(first, last, changesMax);
+    }
+
     /// Like [#since], but returns null rather than read the disk.
     public @Nullable List<RevisionChanges> sinceIfInMemory(long revision, int changesMax)
             throws CompactedRevisionException {

@@ -15,11 +15,13 @@ import java.util.SortedMap;
 /// Everything in a snapshot except the index. Each delta repeats it in full.
 ///
 /// @param clusterVersion the version that all members support
+/// @param timeline 0 for none
 public record StateHeader(
         Revisions revisions,
         List<HistorySize.Bucket> historySizes,
         int clusterVersion,
         boolean rejectsPuts,
+        long timeline,
         SortedMap<MemberId, Quota> quotas,
         SortedMap<MemberId, MemberAttributes> members,
         List<Sessions.Frozen> sessions,

@@ -81,6 +81,10 @@ final class StateInput extends InputStream {
         return buffer[take(1)] != 0;
     }
 
+    byte readByte() throws IOException {
+        return buffer[take(1)];
+    }
+
     int readInt() throws IOException {
         return (int) INT.get(buffer, take(Integer.BYTES));
     }

@@ -100,12 +100,13 @@ final class StateReader {
             historySizes.add(new HistorySize.Bucket(in.readLong(), in.readLong(), in.readLong()));
         }
         var clusterVersion = clusterVersion();
-        var rejectsPuts = in.readBoolean();
+        var flags = in.readByte();
         return new StateHeader(
                 revisions,
                 historySizes,
                 clusterVersion,
-                rejectsPuts,
+                (flags & StateWriter.REJECTS_PUTS) != 0,
+                (flags & StateWriter.HAS_TIMELINE) != 0 ? in.readLong() : 0,
                 quotas(),
                 members(),
                 sessions(),

@@ -39,7 +39,7 @@ import java.util.function.Consumer;
 ///
 ///     header = version u32, revision u64, compactedRevision u64, changesFrom u64
 ///              history sizes u32, each: lastEnd u64, bytes u64, indexBytes u64
-///              clusterVersion u32, rejectsPuts u8
+///              clusterVersion u32, flags u8 (1: rejects puts, 2: has a timeline), [timeline u64]
 ///              quotas u32, each: member u64, bytes u64, indexBytes u64, isDiskFull u8
 ///              members u32, each: member u64, name, client URLs u32, each: URL
 ///                                 peer URLs u32, each: URL
@@ -62,6 +62,8 @@ import java.util.function.Consumer;
 /// superseded after the revision that it continues.
 final class StateWriter {
     static final int VERSION = 9;
+    static final int REJECTS_PUTS = 1;
+    static final int HAS_TIMELINE = 2;
 
     /// The first byte of a delta.
     static final int DELTA = 'D';
@@ -106,7 +108,12 @@ final class StateWriter {
             data.writeLong(bucket.indexBytes());
         }
         data.writeInt(header.clusterVersion());
-        data.writeBoolean(header.rejectsPuts());
+        var hasTimeline = header.timeline() != 0;
+        data.writeByte(
+                (header.rejectsPuts() ? REJECTS_PUTS : 0) | (hasTimeline ? HAS_TIMELINE : 0));
+        if (hasTimeline) {
+            data.writeLong(header.timeline());
+        }
         data.writeInt(header.quotas().size());
         for (var quota : header.quotas().entrySet()) {
             data.writeLong(quota.getKey().value());
