@@ -32,6 +32,7 @@
     <module>server/store</module>
     <module>server/api</module>
     <module>server/service</module>
+    <module>server/s3</module>
     <module>server/app</module>
     <module>server/testkit</module>
     <module>client</module>
@@ -108,6 +109,7 @@
 
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
@@ -119,6 +121,7 @@
     <htm.version>3.1.1</htm.version>
     <js-yaml.version>4.3.1</js-yaml.version>
     <jackson.version>2.22.4</jackson.version>
+    <jagged.version>1.0.0</jagged.version>
     <java-jwt.version>4.6.2</java-jwt.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -317,6 +320,52 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- The JDK's HTTP client is enough. -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws-sdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-x25519</artifactId>
+        <version>${jagged.version}</version>
       </dependency>
       <dependency>
         <groupId>com.auth0</groupId>
@@ -603,6 +652,10 @@
               <relocation>
                 <pattern>com.auth0.</pattern>
                 <shadedPattern>io.balsa.shaded.com.auth0.</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>com.exceptionfactory.</pattern>
+                <shadedPattern>io.balsa.shaded.com.exceptionfactory.</shadedPattern>
               </relocation>
               <relocation>
                 <pattern>com.fasterxml.</pattern>

@@ -20,6 +20,7 @@ applications    | root ip nft      | tests tests/scenarios HostileApplicationsIT
 simulation      |                  | tests tests/simulation SoakTest -Psoak -Dsim.seeds=10000
 server-seeds    |                  | ./balsa simulate --seeds 20000
 autopilot-seeds |                  | ./balsa simulate --autopilot --seeds 2000
+backup-seeds    |                  | ./balsa simulate --backup --seeds 2000
 exhaustive      |                  | tests tests/simulation ExhaustiveSoakTest -Psoak -Dcheck.bounds=3,3,1,1,0,false,false,PROPOSALS_ONLY
 mutants         |                  | tests tests/simulation MutantsTest -Pmutants -Dmutants.every=20
 fuzz            |                  | tests server/app Mutated*Test,Malformed*Test -Dmutations.seconds=30
@@ -36,6 +37,7 @@ tls             | etcdctl openssl  | tests/compatibility/tls/run.sh
 metrics         | ETCD37_HOME etcdctl python3 | ETCD=$ETCD37_HOME/etcd tests/compatibility/metrics/run.sh
 prometheus      | promtool openssl | tests/compatibility/prometheus/run.sh
 haproxy         | haproxy etcdctl openssl | tests/compatibility/haproxy/run.sh
+seaweedfs       | python3 micromamba | tests/compatibility/seaweedfs/run.sh
 h2spec          | go openssl       | tests/compatibility/h2spec/run.sh
 grpc-interop    | go               | tests/compatibility/grpc-interop/run.sh
 go-client       | go openssl       | tests/compatibility/go-client/run.sh

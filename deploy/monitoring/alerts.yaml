@@ -70,7 +70,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: The scheduled backups of cluster {{ $labels.job }} are failing.
+          summary: The continuous backup of cluster {{ $labels.job }} has fallen behind.
       - alert: BalsaCertificateExpires
         expr: max by (namespace, job) (balsa_health_problems{kind="certificate_expiring"}) > 0
         for: 10m

@@ -24,6 +24,11 @@
       <version>${project.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-s3</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -35,6 +35,23 @@
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <fileMode>0644</fileMode>
+      <excludes>
+        <exclude>io.balsa:balsa-s3</exclude>
+        <exclude>software.amazon.awssdk:*</exclude>
+        <exclude>software.amazon.eventstream:*</exclude>
+        <exclude>org.reactivestreams:*</exclude>
+      </excludes>
+    </dependencySet>
+    <dependencySet>
+      <outputDirectory>lib/s3</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <fileMode>0644</fileMode>
+      <includes>
+        <include>io.balsa:balsa-s3</include>
+        <include>software.amazon.awssdk:*</include>
+        <include>software.amazon.eventstream:*</include>
+        <include>org.reactivestreams:*</include>
+      </includes>
     </dependencySet>
   </dependencySets>
 </assembly>

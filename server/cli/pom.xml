@@ -108,6 +108,12 @@
       <classifier>${rocksdb.platform}</classifier>
       <scope>test</scope>
     </dependency>
+    <!-- Not on the class path of an installation; see collect-s3-libraries. -->
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-s3</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -139,6 +145,28 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>collect-s3-module</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>balsa-s3</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/lib/s3</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>collect-s3-libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>software.amazon,org.reactivestreams</includeGroupIds>
+              <outputDirectory>${project.build.directory}/lib/s3</outputDirectory>
             </configuration>
           </execution>
           <!-- For ./balsa. The packages leave it out: it is large, and specific to a platform. -->

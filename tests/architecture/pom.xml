@@ -154,5 +154,10 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-s3</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

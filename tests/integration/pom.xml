@@ -88,6 +88,11 @@
       <classifier>${rocksdb.platform}</classifier>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-s3</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

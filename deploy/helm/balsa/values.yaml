@@ -92,12 +92,17 @@ metrics:
     enabled: false
     labels: {}
 
-# Every member saves backups to one ReadWriteMany volume.
+# The continuous backup.
 backup:
   enabled: false
-  intervalSeconds: 86400
-  # The number of backups to keep of each member.
-  keep: 7
+  # Such as s3://bucket/path. If empty, a ReadWriteMany volume that all pods mount.
+  url: ""
+  intervalSeconds: 5
+  retentionSeconds: 604800
+  # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; also for restore.url.
+  credentialsSecret: ""
+  # A Secret whose entry `key` is an age identity, which encrypts the backup; also for restore.url.
+  encryptionSecret: ""
   # If empty, the chart creates the claim NAME-backups, which outlives the release.
   existingClaim: ""
   size: 20Gi
@@ -105,9 +110,13 @@ backup:
 
 # Starts a new cluster from a backup of Balsa or etcd. It happens once for each clusterName.
 restore:
-  # The path of the backup in the volume.
+  # A continuous backup: s3://bucket/path, or /backups/CLUSTER_NAME in the claim of `backup`.
+  url: ""
+  # A time such as 2026-12-20T18:00:00Z, or a revision. If empty, the latest state.
+  to: ""
+  # Instead of url: the path of a snapshot file in a volume.
   file: ""
-  # If empty, the claim of `backup`.
+  # The volume of that file. If empty, the claim of `backup`.
   existingClaim: ""
 
 podSecurityContext:
@@ -130,6 +139,8 @@ nodeSelector: {}
 tolerations: []
 affinity: {}
 priorityClassName: ""
+# For credentials of S3 that are bound to a service account.
+serviceAccountName: ""
 extraEnvVars: []
 extraVolumes: []
 extraVolumeMounts: []

@@ -127,7 +127,7 @@ install() {
 image: {repository: localhost/balsa, pullPolicy: Never}
 resources: {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 256Mi}}
 tls: {client: {enabled: true}}
-backup: {enabled: true, intervalSeconds: 60, keep: 2}
+backup: {enabled: true}
 settings: {autopilot.remove_dead_after_secs: 45}
 END
   must kubectl label namespace default pod-security.kubernetes.io/enforce=restricted
@@ -196,31 +196,31 @@ delete_pods() {
   settle "$(size)"
 }
 
-# Sets `backup` to one that was begun after this time.
-has_backup_after() {
-  local file
-  for file in volumes/*/balsa/member-*.db; do
-    backup=${file#volumes/*/}
-    [[ ! -e $file || ! ${file##*-} > $1 ]] || return 0
+# has_backup_of REVISION. The name of a change object has the revision that it ends with.
+has_backup_of() {
+  local file revision
+  for file in volumes/*/balsa/*/changes/*Z; do
+    IFS=- read -r _ _ _ revision _ <<<"${file##*/}"
+    [ "${revision:-0}" -lt "$1" ] || return 0
   done
   return 1
 }
 
 restore() {
-  local saved before backup
-  step 'Lose the cluster, and restore a scheduled backup'
+  local saved before values=restore.url=/backups/balsa,clusterName=restored
+  step 'Lose the cluster, and restore its backup'
   saved=$(wc -l <acknowledged)
-  await 'a member has saved a backup' has_backup_after "$(date --utc --date '5 seconds' +%Y%m%dT%H%M%SZ)"
+  await 'the backup has these writes' has_backup_of "$(revision)"
   check 'a restore into the running cluster is rejected' rejects 'ninstall the release' \
-    release --set "restore.file=$backup,clusterName=restored"
+    release --set "$values"
   before=$(revision)
   uninstall
   must kubectl delete persistentvolumeclaim --selector app.kubernetes.io/instance=balsa \
     --field-selector metadata.name!=balsa-backups
-  # Later writes are not in the backup.
+  # Later writes may not be in the backup.
   sed -i "$((saved + 1)),\$d" acknowledged
   settled=$saved began=$SECONDS
-  must release --set "restore.file=$backup,clusterName=restored"
+  must release --set "$values"
   settle 3
   check 'the revision has not gone back' [ "$(revision)" -gt "$before" ]
   # It must join the others, and not restore the backup again.

@@ -70,6 +70,13 @@ labels:
 {{ list $client (empty .Values.tls.peer.existingSecret | ternary "peer" "") | compact | toJson }}
 {{- end }}
 
+{{- /* Not empty if the pods need the claim of `backup`. */ -}}
+{{- define "balsa.mountsBackups" -}}
+{{- $saves := and .Values.backup.enabled (not .Values.backup.url) -}}
+{{- $restoresFile := and .Values.restore.file (not .Values.restore.existingClaim) -}}
+{{- if or $saves $restoresFile (hasPrefix "/backups/" .Values.restore.url) }}true{{ end -}}
+{{- end }}
+
 {{- /* The members' settings, as a JSON object. $(POD_NAME) is expanded by Kubernetes. */ -}}
 {{- define "balsa.settings" -}}
 {{- $pod := printf "$(POD_NAME).%s" (include "balsa.headlessHost" .) -}}
@@ -95,9 +102,18 @@ labels:
   {{- $_ := set $settings "auth.root_password_file" "/etc/balsa/auth/root-password" -}}
 {{- end -}}
 {{- if .Values.backup.enabled -}}
-  {{- $_ := set $settings "backup.dir" (printf "/backups/%s" .Values.clusterName) -}}
+  {{- $_ := set $settings "backup.url" (.Values.backup.url | default (printf "/backups/%s" .Values.clusterName)) -}}
   {{- $_ := set $settings "backup.interval_secs" .Values.backup.intervalSeconds -}}
-  {{- $_ := set $settings "backup.keep" .Values.backup.keep -}}
+  {{- $_ := set $settings "backup.retention_secs" .Values.backup.retentionSeconds -}}
+{{- end -}}
+{{- if .Values.restore.url -}}
+  {{- $_ := set $settings "restore.from" .Values.restore.url -}}
+  {{- $_ := set $settings "restore.to" .Values.restore.to -}}
+  {{- $_ := set $settings "restore.member" (printf "%s-0" (include "balsa.fullname" .)) -}}
+{{- end -}}
+{{- if .Values.backup.encryptionSecret -}}
+  {{- $_ := set $settings "backup.key_file" "/etc/balsa/backup/key" -}}
+  {{- $_ := set $settings "restore.key_file" "/etc/balsa/backup/key" -}}
 {{- end -}}
 {{- range $key, $value := .Values.settings -}}
   {{- if kindIs "map" $value -}}
@@ -130,15 +146,22 @@ volumeMounts:
   {{- if .Values.auth.enabled }}
   - {name: auth, mountPath: /etc/balsa/auth, readOnly: true}
   {{- end }}
-  {{- if or .Values.backup.enabled (and .Values.restore.file (not .Values.restore.existingClaim)) }}
+  {{- if include "balsa.mountsBackups" . }}
   - {name: backups, mountPath: /backups}
   {{- end }}
   {{- if and .Values.restore.file .Values.restore.existingClaim }}
   - {name: restore, mountPath: /restore}
   {{- end }}
+  {{- if .Values.backup.encryptionSecret }}
+  - {name: backup-key, mountPath: /etc/balsa/backup, readOnly: true}
+  {{- end }}
   {{- with .Values.extraVolumeMounts }}
   {{- toYaml . | nindent 2 }}
   {{- end }}
+{{- with .Values.backup.credentialsSecret }}
+envFrom:
+  - secretRef: {name: {{ . }}}
+{{- end }}
 env:
   - name: POD_NAME
     valueFrom:

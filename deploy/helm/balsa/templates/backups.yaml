@@ -1,4 +1,4 @@
-{{- if and .Values.backup.enabled (not .Values.backup.existingClaim) }}
+{{- if and .Values.backup.enabled (not .Values.backup.url) (not .Values.backup.existingClaim) }}
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -5,6 +5,9 @@ metadata:
   {{- include "balsa.metadata" (list . "") | nindent 2 }}
   annotations:
     balsa.io/cluster-name: {{ .Values.clusterName | quote }}
+    {{- if or .Values.restore.file .Values.restore.url }}
+    balsa.io/restored: "true"
+    {{- end }}
 spec:
   serviceName: {{ $name }}-headless
   replicas: {{ .Values.replicaCount }}
@@ -35,7 +38,7 @@ spec:
       enableServiceLinks: false
       automountServiceAccountToken: false
       securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
-      {{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
+      {{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "priorityClassName" "serviceAccountName" }}
       {{- with get $.Values $key }}
       {{ $key }}: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -65,7 +68,7 @@ spec:
         - name: balsa
           args: [serve, --join, "{{ include "balsa.headlessHost" . }}:2380"]
           {{- include "balsa.container" . | nindent 10 }}
-            {{- if not .Values.restore.file }}
+            {{- if not (or .Values.restore.file .Values.restore.url) }}
             # Not in the pod template, so that scaling restarts no member. After a restore it is
             # unset, so that members without data never found a cluster.
             - name: BALSA_CLUSTER_EXPECTED_VOTERS
@@ -110,13 +113,17 @@ spec:
             secretName: {{ include "balsa.authSecret" . }}
             items: [{key: {{ .Values.auth.existingSecretPasswordKey | quote }}, path: root-password}]
         {{- end }}
-        {{- if or .Values.backup.enabled (and .Values.restore.file (not .Values.restore.existingClaim)) }}
+        {{- if include "balsa.mountsBackups" . }}
         - name: backups
           persistentVolumeClaim: {claimName: {{ include "balsa.backupClaim" . }}}
         {{- end }}
         {{- if and .Values.restore.file .Values.restore.existingClaim }}
         - name: restore
           persistentVolumeClaim: {claimName: {{ .Values.restore.existingClaim }}}
+        {{- end }}
+        {{- with .Values.backup.encryptionSecret }}
+        - name: backup-key
+          secret: {secretName: {{ . }}}
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}

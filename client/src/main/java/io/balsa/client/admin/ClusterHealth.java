@@ -10,7 +10,7 @@ import java.util.Optional;
 /// @param problems the most severe first
 /// @param computedBy the id of the member that computed it
 /// @param leader the id of the leader; 0 if there is none
-/// @param backupAge the age of the latest scheduled backup; empty if there is none
+/// @param backupAge how far the continuous backup is behind; empty if there is none
 public record ClusterHealth(
         Status status,
         int failuresTolerated,

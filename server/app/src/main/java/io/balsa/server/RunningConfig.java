@@ -37,7 +37,7 @@ public final class RunningConfig {
         var wanted = byKey(settings);
         var keys = new LinkedHashSet<>(wanted.keySet());
         keys.addAll(running.keySet()); // The list of peers may have become shorter.
-        var hasSameBackups = value(running, "backup.dir").equals(value(wanted, "backup.dir"));
+        var hasSameBackups = value(running, "backup.url").equals(value(wanted, "backup.url"));
         var changes = new Changes(new ArrayList<>(), new ArrayList<>());
         for (var key : keys) {
             var isReloadable =

@@ -22,6 +22,7 @@ import io.balsa.server.startup.StartupSequence;
 import io.balsa.server.startup.StartupSequence.OpenedMember;
 import io.balsa.server.startup.StartupWarnings;
 import io.balsa.server.startup.directory.ObsoleteData;
+import io.balsa.server.startup.restore.BackupRestore;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -97,6 +98,7 @@ public final class Server implements AutoCloseable {
     /// @throws StartException if it cannot start; everything it opened has been closed
     public static Server start(ServerConfig configured, OpenPorts ports, Diagnostics process)
             throws StartException {
+        BackupRestore.atFirstStart(configured);
         var config = MemberIdentity.resolve(configured);
         var tracing =
                 config.tracing().enabled()

@@ -45,10 +45,11 @@ class RunningConfigTest {
     }
 
     @Test
-    void theScheduleOfAnotherBackupDirectoryIsPending() throws Exception {
-        var running = new RunningConfig(read("backup.dir = 'a'"));
+    void theIntervalOfAnotherBackupIsPending() throws Exception {
+        var running = new RunningConfig(read("backup.url = 'a'"));
 
-        assertThat(running.update(read("backup.dir = 'b'\nbackup.keep = 1")).pending()).hasSize(2);
+        assertThat(running.update(read("backup.url = 'b'\nbackup.interval_secs = 1")).pending())
+                .hasSize(2);
     }
 
     @Test

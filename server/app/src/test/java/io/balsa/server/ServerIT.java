@@ -213,7 +213,7 @@ class ServerIT {
                                 directory.toString(),
                                 "raft.log_segment_bytes",
                                 Integer.toString(segmentBytes),
-                                "backup.dir",
+                                "backup.url",
                                 backups.toString(),
                                 "backup.interval_secs",
                                 "1"));
@@ -221,8 +221,7 @@ class ServerIT {
         try (var files = Files.list(directory.resolve("log"))) {
             assertThat(files.filter(file -> file.toFile().length() == segmentBytes)).hasSize(1);
         }
-        TestMembers.await(
-                () -> backups.toFile().list((_, name) -> name.endsWith("Z.db")).length > 0);
+        TestMembers.await(() -> backups.toFile().list().length > 0);
     }
 
     /// Clients must get etcd's error before the port closes their connection.

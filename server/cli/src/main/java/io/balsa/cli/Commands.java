@@ -4,6 +4,8 @@ import io.balsa.cli.alarm.AlarmCommand;
 import io.balsa.cli.auth.AuthCommand;
 import io.balsa.cli.auth.RoleCommand;
 import io.balsa.cli.auth.UserCommand;
+import io.balsa.cli.backup.BackupCommand;
+import io.balsa.cli.backup.RestoreCommand;
 import io.balsa.cli.bench.BenchCommand;
 import io.balsa.cli.cluster.ClusterCommand;
 import io.balsa.cli.cluster.MemberCommand;
@@ -79,6 +81,8 @@ final class Commands {
                     add(CLUSTER, "cluster", ClusterCommand.class),
                     add(CLUSTER, "alarm", AlarmCommand.class),
                     add(CLUSTER, "debug", DebugCommand.class),
+                    add(BACKUP, "backup", BackupCommand.class),
+                    add(BACKUP, "restore", RestoreCommand.class),
                     add(BACKUP, "snapshot", SnapshotCommand.class),
                     add(BACKUP, "migrate", MigrateCommand.class),
                     add(SECURITY, "tls", TlsCommand.class),

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,6 +72,9 @@ class EveryCommandIT {
             alarm disarm $C
             debug --profile 0s --file $D/debug.zip $C
             bench put -n 10 --warmup 0s $C
+            backup list --from $D/backups
+            backup verify --from $D/backups
+            restore --from $D/backups --data-dir $D/restored
             snapshot save $D/saved $C
             snapshot status $D/saved
             snapshot restore $D/saved --data-dir $D/data --set cluster.name=new
@@ -181,7 +185,10 @@ class EveryCommandIT {
 
     @Test
     void printsJson() throws Exception {
-        var endpoint = TestCluster.endpoint(cluster.alone());
+        var backups = directory.resolve("backups").toString();
+        var endpoint = TestCluster.endpoint(cluster.alone(Map.of("backup.url", backups)));
+        TestCluster.await(
+                () -> CliRunner.run("backup", "verify", "--from", backups).exitCode() == 0);
         var granted = CliRunner.run("lease", "grant", "1h", "-e", endpoint, "-o", "json");
         var lease = Json.parse(granted.out()).get("lease").asText();
         for (var sample : SAMPLES.replace("$L", lease).lines().toList()) {

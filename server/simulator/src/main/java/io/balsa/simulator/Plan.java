@@ -36,6 +36,7 @@ public record Plan(
     private static final Delay LONG_OUTAGE = new Delay(0, MILLISECONDS.toNanos(2_000));
 
     private static final int AUTOPILOT_SLOWDOWN = 4;
+    private static final int BACKUP_SLOWDOWN = 4;
 
     public Plan {
         workloads = Collections.unmodifiableSortedMap(new TreeMap<>(workloads));
@@ -71,9 +72,26 @@ public record Plan(
         return new Plan(seed, members, faultyNanos, workloads, incidents);
     }
 
+    /// The plan of a seed for a cluster with a continuous backup. It lasts for a dozen uploads.
+    public static Plan ofBackup(long seed) {
+        var random = new SplittableRandom(seed);
+        var members = Choice.any(List.of(1, 3, 3, 3, 3, 5), random);
+        var faultyNanos = BACKUP_SLOWDOWN * (FAULTY_NANOS_MIN + MORE_FAULTY_TIME.draw(random));
+        var workloads = new TreeMap<WorkloadKind, Integer>();
+        workloads.put(WorkloadKind.CONTINUOUS_BACKUP, 1);
+        workloads.put(WorkloadKind.KEYS, 1);
+        for (var kind : List.of(WorkloadKind.COMPACTION, WorkloadKind.LEASES, WorkloadKind.USERS)) {
+            if (random.nextInt(3) == 0) {
+                workloads.put(kind, 1);
+            }
+        }
+        var incidents = drawIncidents(random.split(), faultyNanos, BACKUP_SLOWDOWN / 2);
+        return new Plan(seed, members, faultyNanos, workloads, incidents);
+    }
+
     private static SortedMap<WorkloadKind, Integer> drawWorkloads(SplittableRandom random) {
         var kinds = new ArrayList<>(List.of(WorkloadKind.values()));
-        kinds.remove(WorkloadKind.AUTOPILOT);
+        kinds.removeAll(List.of(WorkloadKind.AUTOPILOT, WorkloadKind.CONTINUOUS_BACKUP));
         var workloads = new TreeMap<WorkloadKind, Integer>();
         for (var count = random.nextInt(2, 6); count > 0; count--) {
             workloads.put(kinds.get(random.nextInt(kinds.size())), random.nextInt(1, 5));

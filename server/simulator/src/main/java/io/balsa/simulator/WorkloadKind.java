@@ -4,6 +4,7 @@ import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.simulator.workload.autopilot.AutopilotWorkload;
 import io.balsa.simulator.workload.backup.BackupsWorkload;
+import io.balsa.simulator.workload.backup.ContinuousBackupWorkload;
 import io.balsa.simulator.workload.keys.AlarmWorkload;
 import io.balsa.simulator.workload.keys.CompactionWorkload;
 import io.balsa.simulator.workload.keys.IdempotentWritesWorkload;
@@ -57,12 +58,16 @@ public enum WorkloadKind {
     /// An operator who upgrades the members one after the other.
     UPGRADE(UpgradeWorkload::new),
 
-    /// Scheduled and downloaded backups, and a restore of one.
+    /// Downloaded backups, and a restore of one.
     BACKUPS(BackupsWorkload::new),
 
     /// Machines without ids or an operator. The other workloads rely on both, so only
     /// [Plan#ofAutopilot] has this one.
-    AUTOPILOT(AutopilotWorkload::new);
+    AUTOPILOT(AutopilotWorkload::new),
+
+    /// A continuous backup, and restores of it. Its runs are long, so only [Plan#ofBackup] draws
+    /// it.
+    CONTINUOUS_BACKUP(ContinuousBackupWorkload::new);
 
     @SuppressWarnings("ImmutableEnumChecker") // A constructor reference has no state.
     private final Function<WorkloadContext, Workload> factory;

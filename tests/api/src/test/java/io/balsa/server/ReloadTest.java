@@ -144,15 +144,15 @@ class ReloadTest {
     }
 
     @Test
-    void backupsFollowANewInterval() throws Exception {
-        var server = members.alone(Map.of("backup.dir", "backups"));
+    void theBackupFollowsANewInterval() throws Exception {
+        var server = members.alone(Map.of("backup.url", "backups", "backup.interval_secs", "3600"));
         var backups = server.running().member().backups();
-        members.await(() -> backups.newest() != null);
-        var first = backups.newest();
+        members.advance(Duration.ofMinutes(1));
+        assertThat(backups.status().age()).isGreaterThan(Duration.ofSeconds(50));
 
-        reload(server, Map.of("backup.dir", "backups", "backup.interval_secs", "5"));
+        reload(server, Map.of("backup.url", "backups", "backup.interval_secs", "5"));
 
         members.advance(Duration.ofSeconds(12));
-        assertThat(backups.newest()).isAfter(first);
+        assertThat(backups.status().age()).isLessThan(Duration.ofSeconds(6));
     }
 }

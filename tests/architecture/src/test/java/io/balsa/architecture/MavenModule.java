@@ -127,6 +127,11 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "com.google.protobuf",
                                     "org.bouncycastle.crypto..")),
                     module(
+                            "server/s3",
+                            "io.balsa.s3..",
+                            List.of("server/service"),
+                            with("software.amazon.awssdk..")),
+                    module(
                             "server/app",
                             "io.balsa.server..",
                             List.of(

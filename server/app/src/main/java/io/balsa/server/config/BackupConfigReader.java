@@ -1,20 +1,23 @@
 package io.balsa.server.config;
 
+import io.balsa.server.config.ServerConfig.Restore;
 import io.balsa.server.config.Settings.Bounds;
-import io.balsa.server.service.backup.ScheduledBackups.Schedule;
+import io.balsa.server.service.backup.BackupLocation;
+import io.balsa.server.service.backup.BackupSettings;
+import io.balsa.server.service.backup.archive.RestoreTarget;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 
-/// Reads the `backup` section.
+/// Reads the sections `backup` and `restore`.
 final class BackupConfigReader {
+    private static final long INTERVAL_SECONDS = 5;
     private static final long DAY_SECONDS = 86_400;
-    private static final long INTERVAL_SECONDS_MAX = 366 * DAY_SECONDS;
-    private static final int KEPT = 7;
-    private static final int KEPT_MAX = 1_000_000;
+    private static final long RETENTION_SECONDS = 7 * DAY_SECONDS;
+    private static final long RETENTION_SECONDS_MAX = 36_600 * DAY_SECONDS;
 
     private final Settings settings;
 
@@ -22,24 +25,49 @@ final class BackupConfigReader {
         this.settings = settings;
     }
 
-    /// Null if no backup directory is configured.
-    @Nullable Schedule schedule() {
-        var interval = positive("interval_secs", DAY_SECONDS, INTERVAL_SECONDS_MAX);
-        var kept = (int) positive("keep", KEPT, KEPT_MAX);
-        var directory = settings.text("backup.dir", "");
-        if (directory.isBlank()) {
-            return null;
-        }
-        try {
-            return new Schedule(Path.of(directory), Duration.ofSeconds(interval), kept);
-        } catch (InvalidPathException invalid) {
-            settings.addError("backup.dir", "dir is not a valid path: " + invalid.getMessage());
-            return null;
-        }
+    /// Null if no destination is configured.
+    @Nullable BackupSettings backup() {
+        var url = url("backup.url");
+        var interval = seconds("interval_secs", INTERVAL_SECONDS, DAY_SECONDS);
+        var retention = seconds("retention_secs", RETENTION_SECONDS, RETENTION_SECONDS_MAX);
+        var location = new BackupLocation(url, settings.path("backup.key_file"));
+        return url.isEmpty() ? null : new BackupSettings(location, interval, retention);
     }
 
-    private long positive(String key, long defaultValue, long max) {
-        return settings.number(
-                "backup." + key, defaultValue, new Bounds(1, max, key + " must be greater than 0"));
+    /// Null if no source is configured.
+    @Nullable Restore restore() {
+        var url = url("restore.from");
+        var target = target(settings.text("restore.to", ""));
+        var member = settings.text("restore.member", "");
+        var location = new BackupLocation(url, settings.path("restore.key_file"));
+        return url.isEmpty() ? null : new Restore(location, target, member);
+    }
+
+    private String url(String key) {
+        var url = settings.text(key, "").strip();
+        if (url.contains("://") && !url.startsWith("s3://")) {
+            settings.addError(key, key + " must be s3://BUCKET/PATH, or a directory");
+        }
+        return url;
+    }
+
+    private RestoreTarget target(String text) {
+        try {
+            if (text.matches("\\d{1,18}")) {
+                return new RestoreTarget.Revision(Long.parseLong(text));
+            } else if (!text.isEmpty()) {
+                return new RestoreTarget.Time(Instant.parse(text));
+            }
+        } catch (DateTimeParseException _) {
+            settings.addError(
+                    "restore.to",
+                    "restore.to must be a revision, or a time such as 2026-12-20T18:00:00Z");
+        }
+        return new RestoreTarget.Latest();
+    }
+
+    private Duration seconds(String key, long defaultValue, long max) {
+        var bounds = new Bounds(1, max, key + " must be greater than 0");
+        return Duration.ofSeconds(settings.number("backup." + key, defaultValue, bounds));
     }
 }

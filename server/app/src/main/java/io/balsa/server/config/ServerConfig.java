@@ -16,7 +16,9 @@ import io.balsa.server.process.TokenFile;
 import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.auth.TokenSettings;
 import io.balsa.server.service.autopilot.AutopilotSettings;
-import io.balsa.server.service.backup.ScheduledBackups.Schedule;
+import io.balsa.server.service.backup.BackupLocation;
+import io.balsa.server.service.backup.BackupSettings;
+import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.join.Applicant;
 import io.balsa.server.service.membership.Address;
@@ -36,7 +38,8 @@ import java.util.stream.Stream;
 ///
 /// @param advertised what the member tells the cluster about itself; empty parts have defaults
 /// @param listeners all sockets to listen on; at least one for peers, and one for clients
-/// @param backups the backup schedule; null for none
+/// @param backups the continuous backup; null for none
+/// @param restore what an empty member restores; null for nothing
 public record ServerConfig(
         Node node,
         MemberAttributes advertised,
@@ -48,7 +51,8 @@ public record ServerConfig(
         AutopilotSettings autopilot,
         SnapshotOptions snapshots,
         Retention history,
-        @Nullable Schedule backups,
+        @Nullable BackupSettings backups,
+        @Nullable Restore restore,
         Limits limits,
         Logging logging,
         Metrics metrics,
@@ -64,7 +68,7 @@ public record ServerConfig(
                     "history.retention_secs",
                     "history.retention_revisions",
                     "backup.interval_secs",
-                    "backup.keep",
+                    "backup.retention_secs",
                     "limits.store_bytes_max",
                     "limits.index_bytes_max",
                     "limits.leases_max",
@@ -159,6 +163,7 @@ public record ServerConfig(
                 snapshots,
                 history,
                 backups,
+                restore,
                 limits,
                 logging,
                 metrics,
@@ -181,6 +186,11 @@ public record ServerConfig(
         var host = http.listen.isWildcard() ? node.advertised.host() : http.listen.host();
         return new Address(host, port);
     }
+
+    /// What a member restores if it starts without data.
+    ///
+    /// @param member the name of the one member that does so; empty for this one
+    public record Restore(BackupLocation from, RestoreTarget target, String member) {}
 
     /// The member itself.
     ///

@@ -41,7 +41,7 @@ public final class ClusterId {
     }
 
     /// A new id with the name of `id`.
-    static long unique(long id) {
+    public static long unique(long id) {
         return id ^ Integer.toUnsignedLong(new SecureRandom().nextInt());
     }
 

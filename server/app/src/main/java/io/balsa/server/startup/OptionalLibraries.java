@@ -3,6 +3,8 @@ package io.balsa.server.startup;
 import io.balsa.raft.rocksdb.RocksLibrary;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.LogKind;
+import io.balsa.server.process.BackupStores;
+import io.balsa.server.service.backup.BackupLocation;
 
 import java.io.IOException;
 
@@ -16,6 +18,10 @@ public final class OptionalLibraries {
     public static void load(ServerConfig config) throws IOException {
         if (config.storage().log() == LogKind.ROCKSDB) {
             RocksLibrary.load();
+        }
+        var backups = config.backups();
+        if (backups != null) {
+            BackupStores.open(new BackupLocation(backups.location().url(), null)).close();
         }
     }
 }

@@ -104,16 +104,20 @@ public final class SnapshotRestore {
         }
     }
 
-    private static void check(Options options, long revision) throws StartException {
-        var bump = options.bump;
+    /// Rejects a bump that does not exceed `revision`, or is too large.
+    public static void check(@Nullable RevisionBump bump, long revision) throws StartException {
         if (bump != null && (bump.revision() <= revision || bump.revision() > REVISION_MAX)) {
             throw new StartException(
-                    ("cannot continue at revision %d, because the snapshot is at %d. Check this"
+                    ("cannot continue at revision %d, because the backup is at %d. Check this"
                                     + " machine's clock, or set --start-revision above every"
                                     + " revision that clients have seen, and at most to %d")
                             .formatted(bump.revision(), revision, REVISION_MAX),
                     null);
         }
+    }
+
+    private static void check(Options options, long revision) throws StartException {
+        check(options.bump, revision);
         if (options.leaseGrace.compareTo(Duration.ofSeconds(SnapshotFile.TTL_SECONDS_MAX)) > 0) {
             throw new StartException(
                     "--lease-grace must be at most %ds".formatted(SnapshotFile.TTL_SECONDS_MAX),
@@ -139,12 +143,22 @@ public final class SnapshotRestore {
     /// @param config for the sizes of the files
     public void create(Path target, InitialMember member, ServerConfig config)
             throws StartException, IOException {
+        create(target, member, config, _ -> {});
+    }
+
+    /// Like [#create(Path, InitialMember, ServerConfig)], with a last step that must succeed too.
+    public void create(
+            Path target, InitialMember member, ServerConfig config, DataDirectory.Content last)
+            throws StartException, IOException {
         try {
             DataDirectory.create(
                     target,
                     member.cluster,
                     member.id,
-                    directory -> writeTo(directory, member, config));
+                    directory -> {
+                        writeTo(directory, member, config);
+                        last.writeTo(directory);
+                    });
         } catch (DirectoryNotEmptyException occupied) {
             throw new StartException(
                     "%s is not empty: choose a new directory with node.data_dir".formatted(target),

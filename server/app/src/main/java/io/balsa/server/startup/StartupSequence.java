@@ -11,10 +11,11 @@ import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.ClientPort.Handlers;
 import io.balsa.server.process.AdminToken;
-import io.balsa.server.process.BackupFiles;
+import io.balsa.server.process.BackupStores;
 import io.balsa.server.process.ProbeFile;
 import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.process.TokenFile;
+import io.balsa.server.service.backup.archive.ObjectStore;
 import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.member.Member;
@@ -30,6 +31,7 @@ import io.grpc.BindableService;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.List;
@@ -157,12 +159,23 @@ public final class StartupSequence {
                 cluster,
                 parts.add(new ProcessRuntime()),
                 new MemberEnvironment.Disks(
-                        new ProbeFile(config.node().dataDirectory()), BackupFiles::new),
+                        new ProbeFile(config.node().dataDirectory()), backupDestination()),
                 adminToken(),
                 Tuning.DEFAULT,
                 AuditSink.logger(),
                 metrics.storeListener(),
                 tracing == null ? WriteTracer.NOTHING : tracing.writes());
+    }
+
+    private @Nullable ObjectStore backupDestination() throws StartException {
+        var backups = config.backups();
+        try {
+            return backups == null
+                    ? null
+                    : parts.add(BackupStores.openForUpload(backups.location()));
+        } catch (IOException unusable) {
+            throw new StartException("cannot use backup.url: " + unusable.getMessage(), unusable);
+        }
     }
 
     private @Nullable Predicate<String> adminToken() throws StartException {

@@ -24,7 +24,9 @@ import io.balsa.server.config.ServerConfig.Metrics;
 import io.balsa.server.config.ServerConfig.PeerProtocol;
 import io.balsa.server.config.ServerConfig.Raft;
 import io.balsa.server.config.ServerConfig.Storage;
-import io.balsa.server.service.backup.ScheduledBackups.Schedule;
+import io.balsa.server.service.backup.BackupLocation;
+import io.balsa.server.service.backup.BackupSettings;
+import io.balsa.server.service.backup.archive.RestoreTarget;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -182,13 +185,29 @@ class EveryFieldTest {
                 parse(
                         """
                         [backup]
-                        dir = "saved"
+                        url = "saved"
                         interval_secs = 60
-                        keep = 3
+                        retention_secs = 3600
+                        key_file = "key"
+                        [restore]
+                        from = "s3://old"
+                        to = "2026-12-20T18:00:00Z"
+                        member = "one"
+                        key_file = "old-key"
                         """);
 
         assertThat(config.backups())
-                .isEqualTo(new Schedule(Path.of("saved"), Duration.ofMinutes(1), 3));
+                .isEqualTo(
+                        new BackupSettings(
+                                new BackupLocation("saved", Path.of("key")),
+                                Duration.ofMinutes(1),
+                                Duration.ofHours(1)));
+        assertThat(config.restore())
+                .isEqualTo(
+                        new ServerConfig.Restore(
+                                new BackupLocation("s3://old", Path.of("old-key")),
+                                new RestoreTarget.Time(Instant.parse("2026-12-20T18:00:00Z")),
+                                "one"));
         assertThat(parse("").backups()).isNull();
     }
 

@@ -88,9 +88,17 @@ public final class SimulateCommand implements Callable<Integer> {
             description = "Run clusters whose members have only names and join addresses.")
     private boolean isOfAutopilot;
 
+    @Option(
+            names = "--backup",
+            description = "Run clusters with a continuous backup to an unreliable object store.")
+    private boolean isOfBackup;
+
     @Mixin private OutputOption output = new OutputOption();
 
     private Plan plan(long number) {
+        if (isOfBackup) {
+            return Plan.ofBackup(number);
+        }
         return isOfAutopilot ? Plan.ofAutopilot(number) : Plan.of(number);
     }
 
@@ -127,6 +135,9 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     private void validate() throws CommandLineFailure {
+        if (isOfAutopilot && isOfBackup) {
+            throw CommandLineFailure.usage("use either --autopilot or --backup");
+        }
         if (threads < 1) {
             throw CommandLineFailure.usage("--threads must be at least 1");
         }
@@ -187,7 +198,7 @@ public final class SimulateCommand implements Callable<Integer> {
         }
         out.printf(
                 "%nTo reproduce it: balsa simulate %s--seed %d; add --story for the whole run.%n",
-                failure.plan().isOfAutopilot() ? "--autopilot " : "", failed);
+                (isOfAutopilot ? "--autopilot " : "") + (isOfBackup ? "--backup " : ""), failed);
         return text.toString();
     }
 }

@@ -47,6 +47,7 @@ public final class SimulatedCluster {
     private final SimulatedNetwork peers;
     private final ClientNetwork clientNetwork;
     private final Ledger ledger;
+    private final SimulatedObjectStore objectStore;
     private final List<SimulatedServer> members = new ArrayList<>();
     private final List<SimulatedApiClient> clients = new ArrayList<>();
     private final List<Consumer<SimulatedServer>> startListeners = new ArrayList<>();
@@ -77,6 +78,7 @@ public final class SimulatedCluster {
                         (_, _, _) -> {});
         this.clientNetwork = new ClientNetwork(world, random.split(), hardware.network());
         this.ledger = new Ledger(world);
+        this.objectStore = new SimulatedObjectStore(world);
     }
 
     /// The settings that make `id` one of the first `size` members, or a member that joins them if
@@ -309,6 +311,11 @@ public final class SimulatedCluster {
 
     public Redundancy redundancy() {
         return redundancy;
+    }
+
+    /// Where the members keep their continuous backup, whatever its URL.
+    public SimulatedObjectStore objectStore() {
+        return objectStore;
     }
 
     public Ledger ledger() {

@@ -94,7 +94,7 @@ public final class SimulatedServer {
     private final World world;
     private final Host host;
     private final SplittableRandom random;
-    private final SimulatedBackups backups;
+    private final SplittableRandom objectStoreRandom;
     private ServerConfig config;
 
     /// With join addresses: what its data directory says; null while that is empty.
@@ -123,7 +123,7 @@ public final class SimulatedServer {
         this.world = cluster.world();
         this.host = host;
         this.random = random;
-        this.backups = new SimulatedBackups(new SimulatedDisk(random.split()));
+        this.objectStoreRandom = random.split();
         this.config = read(settings);
     }
 
@@ -203,7 +203,6 @@ public final class SimulatedServer {
 
     private void open() {
         var process = host.boot();
-        backups.disk().powerOn();
         try {
             var replica = newStore();
             var stores = openStores(replica);
@@ -372,7 +371,8 @@ public final class SimulatedServer {
         return new MemberEnvironment(
                 ClusterId.of(config),
                 process,
-                new MemberEnvironment.Disks(this::probeDisk, _ -> backups),
+                new MemberEnvironment.Disks(
+                        this::probeDisk, cluster.objectStore().connect(process, objectStoreRandom)),
                 token == null ? null : token::equals,
                 cluster.tuning(),
                 cluster.auditSinkOf(this),
@@ -492,7 +492,6 @@ public final class SimulatedServer {
         incarnation = null;
         isStopping = false;
         process.control().crash();
-        backups.disk().cutPower();
         cluster.clientNetwork().close(address());
     }
 
@@ -612,10 +611,6 @@ public final class SimulatedServer {
     /// The directory of its revision files.
     public Disk storeDisk() {
         return disk().directory(STORE_DIRECTORY);
-    }
-
-    public SimulatedBackups backups() {
-        return backups;
     }
 
     /// Whether a graceful shutdown is in progress.

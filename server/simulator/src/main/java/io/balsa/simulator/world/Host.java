@@ -6,6 +6,7 @@ import io.balsa.raft.testkit.world.DriftingClock;
 import io.balsa.raft.testkit.world.ProcessingDelays;
 import io.balsa.raft.testkit.world.SimulatedMachine;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.SplittableRandom;
 
@@ -22,6 +23,7 @@ public final class Host {
     private final double clockRate;
     private long wallClockOffsetNanos;
     private boolean hasAccurateClock = true;
+    private boolean hasAccurateTimeOfDay = true;
 
     /// @param drift the largest deviation of its clock's rate, as a fraction
     public Host(World world, SplittableRandom random, double drift, ProcessingDelays delays) {
@@ -60,7 +62,18 @@ public final class Host {
 
     /// Sets the time of day ahead of the true one, or behind it if negative.
     public void offsetWallClock(long nanos) {
+        hasAccurateTimeOfDay &= nanos == 0;
         wallClockOffsetNanos = nanos;
+    }
+
+    /// Whether its time of day has always been the true one.
+    public boolean hasAccurateTimeOfDay() {
+        return hasAccurateTimeOfDay;
+    }
+
+    /// The world's time at a true time of day.
+    public static long worldTimeOf(Instant timeOfDay) {
+        return Duration.between(EPOCH, timeOfDay).toNanos();
     }
 
     public Instant timeOfDay() {

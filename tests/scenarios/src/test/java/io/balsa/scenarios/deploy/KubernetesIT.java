@@ -45,7 +45,7 @@ class KubernetesIT {
                 Files.readString(YamlNode.DEPLOY.resolve("../docs/operate/configuration.md"));
 
         assertThat(matches("templates/_helpers.tpl", "\"(?!balsa)([a-z_]+\\.[a-z_]+)\""))
-                .contains("node.name", "backup.dir")
+                .contains("node.name", "backup.url")
                 .allSatisfy(key -> assertThat(reference).contains("| `" + key + "` |"));
         var defaults = new TreeMap<>(Map.of("BALSA_NODE_NAME", "balsa-0"));
         VALUES.at("settings").texts().forEach((key, value) -> defaults.put(variable(key), value));

@@ -3,6 +3,7 @@ package io.balsa.verification.mutation;
 import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.backup.BackupsEqualTheStore;
 import io.balsa.simulator.property.backup.NoPartialBackups;
+import io.balsa.simulator.property.backup.RestorePointsEqualTheStore;
 import io.balsa.simulator.property.backup.RestoresServeTheBackup;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
@@ -13,15 +14,36 @@ import org.junit.jupiter.api.Test;
 @Tag("nightly")
 class BackupBugsTest {
     private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.BACKUPS);
+    private static final ServerBugs CONTINUOUS = ServerBugs.ofBackup();
 
     @Test
-    void aScheduledBackupIsStale() throws Exception {
-        BUGS.assertFound(
+    void aFailedUploadIsNotRepeated() throws Exception {
+        CONTINUOUS.assertFound(
                 PlantedBug.inService(
-                        "a scheduled backup is a local read",
-                        "backup/ScheduledBackups",
-                        new Change("Consistency.LINEARIZABLE", "Consistency.LOCAL")),
-                BackupsEqualTheStore.class);
+                        "an object is sent only once",
+                        "backup/ChangeUploader",
+                        new Change("var object = unsent;", "var object = unsent; unsent = null;")),
+                RestorePointsEqualTheStore.class);
+    }
+
+    @Test
+    void aCheckpointKeepsDeadVersions() throws Exception {
+        CONTINUOUS.assertFound(
+                PlantedBug.inService(
+                        "a reused value object counts as wholly live",
+                        "backup/CheckpointUploader",
+                        new Change("candidate.keeping(survivors)", "candidate")),
+                RestorePointsEqualTheStore.class);
+    }
+
+    @Test
+    void expiryDeletesValuesThatAreInUse() throws Exception {
+        CONTINUOUS.assertFound(
+                PlantedBug.inService(
+                        "old value objects are deleted unread",
+                        "backup/Expiry",
+                        new Change("unused.remove(each.fileName())", "{}")),
+                RestorePointsEqualTheStore.class);
     }
 
     @Test
@@ -34,16 +56,6 @@ class BackupBugsTest {
                                 "var lease : inOrder",
                                 "var lease : inOrder.stream().skip(1).toList()")),
                 BackupsEqualTheStore.class);
-    }
-
-    @Test
-    void anIncompleteFileHasTheNameOfABackup() throws Exception {
-        BUGS.assertFound(
-                PlantedBug.inService(
-                        "a backup is written under its final name",
-                        "backup/BackupDirectory",
-                        new Change("directory.save(prefix + UNFINISHED,", "directory.save(name,")),
-                NoPartialBackups.class);
     }
 
     @Test

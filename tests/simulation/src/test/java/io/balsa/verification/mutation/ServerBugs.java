@@ -28,6 +28,10 @@ record ServerBugs(Class<? extends LongFunction<String>> runner, List<Long> seeds
         return new ServerBugs(AutopilotSeeds.class, seedsOfABuild());
     }
 
+    static ServerBugs ofBackup() {
+        return new ServerBugs(BackupSeeds.class, seedsOfABuild());
+    }
+
     private static List<Long> seedsOfABuild() {
         return LongStream.rangeClosed(1, ServerSeeds.IN_A_BUILD).boxed().toList();
     }

@@ -41,8 +41,7 @@ final class RequiredSituations {
             health: ready
             health: SERVING
             a member has a stuck apply thread
-            a member saves a backup
-            backups: an unfinished file
+            continuous backup: restored to a time
             backups: a truncated one was rejected
             backups: of a compacted store
             backups: restored with users

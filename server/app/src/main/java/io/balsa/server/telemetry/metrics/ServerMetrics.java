@@ -14,7 +14,7 @@ import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.server.net.grpc.CallCounts;
 import io.balsa.server.net.http.HttpRoutes;
-import io.balsa.server.service.backup.ScheduledBackups;
+import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.store.RequestListener;
@@ -24,14 +24,13 @@ import io.balsa.server.service.watch.WatchStatistics;
 import io.balsa.server.telemetry.metrics.etcd.EtcdMetrics;
 import io.balsa.server.telemetry.metrics.etcd.SnapshotMetrics;
 import io.balsa.tls.Credentials;
+import io.balsa.wire.v1.ClusterHealth;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-
-import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
 import java.util.Map;
@@ -42,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /// All meters of one member, with its `node_id`. Created first, then connected to the parts as they
 /// start. Closed with the member.
@@ -123,9 +123,8 @@ public final class ServerMetrics implements AutoCloseable {
         etcdMetrics.set(new EtcdMetrics(member, sources));
         bindRecent(node);
         bindWatches(member.watches()::statistics);
-        var backups = member.backups();
-        if (backups != null) {
-            bindBackups(backups);
+        if (member.backups() != null) {
+            bindBackups(member.health());
         }
         recent.start(member.health()::exchangeSamples, member.environment().runtime());
         revisionTimes.start(member.store(), member.environment().runtime());
@@ -193,17 +192,41 @@ public final class ServerMetrics implements AutoCloseable {
         snapshotMeters.bind(chain);
     }
 
-    /// Adds `backup_newest_timestamp_seconds`: the Unix time of the latest backup; 0 if there is
-    /// none.
-    private void bindBackups(ScheduledBackups backups) {
-        Gauge.builder("backup_newest_timestamp_seconds", () -> seconds(backups.newest()))
-                .description("Unix time of the latest backup")
-                .strongReference(true)
-                .register(registry);
+    /// Adds what the verdict says about the backup; NaN while that is unknown.
+    private void bindBackups(HealthMonitor health) {
+        bindBackup(
+                "backup_age_seconds",
+                "How far the backup is behind",
+                health,
+                ClusterHealth::getBackupAgeSeconds);
+        bindBackup(
+                "backup_oldest_timestamp_seconds",
+                "Unix time of the oldest state that can be restored",
+                health,
+                ClusterHealth::getBackupOldestUnixSeconds);
+        bindBackup(
+                "backup_revision",
+                "The latest revision that can be restored",
+                health,
+                ClusterHealth::getBackupRevision);
     }
 
-    private static long seconds(@Nullable Instant time) {
-        return time == null ? 0 : time.getEpochSecond();
+    private void bindBackup(
+            String name,
+            String description,
+            HealthMonitor health,
+            ToLongFunction<ClusterHealth> field) {
+        Supplier<Number> value =
+                () -> {
+                    var verdict = health.verdict();
+                    return verdict.hasBackupRevision()
+                            ? (double) field.applyAsLong(verdict)
+                            : Double.NaN;
+                };
+        Gauge.builder(name, value)
+                .description(description)
+                .strongReference(true)
+                .register(registry);
     }
 
     /// Adds `tls_certificate_expiry_seconds` and `tls_authority_expiry_seconds`: the Unix times at

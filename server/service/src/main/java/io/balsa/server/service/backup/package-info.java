@@ -1,4 +1,4 @@
-/// Scheduled backups to a directory. Start with [ScheduledBackups].
+/// The continuous backup, and snapshots for clients. Start with [ContinuousBackup].
 @NullMarked
 package io.balsa.server.service.backup;
 

@@ -1,7 +1,6 @@
 package io.balsa.server.service.health;
 
 import static java.util.Comparator.comparing;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.core.LogTrust;
@@ -35,8 +34,8 @@ final class HealthAssessment {
     private static final int QUOTA_PERCENT_MAX = 85;
     private static final long CLOCK_SKEW_MILLIS_MAX = 1_000;
 
-    /// A failed backup is retried after this time.
-    private static final long BACKUP_RETRY_SECONDS = 60;
+    /// A backup may be this much older than its interval, so that one slow upload raises no alert.
+    private static final long BACKUP_GRACE_SECONDS = 30;
 
     @SuppressWarnings("InlineFormatString") // It is named for readability.
     private static final String REPLACE =
@@ -176,32 +175,37 @@ final class HealthAssessment {
         }
     }
 
-    /// One recent backup is enough, whichever member has made it.
+    /// Only the leader uploads, and knows how far the backup is.
     private void checkBackups() {
-        var isScheduled = false;
-        var isOnTime = false;
-        var newestSeconds = Long.MAX_VALUE;
-        for (var known : view.reports().values()) {
-            if (known.report().hasBackups()) {
-                var backups = known.report().getBackups();
-                var seconds = backups.getAgeSeconds() + NANOSECONDS.toSeconds(known.ageNanos());
-                isScheduled = true;
-                isOnTime |= seconds <= 2 * backups.getIntervalSeconds() + BACKUP_RETRY_SECONDS;
-                newestSeconds =
-                        Math.min(newestSeconds, backups.getExists() ? seconds : newestSeconds);
-            }
+        var own = view.reports().get(state.member());
+        if (own == null
+                || !state.member().equals(state.leader())
+                || view.reports().values().stream().noneMatch(each -> each.report().hasBackups())) {
+            return;
         }
-        if (newestSeconds != Long.MAX_VALUE) {
-            verdict.setBackupAgeSeconds(newestSeconds);
-        }
-        if (isScheduled && !isOnTime) {
+        if (!own.report().hasBackups()) {
             add(
                     Kind.BACKUP_OVERDUE,
                     null,
-                    verdict.hasBackupAgeSeconds()
-                            ? "the latest backup is %s old".formatted(duration(newestSeconds))
-                            : "no scheduled backup has succeeded",
-                    "Check the logs of the members that make backups, and their backup.dir.");
+                    "nothing is backed up, because the leader has no backup.url",
+                    "Set the same backup.url on all members.");
+            return;
+        }
+        var backups = own.report().getBackups();
+        var isRestorable = backups.getRevision() > 0;
+        if (isRestorable) {
+            verdict.setBackupAgeSeconds(backups.getAgeSeconds())
+                    .setBackupOldestUnixSeconds(backups.getOldestUnixSeconds())
+                    .setBackupRevision(backups.getRevision());
+        }
+        if (backups.getAgeSeconds() > backups.getIntervalSeconds() + BACKUP_GRACE_SECONDS) {
+            add(
+                    Kind.BACKUP_OVERDUE,
+                    null,
+                    isRestorable
+                            ? "the backup is %s behind".formatted(duration(backups.getAgeSeconds()))
+                            : "the backup is incomplete, or its destination is unreachable",
+                    "Check the leader's log, and the destination in backup.url.");
         }
     }
 

@@ -1,7 +1,6 @@
 package io.balsa.server.service.health;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.core.LogTrust;
@@ -9,7 +8,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
-import io.balsa.server.service.backup.ScheduledBackups;
+import io.balsa.server.service.backup.ContinuousBackup;
 import io.balsa.server.service.health.PeerReports.Known;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -21,7 +20,6 @@ import io.balsa.wire.v1.HealthReport;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -52,7 +50,6 @@ public final class HealthMonitor {
     private final Timing timing;
     private final ServiceRuntime runtime;
     private final PeerReports peers;
-    private final long startedAt;
     private final long incarnation;
 
     private volatile HealthReport description = HealthReport.getDefaultInstance();
@@ -73,12 +70,12 @@ public final class HealthMonitor {
 
     /// The services of the member that it reports on.
     ///
-    /// @param backups null without scheduled backups
+    /// @param backups null without a continuous backup
     public record Parts(
             ReplicatedStore store,
             LeaderPresence leader,
             UpkeepTask upkeep,
-            @Nullable ScheduledBackups backups,
+            @Nullable ContinuousBackup backups,
             int priority) {}
 
     private record Commit(long nanos, long index) {}
@@ -90,7 +87,6 @@ public final class HealthMonitor {
         this.timing = timing;
         this.runtime = runtime;
         this.peers = new PeerReports(runtime);
-        this.startedAt = runtime.scheduler().nanoTime();
         this.incarnation = runtime.random().nextLong();
     }
 
@@ -241,16 +237,18 @@ public final class HealthMonitor {
         return ClusterView.stateOf(state.disk(), state.logTrust() == LogTrust.PROVEN);
     }
 
-    private HealthReport.Backups backups(ScheduledBackups backups) {
-        var newest = backups.newest();
-        var ageSeconds =
-                newest == null
-                        ? NANOSECONDS.toSeconds(runtime.scheduler().nanoTime() - startedAt)
-                        : Duration.between(newest, runtime.wallClock().instant()).toSeconds();
-        return HealthReport.Backups.newBuilder()
-                .setIntervalSeconds(backups.interval().toSeconds())
-                .setAgeSeconds(Math.max(0, ageSeconds))
-                .setExists(newest != null)
-                .build();
+    private static HealthReport.Backups backups(ContinuousBackup backups) {
+        var report = HealthReport.Backups.newBuilder();
+        report.setIntervalSeconds(backups.interval().toSeconds());
+        var status = backups.status();
+        if (status != null) {
+            report.setAgeSeconds(status.age().toSeconds());
+            var span = status.span();
+            if (span != null) {
+                report.setOldestUnixSeconds(span.oldest().getEpochSecond());
+                report.setRevision(span.revision());
+            }
+        }
+        return report.build();
     }
 }

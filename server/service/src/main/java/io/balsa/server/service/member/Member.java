@@ -28,7 +28,7 @@ import io.balsa.server.service.auth.UserTokens;
 import io.balsa.server.service.autopilot.Autopilot;
 import io.balsa.server.service.backup.BackupFactory;
 import io.balsa.server.service.backup.BackupRequests;
-import io.balsa.server.service.backup.ScheduledBackups;
+import io.balsa.server.service.backup.ContinuousBackup;
 import io.balsa.server.service.compaction.AutomaticCompaction;
 import io.balsa.server.service.compaction.CompactionLog;
 import io.balsa.server.service.health.ApplyProbe;
@@ -108,7 +108,7 @@ public final class Member implements AutoCloseable {
     private final DiskProbe diskProbe;
     private final ApplyProbe applyProbe;
     private final CheckResults checkResults = new CheckResults();
-    private final @Nullable ScheduledBackups backups;
+    private final @Nullable ContinuousBackup backups;
     private final CompactionLog compactions;
     private final UpkeepTask upkeep;
     private final HealthMonitor health;
@@ -162,7 +162,7 @@ public final class Member implements AutoCloseable {
         this.backupRequests = new BackupRequests(backupFactory(replica));
         this.diskProbe = new DiskProbe(environment.disks().probe(), runtime);
         this.applyProbe = new ApplyProbe(store, scheduler);
-        this.backups = startBackups(replica);
+        this.backups = startBackup(replica);
         this.compactions = core.compactions;
         this.upkeep = startUpkeep(replica);
         this.health = startHealth(core);
@@ -299,16 +299,21 @@ public final class Member implements AutoCloseable {
         return new BackupFactory(store, environment.cluster(), replica::pin);
     }
 
-    private @Nullable ScheduledBackups startBackups(KvStore replica) {
-        var schedule = settings.backups();
-        var disks = environment.disks();
-        return schedule == null
-                ? null
-                : ScheduledBackups.start(
-                        schedule,
-                        disks.backups().apply(schedule.directory()),
-                        backupFactory(replica),
-                        environment.runtime());
+    private @Nullable ContinuousBackup startBackup(KvStore replica) {
+        var configured = settings.backups();
+        var destination = environment.disks().backups();
+        if (configured == null || destination == null) {
+            return null;
+        }
+        return ContinuousBackup.start(
+                configured,
+                new ContinuousBackup.Parts(
+                        store,
+                        replica,
+                        environment.cluster(),
+                        destination,
+                        environment.tuning().backupObjectBytes(),
+                        environment.runtime()));
     }
 
     private UpkeepTask startUpkeep(KvStore replica) {
@@ -358,7 +363,7 @@ public final class Member implements AutoCloseable {
         return isTime;
     }
 
-    /// Takes over the limits, the quota, the retention and the backup schedule of `changed`. The
+    /// Takes over the limits, the quota, the retention and the backup settings of `changed`. The
     /// size of a request stays, because the Raft node and the ports are sized for it.
     public synchronized void reload(MemberSettings changed) {
         var limits = changed.requests();
@@ -503,11 +508,16 @@ public final class Member implements AutoCloseable {
         budgets.put("requests in flight", (long) deadlines.inFlight());
         budgets.put("lock waiters", (long) locks.waiting());
         budgets.put("lock cleanup bytes", (long) locks.retryBytes());
-        budgets.put("pins", (long) store.pins());
+        budgets.put("pins", (long) pinsOfReaders());
         budgets.put("watch streams", watches.statistics().streams());
         budgets.put("watches", watches.statistics().watches());
         budgets.put("backup downloads", backupRequests.isDownloading() ? 1L : 0L);
         return budgets;
+    }
+
+    /// The open pins, without the one that the continuous backup always holds.
+    public int pinsOfReaders() {
+        return store.pins() - (backups != null && backups.holdsPin() ? 1 : 0);
     }
 
     // ---- Services ----
@@ -588,8 +598,8 @@ public final class Member implements AutoCloseable {
         return upkeep;
     }
 
-    /// Null if it takes no scheduled backups.
-    public @Nullable ScheduledBackups backups() {
+    /// Null if no backup is configured.
+    public @Nullable ContinuousBackup backups() {
         return backups;
     }
 }

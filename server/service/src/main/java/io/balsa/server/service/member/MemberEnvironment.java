@@ -1,6 +1,6 @@
 package io.balsa.server.service.member;
 
-import io.balsa.server.service.backup.BackupStorage;
+import io.balsa.server.service.backup.archive.ObjectStore;
 import io.balsa.server.service.health.DiskProbe;
 import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.server.service.runtime.ServiceRuntime;
@@ -9,8 +9,6 @@ import io.balsa.server.service.store.WriteTracer;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.file.Path;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// What the services of a member run on, apart from its Raft node. The simulator replaces it.
@@ -28,6 +26,6 @@ public record MemberEnvironment(
         WriteTracer tracer) {
     /// The files of a member, other than its log and its snapshots.
     ///
-    /// @param backups opens the configured backup directory
-    public record Disks(DiskProbe.Target probe, Function<Path, BackupStorage> backups) {}
+    /// @param backups the destination of the continuous backup; null if there is none
+    public record Disks(DiskProbe.Target probe, @Nullable ObjectStore backups) {}
 }

@@ -5,7 +5,7 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.server.service.auth.RootPassword;
 import io.balsa.server.service.auth.TokenSettings;
 import io.balsa.server.service.autopilot.AutopilotSettings;
-import io.balsa.server.service.backup.ScheduledBackups.Schedule;
+import io.balsa.server.service.backup.BackupSettings;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
 import io.balsa.server.service.watch.WatchLimits;
 
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param requests the size limits of requests
 /// @param quota applies while this member is the leader; its `bytes` are 0 to fit the disk
 /// @param scrubIntervalNanos how often the revision files are verified; `Long.MAX_VALUE` for never
-/// @param backups null for no scheduled backups
+/// @param backups null for no continuous backup
 /// @param transferNanos how long a shutdown waits for a leadership transfer; 0 for no transfer
 public record MemberSettings(
         KvLimits requests,
@@ -25,7 +25,7 @@ public record MemberSettings(
         Quota quota,
         long scrubIntervalNanos,
         int leasesMax,
-        @Nullable Schedule backups,
+        @Nullable BackupSettings backups,
         Access access,
         AutopilotSettings autopilot,
         long transferNanos) {

@@ -90,7 +90,18 @@ public final class BackupsEqualTheStore implements Property {
         }
     }
 
-    private void verifyKeys(String name, StoreContent content) throws IOException {
+    /// Checks that the store once had these leases and users, at this revision.
+    void verifyLeasesAndUsers(String name, StoreContent content) {
+        var found = Summary.of(content);
+        if (states.stream()
+                .filter(state -> state.revision == found.revision)
+                .noneMatch(state ->
+                        state.leases.equals(found.leases) && state.auth.equals(found.auth))) {
+            fail(name, "has a state that the store never had: " + found);
+        }
+    }
+
+    void verifyKeys(String name, StoreContent content) throws IOException {
         var first = Math.max(KvStore.FIRST_REVISION, content.compactedRevision());
         var expected = new ArrayList<>(ledger.keyValuesAt(first).values());
         expected.sort(KeyValue.REVISION_ORDER);

@@ -23,10 +23,12 @@ import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.PutRequest;
 import io.grpc.MethodDescriptor;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
-/// An operator who downloads backups, members that save them on a schedule, and writes for them to
-/// contain. Some runs end with a restore.
+/// An operator who downloads backups, and writes for them to contain. Some runs also have a
+/// continuous backup, and some end with a restore.
 public final class BackupsWorkload implements Workload {
     /// More than the rate of the fastest clock.
     private static final int CLOCK_RATE_MAX = 6;
@@ -40,7 +42,7 @@ public final class BackupsWorkload implements Workload {
     private final RestoresServeTheBackup restores;
     private final SimulatedApiClient operator;
     private final UntimelyDownloads untimelyDownloads;
-    private final boolean isScheduled;
+    private final @Nullable ContinuousBackupWorkload continuous;
     private final boolean isRestoring;
     private boolean isFinishing;
     private boolean isDone;
@@ -49,7 +51,7 @@ public final class BackupsWorkload implements Workload {
         this.context = context;
         this.cluster = context.cluster();
         this.contents = context.checking(new BackupsEqualTheStore(cluster));
-        this.files = context.checking(new NoPartialBackups(cluster, contents));
+        this.files = context.checking(new NoPartialBackups(cluster.world()));
         this.restores =
                 context.checking(
                         new RestoresServeTheBackup(
@@ -57,15 +59,10 @@ public final class BackupsWorkload implements Workload {
                                 context.random().nextLong(),
                                 WorkloadContext.ROOT_PASSWORD));
         this.operator = cluster.newClient("backup operator");
-        this.isScheduled = context.oneIn(2);
+        var isContinuous = context.oneIn(2);
         this.isRestoring = context.oneIn(2);
         this.untimelyDownloads = new UntimelyDownloads(context, contents);
-        if (isScheduled) {
-            var overrides = context.settings().overrides();
-            overrides.put("backup.dir", "backups");
-            overrides.put("backup.interval_secs", "1");
-            overrides.put("backup.keep", Integer.toString(context.random().nextInt(1, 3)));
-        }
+        this.continuous = isContinuous ? new ContinuousBackupWorkload(context) : null;
     }
 
     @Override
@@ -73,12 +70,8 @@ public final class BackupsWorkload implements Workload {
         write(cluster.newClient("backup writer"));
         operator.startAfter(context.drawNanos(1_000), this::downloadUnlessFinishing);
         untimelyDownloads.start();
-        if (isScheduled && context.oneIn(2)) {
-            // Too small for a backup.
-            context.any(cluster.members())
-                    .backups()
-                    .disk()
-                    .limitCapacity(context.random().nextInt(1, 10_000));
+        if (continuous != null) {
+            continuous.start();
         }
     }
 
@@ -192,10 +185,16 @@ public final class BackupsWorkload implements Workload {
     public void finish() {
         isFinishing = true;
         operator.start(this::download);
+        if (continuous != null) {
+            continuous.finish();
+        }
     }
 
     @Override
     public List<String> pending() {
-        return isDone ? List.of() : List.of("the download of a backup");
+        if (!isDone) {
+            return List.of("the download of a backup");
+        }
+        return continuous == null ? List.of() : continuous.pending();
     }
 }

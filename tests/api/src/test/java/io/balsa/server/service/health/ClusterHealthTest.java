@@ -5,11 +5,16 @@ import static io.balsa.wire.v1.ClusterHealth.Status.UNAVAILABLE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedObjectStore.Conditions;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.ClusterGrpc;
+import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.MemberRemoveRequest;
+import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.v1.AdminServiceGrpc;
 import io.balsa.wire.v1.ClusterHealth;
 import io.balsa.wire.v1.ClusterHealth.Problem;
@@ -214,16 +219,32 @@ class ClusterHealthTest {
     }
 
     @Test
-    void backupsAreOverdueWhenNoMemberMakesOne() {
-        var servers = members.three(Map.of("backup.dir", "backups", "backup.interval_secs", "5"));
-        var leader = servers.getFirst();
-        assertThat(healthAfter(10, leader).getBackupAgeSeconds()).isLessThanOrEqualTo(6);
+    void theBackupIsOverdueWhileItsDestinationIsDown() {
+        var leader = members.three(Map.of("backup.url", "backups")).getFirst();
+        var before = healthAfter(60, leader);
+        assertThat(before.getBackupAgeSeconds()).isLessThanOrEqualTo(6);
+        assertThat(before.getBackupRevision()).isEqualTo(1);
 
-        servers.subList(0, 2).forEach(server -> server.backups().disk().limitCapacity(0));
-        assertThat(summary(healthAfter(80, leader))).isEqualTo("HEALTHY 1");
+        members.cluster().objectStore().setConditions(Conditions.DOWN);
+        var _ =
+                KVGrpc.newBlockingStub(members.channel(leader))
+                        .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
+        assertThat(summary(healthAfter(20, leader))).isEqualTo("HEALTHY 1");
+        assertThat(summary(healthAfter(20, leader))).isEqualTo("DEGRADED 1, BACKUP_OVERDUE 0");
 
-        servers.getLast().backups().disk().limitCapacity(0);
-        assertThat(summary(healthAfter(80, leader))).isEqualTo("DEGRADED 1, BACKUP_OVERDUE 0");
+        members.cluster().objectStore().setConditions(Conditions.GOOD);
+        var after = healthAfter(3, leader);
+        assertThat(summary(after)).isEqualTo("HEALTHY 1");
+        assertThat(after.getBackupRevision()).isEqualTo(2);
+    }
+
+    @Test
+    void aLeaderWithoutABackupIsReported() {
+        var settings = VirtualMembers.settingsOfThree(Map.of());
+        settings.getLast().put("backup.url", "backups");
+        var leader = members.startAll(settings).getFirst();
+
+        assertThat(summary(healthAfter(5, leader))).isEqualTo("DEGRADED 1, BACKUP_OVERDUE 0");
     }
 
     @Test

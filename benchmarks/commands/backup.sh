@@ -1,0 +1,67 @@
+# What the continuous backup costs in throughput, and how long a restore takes
+#
+# First, a cluster without a backup and one with it take turns under puts of 256 bytes from 64 clients. A turn should span
+# several uploads. Then one member is filled with values of 10,000 bytes and killed, and its backup is restored.
+
+option url '' 'an empty destination, such as s3://BUCKET/PATH; by default, a directory next to the data'
+option rounds 5 'rounds of the throughput measurement'
+option seconds 20 'length of a round, per cluster'
+option warmup 40 'seconds of puts per cluster before the first round'
+option mib 10240 'size of the store that is restored'
+
+# destination NAME: a subdirectory of the destination.
+destination() {
+  local url=${opt[url]:-$data/backups}
+  local path=${url%%\?*}
+  printf '%s' "$path/$1${url:${#path}}"
+}
+
+measure_throughput() {
+  local cluster targets=
+  echo 'During warm-up, with 64 clients'
+  for cluster in without= "with=backup.url=$(destination throughput)"; do
+    start_cluster "$port" "$cluster"
+    await_ready "$(endpoints "$port")"
+    targets+=${targets:+,}${cluster%%=*}=$(endpoints "$port")
+    cost "${cluster%%=*}" "${members[*]: -3}" put --duration "${opt[warmup]}s" --endpoints "$(endpoints "$port")"
+    port=$((port + 2 * size))
+  done
+  bench put --interleave "$targets" --rounds "${opt[rounds]}" --clients 64 --duration "${opt[seconds]}s" --warmup 200ms \
+    --warmup-rounds 1 --no-fill
+  stop_clusters
+}
+
+# has_backup_of REVISION
+has_backup_of() {
+  curl --silent --noproxy '*' "http://127.0.0.1:$port/metrics" |
+    awk -v wanted="$1" '/^backup_revision/ && $2 != "NaN" && $2 + 0 >= wanted { found = 1 } END { exit !found }'
+}
+
+measure_restore() {
+  local began keys=$((opt[mib] * 1048576 / 10000))
+  size=1
+  printf '\nA store of %s MiB\n' "${opt[mib]}"
+  start_balsa "$port" "backup.url=$(destination restore)" "limits.store_bytes_max=$(((2 * opt[mib] + 64) << 20))"
+  await_ready "127.0.0.1:$port"
+  fill --keys "$keys" --value-bytes 10000 --endpoints "127.0.0.1:$port"
+  began=$(millis)
+  until has_backup_of $((keys + 1)); do
+    check_members
+    sleep 0.2
+  done
+  echo "the backup is complete $(($(millis) - began)) ms after the last write"
+  stop_member 0 KILL
+  members=()
+  rm -rf "${data:?}/$port-1"
+  began=$(millis)
+  JAVA_HOME=$jdk "$app/bin/balsa" restore --from "$(destination restore)" --data-dir "$data/restored" >/dev/null ||
+    fail 'the restore failed'
+  echo "restore $(($(millis) - began)) ms"
+}
+
+main() {
+  build_balsa
+  "$balsa" --version
+  measure_throughput
+  measure_restore
+}

@@ -1,0 +1,10 @@
+package io.balsa.cli.backup;
+
+import picocli.CommandLine.Command;
+
+/// `balsa backup`.
+@Command(
+        name = "backup",
+        description = "Lists and verifies the continuous backup that backup.url configures.",
+        subcommands = {BackupListCommand.class, BackupVerifyCommand.class})
+public final class BackupCommand {}

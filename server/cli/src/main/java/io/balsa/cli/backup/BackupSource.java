@@ -1,0 +1,57 @@
+package io.balsa.cli.backup;
+
+import io.balsa.cli.snapshot.FileProgress;
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.ProgressBar;
+import io.balsa.server.process.BackupStores;
+import io.balsa.server.service.backup.BackupLocation;
+import io.balsa.server.service.backup.archive.ObjectStore;
+import io.balsa.server.service.backup.snapshot.Progress;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+
+/// The options that name a continuous backup.
+public final class BackupSource {
+    @Option(
+            names = "--from",
+            required = true,
+            defaultValue = "${env:BALSA_BACKUP_URL}",
+            paramLabel = "URL",
+            description =
+                    "The backup: s3://BUCKET/PATH, or a directory. Default: BALSA_BACKUP_URL.")
+    private String url = "";
+
+    @Option(
+            names = "--key-file",
+            defaultValue = "${env:BALSA_BACKUP_KEY_FILE}",
+            paramLabel = "FILE",
+            description =
+                    "The age identities of an encrypted backup. Default: BALSA_BACKUP_KEY_FILE.")
+    private @Nullable Path keyFile;
+
+    /// Work on a backup.
+    @FunctionalInterface
+    public interface Work<T> {
+        T run(ObjectStore store, Progress progress) throws IOException;
+    }
+
+    /// Opens the backup, and shows the progress of `work` on `err`.
+    ///
+    /// @param verb for the message of a failure, such as `restore`
+    public <T> T use(String verb, PrintWriter err, Work<T> work) {
+        var progress = new FileProgress(Path.of("the backup"));
+        try (var store = BackupStores.open(new BackupLocation(url, keyFile))) {
+            return ProgressBar.to(err).during(progress::step, () -> work.run(store, progress));
+        } catch (IOException failure) {
+            var why = failure instanceof FileSystemException ? failure : failure.getMessage();
+            throw CommandLineFailure.failed("cannot %s %s: %s".formatted(verb, url, why), failure);
+        }
+    }
+}

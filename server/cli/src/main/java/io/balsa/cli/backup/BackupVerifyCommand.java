@@ -1,0 +1,103 @@
+package io.balsa.cli.backup;
+
+import io.balsa.cli.terminal.ExitCode;
+import io.balsa.cli.terminal.Json;
+import io.balsa.cli.terminal.OutputOption;
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.server.service.backup.archive.BackupReader;
+import io.balsa.server.service.backup.archive.RestorePoint;
+import io.balsa.server.service.backup.archive.RestoreTarget;
+import io.balsa.server.service.backup.snapshot.Progress;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+
+/// `balsa backup verify`.
+@Command(
+        name = "verify",
+        description = {
+            "Restores a backup into a scratch directory, and checks the hash of the result.",
+            "It fails if any object that it reads is missing or damaged."
+        })
+final class BackupVerifyCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+    @Mixin private BackupSource source = new BackupSource();
+    @Mixin private TargetOptions target = new TargetOptions();
+    @Mixin private OutputOption output = new OutputOption();
+
+    @Option(
+            names = "--scratch-dir",
+            paramLabel = "DIR",
+            description = "Where the store is restored. Default: the temporary directory.")
+    private Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
+
+    /// @param isRecorded whether the cluster recorded the hash of this revision
+    private record Summary(long revision, Instant time, long keys, long hash, boolean isRecorded) {}
+
+    @Override
+    public Integer call() {
+        var wanted = target.target();
+        var summary =
+                source.use(
+                        "verify",
+                        spec.commandLine().getErr(),
+                        (store, progress) -> verify(BackupReader.open(store), wanted, progress));
+        var hash = "%016x".formatted(summary.hash);
+        output.print(
+                Json.object()
+                        .put("revision", summary.revision)
+                        .put("time", summary.time.toString())
+                        .put("keys", summary.keys)
+                        .put("hash", hash)
+                        .put("hash_recorded", summary.isRecorded),
+                "revision %d, of %s: %,d keys, hash %s, %s\n"
+                        .formatted(
+                                summary.revision,
+                                summary.time,
+                                summary.keys,
+                                hash,
+                                summary.isRecorded
+                                        ? "as the cluster recorded it"
+                                        : "but the cluster recorded none for this revision"));
+        return ExitCode.OK;
+    }
+
+    private Summary verify(BackupReader reader, RestoreTarget wanted, Progress progress)
+            throws IOException {
+        var summary = reader.read(wanted, progress, this::restore);
+        if (!reader.problems().isEmpty()) {
+            throw new IOException(
+                    "%s. Revision %d can still be restored, from an earlier checkpoint"
+                            .formatted(String.join("; ", reader.problems()), summary.revision));
+        }
+        return summary;
+    }
+
+    private Summary restore(RestorePoint point) throws IOException {
+        var directory = Files.createTempDirectory(scratch, "balsa-verify-");
+        try (var store = new KvStore(FileDisk.open(directory), StoreOptions.DEFAULT)) {
+            store.restore(point);
+            var hash = store.keyValueHash();
+            if (point.recordedHash().orElse(hash) != hash) {
+                throw new IOException("the restored store's hash differs from the recorded one");
+            }
+            var keys = store.frozenKeyValues().count(KeyRange.ALL);
+            return new Summary(
+                    point.revision(), point.time(), keys, hash, point.recordedHash().isPresent());
+        } finally {
+            FileDisk.deleteDirectory(directory);
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package io.balsa.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
+
+import io.balsa.cli.CliRunner;
+import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.server.Server;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.server.service.membership.RevisionBump;
+import io.balsa.testkit.TestCluster;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+class BackupCommandIT {
+    @RegisterExtension final TestCluster cluster = new TestCluster();
+
+    @TempDir private Path directory;
+
+    @BeforeAll
+    static void setCredentials() {
+        System.setProperty("aws.accessKeyId", "test");
+        System.setProperty("aws.secretAccessKey", "test");
+    }
+
+    @Test
+    void restoresAnEncryptedBackupFromS3AndAnotherMemberJoins() throws Exception {
+        var s3 = cluster.keep(new InProcessS3());
+        var url = s3.url("some/path");
+        var key = newKeyFile("key");
+        backUp(Map.of("backup.url", url, "backup.key_file", key));
+
+        assertThat(s3.objects().values())
+                .allSatisfy(content ->
+                        assertThat(new String(content, UTF_8))
+                                .startsWith("age-encryption.org/v1\n")
+                                .doesNotContain("second"));
+        assertThat(run("backup", "list", "--from", url)).contains(" to 3");
+        assertThat(run("backup", "verify", "--from", url, "--key-file", key))
+                .contains("revision 3, ", "1 keys", "as the cluster recorded it");
+        assertThat(fail("backup", "verify", "--from", url)).contains("needs a key file");
+        assertThat(fail("backup", "verify", "--from", url, "--key-file", newKeyFile("other")))
+                .contains("not encrypted with this key");
+
+        restoreAndJoin(url, key);
+
+        var last =
+                s3.objects().keySet().stream()
+                        .filter(name -> name.contains("/changes/"))
+                        .toList()
+                        .getLast();
+        s3.objects().put(last, new byte[1]);
+        assertThat(fail("backup", "verify", "--from", url, "--key-file", key))
+                .contains(
+                        last.substring("some/path/".length()),
+                        "The latest restorable point before it is");
+    }
+
+    private void restoreAndJoin(String url, String key) throws Exception {
+        var before = RevisionBump.at(Instant.now()).revision();
+        var first = settings("one");
+        var command = new ArrayList<>(List.of("restore", "--from", url, "--key-file", key));
+        first.forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
+        assertThat(run(command.toArray(String[]::new))).startsWith("restored revision 3, ");
+        start(first);
+        var second = settings("two");
+        second.put("cluster.join_addrs", first.get("node.listen_addr"));
+        var joined = start(second);
+        TestCluster.await(() ->
+                CliRunner.run("get", "a", "-e", TestCluster.endpoint(joined)).exitCode() == 0);
+
+        assertThat(run("get", "a", "-e", TestCluster.endpoint(joined))).contains("second");
+        assertThat(fail("get", "a", "--revision", "" + before, "-e", TestCluster.endpoint(joined)))
+                .contains("compacted");
+    }
+
+    @Test
+    void anEmptyMemberRestoresADirectoryOnce() throws Exception {
+        var url = directory.resolve("backups").toString();
+        backUp(Map.of("backup.url", url));
+        var settings = settings("one");
+        settings.putAll(Map.of("restore.from", url, "restore.to", "2"));
+
+        var restored = start(settings);
+        assertThat(run("get", "a", "-e", TestCluster.endpoint(restored))).contains("first");
+        run("put", "a", "third", "-e", TestCluster.endpoint(restored));
+        restored.close();
+        var restarted = start(settings);
+        assertThat(run("get", "a", "-e", TestCluster.endpoint(restarted))).contains("third");
+        restarted.close();
+
+        settings.put("node.data_dir", directory.resolve("empty").toString());
+        assertThatThrownBy(() -> start(settings))
+                .hasMessageContaining("was restored from this backup before");
+    }
+
+    @Test
+    void rejectsWhatIsNoBackup() {
+        assertThat(fail("backup", "list", "--from", directory.toString()))
+                .contains("contains no backup");
+        assertThat(fail("backup", "list", "--from", "gs://bucket")).contains("must be s3://");
+        assertThat(fail("backup", "list", "--from", "s3://bucket?host=a")).contains("endpoint=URL");
+    }
+
+    /// Leaves a checkpoint of revision 1, and changes up to revision 3.
+    private void backUp(Map<String, String> destination) throws Exception {
+        var settings = new HashMap<>(destination);
+        settings.put("backup.interval_secs", "1");
+        var endpoint = TestCluster.endpoint(cluster.alone(settings));
+        awaitBackup(endpoint, 1);
+        run("put", "a", "first", "-e", endpoint);
+        run("put", "a", "second", "-e", endpoint);
+        awaitBackup(endpoint, 3);
+    }
+
+    private static void awaitBackup(String endpoint, int revision) throws Exception {
+        try (var http = HttpClient.newHttpClient()) {
+            var request =
+                    HttpRequest.newBuilder(URI.create("http://" + endpoint + "/metrics")).build();
+            var line = "\nbackup_revision(\\{.*})? %d.0\n".formatted(revision);
+            TestCluster.await(() ->
+                    Pattern.compile(line)
+                            .matcher(
+                                    http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                                            .join()
+                                            .body())
+                            .find());
+        }
+    }
+
+    private String newKeyFile(String name) throws Exception {
+        var key = new X25519KeyPairGenerator().generateKeyPair().getPrivate().getEncoded();
+        return Files.write(directory.resolve(name), key).toString();
+    }
+
+    private Map<String, String> settings(String name) throws Exception {
+        var settings = new HashMap<String, String>();
+        settings.put("node.name", name);
+        settings.put("node.listen_addr", "127.0.0.1:" + FreePorts.choose(1).getFirst());
+        settings.put("node.data_dir", directory.resolve(name).toString());
+        settings.put("http.listen_addr", "127.0.0.1:0");
+        settings.put("raft.log_segment_bytes", "" + (2 << 20));
+        return settings;
+    }
+
+    private Server start(Map<String, String> settings) throws Exception {
+        return cluster.keep(Server.start(ConfigReader.withoutFile(settings)));
+    }
+
+    private static String run(String... command) {
+        var outcome = CliRunner.run(command);
+        assertThat(outcome.exitCode()).as(outcome.err()).isZero();
+        return outcome.out();
+    }
+
+    private static String fail(String... command) {
+        var outcome = CliRunner.run(command);
+        assertThat(outcome.exitCode()).as(outcome.out()).isNotZero();
+        return outcome.err();
+    }
+}

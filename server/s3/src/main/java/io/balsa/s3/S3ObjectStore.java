@@ -1,0 +1,206 @@
+package io.balsa.s3;
+
+import io.balsa.s3.S3Provider.Location;
+import io.balsa.server.service.backup.archive.DamagedObjectException;
+import io.balsa.server.service.backup.archive.ObjectStore;
+
+import org.jspecify.annotations.Nullable;
+
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
+
+/// An object store in a bucket. It uses only the four calls that every compatible server has, and
+/// the SDK's default chain of credentials. The client is created by the first call, so a member
+/// that never leads does not pay for it.
+final class S3ObjectStore implements ObjectStore {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
+
+    /// Also ends a call that is stuck in a write, for which sockets have no timeout.
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(2);
+
+    private static final int PAGE_NAMES_MAX = 1_000;
+    private static final int PREFETCHED_MAX = 8;
+
+    private final Location location;
+
+    // Guarded by this.
+    private final SequencedMap<String, FutureTask<byte[]>> prefetched = new LinkedHashMap<>();
+    private @Nullable S3Client client;
+    private boolean isClosed;
+
+    S3ObjectStore(Location location) {
+        this.location = location;
+    }
+
+    @Override
+    public void put(String name, byte[] content) throws IOException {
+        call(s3 ->
+                s3.putObject(
+                        request -> request.bucket(location.bucket()).key(key(name)),
+                        RequestBody.fromContentProvider(
+                                () -> new ByteArrayInputStream(content),
+                                content.length,
+                                "application/octet-stream")));
+    }
+
+    @Override
+    public byte[] get(String name) throws IOException {
+        FutureTask<byte[]> pending;
+        synchronized (this) {
+            pending = prefetched.remove(name);
+        }
+        try {
+            return pending == null ? download(name) : pending.get();
+        } catch (ExecutionException _) {
+            return download(name);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", interrupted);
+        }
+    }
+
+    private byte[] download(String name) throws IOException {
+        var content =
+                call(s3 -> {
+                    try {
+                        return Optional.of(
+                                s3.getObjectAsBytes(
+                                                get -> get.bucket(location.bucket()).key(key(name)))
+                                        .asByteArrayUnsafe());
+                    } catch (NoSuchKeyException _) {
+                        return Optional.<byte[]>empty();
+                    }
+                });
+        return content.orElseThrow(() -> DamagedObjectException.missing(name));
+    }
+
+    @Override
+    public synchronized void prefetch(String name) {
+        var task = new FutureTask<>(() -> download(name));
+        if (prefetched.putIfAbsent(name, task) == null) {
+            Thread.startVirtualThread(task);
+        }
+        if (prefetched.size() > PREFETCHED_MAX) {
+            prefetched.pollFirstEntry(); // Its reader has given up.
+        }
+    }
+
+    @Override
+    public List<String> list(String directory, String after, int namesMax) throws IOException {
+        var prefix = key(directory);
+        var request =
+                ListObjectsV2Request.builder()
+                        .bucket(location.bucket())
+                        .prefix(prefix)
+                        .delimiter("/")
+                        .startAfter(after.isEmpty() ? null : prefix + after)
+                        .maxKeys(Math.min(namesMax, PAGE_NAMES_MAX))
+                        .build();
+        var keys =
+                call(s3 -> {
+                    var found = new TreeSet<String>();
+                    var pages = s3.listObjectsV2Paginator(request).iterator();
+                    while (found.size() < namesMax && pages.hasNext()) {
+                        var page = pages.next();
+                        page.contents().forEach(object -> found.add(object.key()));
+                        page.commonPrefixes().forEach(child -> found.add(child.prefix()));
+                    }
+                    return found;
+                });
+        return keys.stream()
+                .map(key -> key.substring(prefix.length()).replace("/", ""))
+                .filter(name -> !name.isEmpty())
+                .limit(namesMax)
+                .toList();
+    }
+
+    /// One at a time: `DeleteObjects` needs a checksum that servers disagree on.
+    @Override
+    public void delete(List<String> names) throws IOException {
+        for (var name : names) {
+            call(s3 ->
+                    s3.deleteObject(request -> request.bucket(location.bucket()).key(key(name))));
+        }
+    }
+
+    private String key(String name) {
+        return location.prefix() + name;
+    }
+
+    /// The SDK finds its parts through the context class loader, which may not see it.
+    private <T> T call(Function<S3Client, T> call) throws IOException {
+        var thread = Thread.currentThread();
+        var loader = thread.getContextClassLoader();
+        thread.setContextClassLoader(S3ObjectStore.class.getClassLoader());
+        try {
+            return call.apply(client());
+        } catch (SdkException | UncheckedIOException failure) {
+            throw new IOException(failure.getMessage(), failure);
+        } finally {
+            thread.setContextClassLoader(loader);
+        }
+    }
+
+    private synchronized S3Client client() throws IOException {
+        if (isClosed) {
+            throw new IOException("the object store is closed");
+        }
+        if (client == null) {
+            client = newClient();
+        }
+        return client;
+    }
+
+    /// Many compatible servers reject the SDK's trailing checksums. Objects have their own.
+    private S3Client newClient() {
+        var builder =
+                S3Client.builder()
+                        .httpClientBuilder(
+                                UrlConnectionHttpClient.builder()
+                                        .connectionTimeout(CONNECT_TIMEOUT)
+                                        .socketTimeout(READ_TIMEOUT))
+                        .overrideConfiguration(calls -> calls.apiCallTimeout(CALL_TIMEOUT))
+                        .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                        .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                        .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
+        var region = location.region();
+        if (location.endpoint() != null) {
+            builder.endpointOverride(location.endpoint()).forcePathStyle(true);
+            // Such a server rarely has regions, but a signature needs one.
+            region =
+                    region != null
+                            ? region
+                            : System.getenv().getOrDefault("AWS_REGION", "us-east-1");
+        }
+        return (region == null ? builder : builder.region(Region.of(region))).build();
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (client != null) {
+            client.close();
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.balsa.server.service.backup;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/// How far the continuous backup is, as the leader knows it.
+///
+/// @param age every write that was acknowledged longer ago than this can be restored. If nothing is
+///   known to be restorable, how long this member has led
+/// @param span null if nothing is known to be restorable
+public record BackupStatus(Duration age, @Nullable Span span) {
+    /// What can be restored.
+    ///
+    /// @param oldest the time of the oldest checkpoint
+    /// @param revision the latest revision
+    public record Span(Instant oldest, long revision) {}
+}

@@ -1,0 +1,202 @@
+package io.balsa.server.service.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.kv.store.mvcc.KeyChangeLog;
+import io.balsa.server.service.backup.LeaderView.State;
+import io.balsa.server.service.backup.archive.ChangeObject;
+import io.balsa.server.service.backup.archive.LeaseChanges;
+import io.balsa.server.service.backup.archive.Mark;
+import io.balsa.server.service.backup.archive.ObjectName;
+import io.balsa.server.service.backup.archive.Timeline;
+import io.balsa.server.service.backup.archive.Timeline.Kind;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+
+/// Uploads the change objects of one term, in order. Its methods block, and one thread at a time
+/// calls them.
+///
+/// It queues nothing: changes are read from the revision files, one object at a time. An object
+/// whose upload has failed may appear nevertheless, so the same bytes are sent again before any
+/// others.
+final class ChangeUploader {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeUploader.class);
+    private static final int BATCH_CHANGES = 1_024;
+
+    /// A revision cannot be split. One that is larger than this many objects is left to a
+    /// checkpoint, which can.
+    private static final int REVISION_OBJECTS_MAX = 8;
+
+    private final Timeline timeline;
+    private final LeaderView leader;
+    private final KeyChangeLog log;
+    private final int objectBytes;
+
+    /// What the backup ends with, once `unsent` is uploaded.
+    private long revision;
+
+    private long sequence;
+    private long lastMark;
+    private long authRevision = -1;
+    private @Nullable SortedMap<Long, Long> leases;
+    private @Nullable Unsent unsent;
+
+    /// Is told of each object that has been uploaded.
+    @FunctionalInterface
+    interface Listener {
+        void onUploaded(ObjectName name, int bytes);
+    }
+
+    private record Unsent(ObjectName name, Bytes content) {}
+
+    /// @param revision the last one in the backup, or [ObjectName#GAP]
+    ChangeUploader(
+            Timeline timeline,
+            LeaderView leader,
+            KeyChangeLog log,
+            int objectBytes,
+            long revision) {
+        this.timeline = timeline;
+        this.leader = leader;
+        this.log = log;
+        this.objectBytes = objectBytes;
+        this.revision = revision;
+    }
+
+    /// Uploads all up to `state`.
+    ///
+    /// @param needsObject whether an object must end with `state` even if nothing has changed
+    /// @return whether one does
+    boolean upload(State state, boolean needsObject, Listener listener) throws IOException {
+        send(listener);
+        var current = LeaseChanges.ttlMillisOf(state.content().leases());
+        var isUnchanged =
+                revision == state.mark().revision()
+                        && authRevision == state.content().auth().revision()
+                        && current.equals(leases);
+        if (isUnchanged && !needsObject) {
+            leader.onUploaded(state.marks().lastKey());
+            return false;
+        }
+        do {
+            unsent = encodeNext(state, current);
+            leader.onUploaded(lastMark);
+            send(listener);
+        } while (lastMark < state.marks().lastKey());
+        return true;
+    }
+
+    private void send(Listener listener) throws IOException {
+        var object = unsent;
+        if (object != null) {
+            timeline.store().put(timeline.path(Kind.CHANGES, object.name), object.content.array());
+            unsent = null;
+            listener.onUploaded(object.name, object.content.size());
+        }
+    }
+
+    private Unsent encodeNext(State state, SortedMap<Long, Long> current) throws IOException {
+        var last = state.mark().revision();
+        var encoder = new ChangeObject.Encoder();
+        var after = revision;
+        var end = after == ObjectName.GAP ? ObjectName.GAP : addChanges(encoder, last);
+        var marks = state.marks().tailMap(lastMark, false);
+        if (end == ObjectName.GAP) {
+            encoder = new ChangeObject.Encoder();
+            after = ObjectName.GAP;
+            end = last;
+            marks = marks.tailMap(marks.lastKey(), true);
+        }
+        var name = new ObjectName(leader.term(), ++sequence, after, end, timeOf(end, marks));
+        var leaseChanges = end == last ? LeaseChanges.between(leases, current) : LeaseChanges.NONE;
+        leases = end == last ? current : leases;
+        revision = end;
+        return new Unsent(name, Bytes.owning(encoder.finish(name, take(marks), leaseChanges)));
+    }
+
+    /// Adds whole revisions until the object is full. Returns the last, or [ObjectName#GAP] if the
+    /// next one cannot be added.
+    private long addChanges(ChangeObject.Encoder encoder, long last) {
+        var end = revision;
+        try {
+            while (end < last && (end == revision || encoder.size() < objectBytes)) {
+                var batch = log.onDisk(end + 1, last, BATCH_CHANGES);
+                if (batch.isEmpty() || batch.getFirst().revision() != end + 1) {
+                    return skip(end, "it has been compacted");
+                }
+                for (var changes : batch) {
+                    if (bytes(changes) > (long) REVISION_OBJECTS_MAX * objectBytes) {
+                        return skip(end, "it is too large");
+                    }
+                    // Values are loaded first, so that no failure leaves half a revision.
+                    changes.list().stream()
+                            .map(ChangeUploader::withValue)
+                            .toList()
+                            .forEach(encoder::add);
+                    end = changes.revision();
+                    if (encoder.size() >= objectBytes) {
+                        break;
+                    }
+                }
+            }
+            return end;
+        } catch (ValueUnavailableException unavailable) {
+            return skip(end, String.valueOf(unavailable.getMessage()));
+        }
+    }
+
+    private static KeyValue withValue(KeyChange change) {
+        return change.keyValue().holding(change.keyValue().value());
+    }
+
+    private static long bytes(RevisionChanges changes) {
+        return changes.list().stream().mapToLong(change -> change.keyValue().bytes()).sum();
+    }
+
+    /// What precedes the revision is uploaded first.
+    private long skip(long end, String reason) {
+        if (end > revision) {
+            return end;
+        }
+        LOG.info(
+                "the backup continues with a checkpoint instead of revision {}: {}",
+                end + 1,
+                reason);
+        return ObjectName.GAP;
+    }
+
+    /// That of the last mark of this revision or, without one, of the next mark.
+    private static Instant timeOf(long end, NavigableMap<Long, Mark> marks) {
+        var later = marks.values().stream().filter(mark -> mark.revision() >= end).toList();
+        var same = later.stream().filter(mark -> mark.revision() == end).toList();
+        return (same.isEmpty() ? later.getFirst() : same.getLast()).time();
+    }
+
+    /// The marks up to `revision`, with users and roles only where they have changed.
+    private List<Mark> take(NavigableMap<Long, Mark> marks) {
+        var taken = new ArrayList<Mark>();
+        marks.forEach((number, mark) -> {
+            if (mark.revision() <= revision) {
+                var next = requireNonNull(mark.auth()).revision();
+                taken.add(next == authRevision ? mark.withoutAuth() : mark);
+                authRevision = next;
+                lastMark = number;
+            }
+        });
+        return taken;
+    }
+}

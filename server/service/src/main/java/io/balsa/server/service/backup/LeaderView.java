@@ -1,0 +1,134 @@
+package io.balsa.server.service.backup;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.backup.archive.Mark;
+import io.balsa.server.service.runtime.ServiceRuntime;
+import io.balsa.server.service.store.ReplicatedStore;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/// Reads the store for the uploads of one term, and remembers the [Mark]s that are not uploaded
+/// yet. Every read is linearizable, and fails once this member no longer leads that term. So all
+/// reads of one term precede those of the next. Thread-safe.
+final class LeaderView {
+    /// Beyond this, every second mark is dropped, so a long outage costs precision, not memory.
+    static final int MARKS_MAX = 1_024;
+
+    private final ReplicatedStore store;
+    private final ServiceRuntime runtime;
+    private final long term;
+
+    // Guarded by this.
+    private final NavigableMap<Long, Mark> marks = new TreeMap<>();
+    private long marked;
+
+    /// The store at one instant.
+    ///
+    /// @param content readable while an earlier pin is held
+    /// @param marks those that are not uploaded, by number; the last is of this instant
+    /// @param nanos no later than this instant
+    /// @param liveBytes of the latest keys and values
+    record State(StoreContent content, NavigableMap<Long, Mark> marks, long nanos, long liveBytes) {
+        Mark mark() {
+            return marks.lastEntry().getValue();
+        }
+    }
+
+    /// @param asFollower what this member saw before its term, in order
+    LeaderView(
+            ReplicatedStore store, ServiceRuntime runtime, long term, Collection<Mark> asFollower) {
+        this.store = store;
+        this.runtime = runtime;
+        this.term = term;
+        asFollower.forEach(mark -> marks.put(++marked, mark));
+    }
+
+    long term() {
+        return term;
+    }
+
+    boolean isLeading() {
+        var state = store.state();
+        return state.term() == term && state.member().equals(state.leader());
+    }
+
+    /// Notes the current revision and time.
+    CompletableFuture<?> mark() {
+        return query(this::addMark);
+    }
+
+    /// Blocks. Fails with a [CompletionException].
+    State read() {
+        var nanos = runtime.scheduler().nanoTime();
+        return runtime.await(
+                query(replica ->
+                        new State(
+                                replica.content(),
+                                addMarkAndCopy(replica),
+                                nanos,
+                                replica.frozenKeyValues().bytes(KeyRange.ALL))));
+    }
+
+    /// Blocks until it is certain that no later term had a leader before this call.
+    void confirmLeadership() {
+        runtime.await(query(KvStore::revision));
+    }
+
+    /// Blocks until the store has a [KvStore#timeline], and returns it.
+    long timeline() {
+        var id = runtime.await(query(KvStore::timeline));
+        if (id != 0) {
+            return id;
+        }
+        var started = new Command.StartTimeline(runtime.random().nextLong(1, Long.MAX_VALUE));
+        runtime.await(store.executeAsCluster(started));
+        return runtime.await(query(KvStore::timeline));
+    }
+
+    /// Forgets the marks up to this number.
+    synchronized void onUploaded(long number) {
+        marks.headMap(number, true).clear();
+    }
+
+    /// Forgets the marks up to a revision that an earlier leader has uploaded. Call it before
+    /// [#read].
+    synchronized void continueAfter(long revision) {
+        marks.values().removeIf(mark -> mark.revision() <= revision);
+    }
+
+    private <T> CompletableFuture<T> query(Function<KvStore, T> reader) {
+        return store.queryAsCluster(
+                        replica -> Optional.of(replica).filter(_ -> isLeading()).map(reader),
+                        Consistency.LINEARIZABLE)
+                .thenApply(result ->
+                        result.orElseThrow(() -> new IllegalStateException("leadership was lost")));
+    }
+
+    private synchronized NavigableMap<Long, Mark> addMarkAndCopy(KvStore replica) {
+        addMark(replica);
+        return new TreeMap<>(marks);
+    }
+
+    private synchronized Mark addMark(KvStore replica) {
+        if (marks.size() == MARKS_MAX) {
+            var numbers = List.copyOf(marks.keySet());
+            for (var i = 0; i < numbers.size(); i += 2) {
+                marks.remove(numbers.get(i));
+            }
+        }
+        var mark = Mark.of(replica, runtime.wallClock());
+        marks.put(++marked, mark);
+        return mark;
+    }
+}

@@ -1,0 +1,25 @@
+package io.balsa.server.service.backup.archive;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.auth.AuthState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Instant;
+import java.time.InstantSource;
+
+/// The state of the store at an instant, as a member saw it.
+///
+/// @param keyValueHash see [KvStore#keyValueHash]
+/// @param auth the users and roles; in a change object, null if they are those of the previous mark
+public record Mark(Instant time, long revision, long keyValueHash, @Nullable AuthState auth) {
+    /// The current state. Its time is rounded up, so that a restore to a time has no later write.
+    public static Mark of(KvStore store, InstantSource clock) {
+        var time = Instant.ofEpochMilli(clock.millis() + 1);
+        return new Mark(time, store.revision(), store.keyValueHash(), store.auth());
+    }
+
+    public Mark withoutAuth() {
+        return new Mark(time, revision, keyValueHash, null);
+    }
+}

@@ -1,0 +1,146 @@
+package io.balsa.simulator.cluster;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.raft.testkit.world.Delay;
+import io.balsa.server.service.backup.archive.DamagedObjectException;
+import io.balsa.server.service.backup.archive.ObjectStore;
+import io.balsa.simulator.world.SimulatedProcess;
+import io.balsa.simulator.world.World;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/// The object store that all members of a cluster share. Its own methods take no time and never
+/// fail; members reach it through [#connect].
+public final class SimulatedObjectStore implements ObjectStore {
+    private final World world;
+    private final NavigableMap<String, Bytes> objects = new TreeMap<>();
+    private BiConsumer<String, Bytes> onPut = (_, _) -> {};
+    private Conditions conditions = Conditions.GOOD;
+
+    /// How calls of members fare.
+    ///
+    /// @param failures the share of calls that fail. A put or a deletion may take effect anyway,
+    ///   even seconds later
+    public record Conditions(Delay latency, double failures) {
+        public static final Conditions GOOD = new Conditions(new Delay(1_000_000, 5_000_000), 0);
+        public static final Conditions DOWN = new Conditions(GOOD.latency, 1);
+    }
+
+    SimulatedObjectStore(World world) {
+        this.world = world;
+    }
+
+    public void setConditions(Conditions changed) {
+        conditions = changed;
+    }
+
+    /// Calls `listener` before each object is stored.
+    public void listen(BiConsumer<String, Bytes> listener) {
+        onPut = listener;
+    }
+
+    /// All objects, by name. Tests may damage them.
+    public NavigableMap<String, Bytes> objects() {
+        return objects;
+    }
+
+    @Override
+    public void put(String name, byte[] content) {
+        var bytes = Bytes.copyOf(content);
+        onPut.accept(name, bytes);
+        objects.put(name, bytes);
+    }
+
+    @Override
+    public byte[] get(String name) throws IOException {
+        var content = objects.get(name);
+        if (content == null) {
+            throw DamagedObjectException.missing(name);
+        }
+        return content.toArray();
+    }
+
+    @Override
+    public List<String> list(String directory, String after, int namesMax) {
+        return objects.tailMap(directory + after, false).keySet().stream()
+                .takeWhile(name -> name.startsWith(directory))
+                .map(name -> name.substring(directory.length()).split("/", 2)[0])
+                .distinct()
+                .limit(namesMax)
+                .toList();
+    }
+
+    @Override
+    public void delete(List<String> names) {
+        names.forEach(objects::remove);
+    }
+
+    /// The store as a process sees it.
+    ObjectStore connect(SimulatedProcess process, SplittableRandom random) {
+        return new Connection(process, random);
+    }
+
+    private final class Connection implements ObjectStore {
+        private static final Delay LATE = new Delay(0, SECONDS.toNanos(1));
+
+        private final SimulatedProcess process;
+        private final SplittableRandom random;
+
+        Connection(SimulatedProcess process, SplittableRandom random) {
+            this.process = process;
+            this.random = random;
+        }
+
+        @Override
+        public void put(String name, byte[] content) throws IOException {
+            call(() -> SimulatedObjectStore.this.put(name, content));
+        }
+
+        @Override
+        public byte[] get(String name) throws IOException {
+            call(() -> {});
+            return SimulatedObjectStore.this.get(name);
+        }
+
+        @Override
+        public List<String> list(String directory, String after, int namesMax) throws IOException {
+            var names = new ArrayList<String>();
+            call(() -> names.addAll(SimulatedObjectStore.this.list(directory, after, namesMax)));
+            return names;
+        }
+
+        @Override
+        public void delete(List<String> names) throws IOException {
+            call(() -> SimulatedObjectStore.this.delete(names));
+        }
+
+        /// The effect outlives a crash of the caller.
+        private void call(Runnable effect) throws IOException {
+            var fails = random.nextDouble() < conditions.failures;
+            var arrival = conditions.latency.draw(random);
+            if (!fails) {
+                world.time().after(arrival, effect);
+            } else if (conditions.failures < 1 && random.nextBoolean()) {
+                world.time().after(LATE.draw(random), effect);
+            }
+            var response = new CompletableFuture<Boolean>();
+            world.time()
+                    .after(
+                            arrival + conditions.latency.draw(random),
+                            () -> response.complete(true));
+            process.await(response);
+            if (fails) {
+                throw new IOException("the object store does not respond");
+            }
+        }
+    }
+}

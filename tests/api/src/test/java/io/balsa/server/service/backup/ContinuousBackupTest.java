@@ -1,0 +1,300 @@
+package io.balsa.server.service.backup;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreContent;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.server.VirtualMembers;
+import io.balsa.server.service.backup.archive.BackupReader;
+import io.balsa.server.service.backup.archive.RestorePoint;
+import io.balsa.server.service.backup.archive.RestoreTarget;
+import io.balsa.server.service.backup.archive.RestoreTarget.Latest;
+import io.balsa.server.service.backup.archive.RestoreTarget.Revision;
+import io.balsa.server.service.backup.archive.RestoreTarget.Time;
+import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.simulator.cluster.SimulatedObjectStore;
+import io.balsa.simulator.cluster.SimulatedObjectStore.Conditions;
+import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.etcd.AuthEnableRequest;
+import io.balsa.wire.etcd.AuthGrpc;
+import io.balsa.wire.etcd.AuthUserAddRequest;
+import io.balsa.wire.etcd.AuthUserGrantRoleRequest;
+import io.balsa.wire.etcd.CompactionRequest;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.LeaseGrantRequest;
+import io.balsa.wire.etcd.LeaseGrpc;
+import io.balsa.wire.etcd.LeaseRevokeRequest;
+import io.balsa.wire.etcd.PutRequest;
+import io.grpc.ManagedChannel;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+class ContinuousBackupTest {
+    private static final Map<String, String> BACKUP = Map.of("backup.url", "backups");
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    private final SimulatedObjectStore objects = members.cluster().objectStore();
+    private final Map<SimulatedServer, ManagedChannel> channels = new HashMap<>();
+
+    @Test
+    void survivesFailoversAnOutageAndTheLossOfAllDisks() throws IOException {
+        var servers = members.three(BACKUP);
+        var acknowledged = new TreeMap<Instant, Long>();
+        for (var second = 0; second < 100; second++) {
+            var leader = members.leader(servers);
+            acknowledged.put(now(), put(leader, "k" + second % 7, "v" + second));
+            objects.setConditions(second >= 20 && second < 80 ? Conditions.DOWN : Conditions.GOOD);
+            if (second == 50 || second == 92) {
+                members.advance(Duration.ofSeconds(1));
+                members.restart(leader);
+            }
+            advanceSeconds(1);
+        }
+        servers.forEach(SimulatedServer::crash);
+
+        assertThat(restore(new Latest()).revision())
+                .isGreaterThanOrEqualTo(acknowledged.floorEntry(now().minusSeconds(10)).getValue());
+        for (var write : acknowledged.headMap(now().minusSeconds(20)).entrySet()) {
+            assertRestores(new Revision(write.getValue()), write.getValue());
+        }
+        var duringOutage = List.copyOf(acknowledged.entrySet()).subList(20, 80);
+        for (var write : duringOutage) {
+            assertRestores(new Time(write.getKey()), write.getValue() - 1);
+            assertRestores(new Time(write.getKey().plusMillis(500)), write.getValue());
+        }
+    }
+
+    @Test
+    void anIdleClusterUploadsNothing() {
+        var server = members.alone(BACKUP);
+        put(server, "k", "v");
+        advanceSeconds(10);
+        var before = List.copyOf(objects.objects().keySet());
+
+        advanceSeconds(60);
+
+        assertThat(objects.objects().keySet()).containsExactlyElementsOf(before);
+        assertThat(server.running().member().backups().status().age().toSeconds()).isLessThan(6);
+    }
+
+    @Test
+    void laterCheckpointsReuseValuesAndOldOnesExpire() throws IOException {
+        members.cluster().tune(tuning -> tuning.withBackupObjectBytes(10_000));
+        var servers = members.three(Map.of("backup.url", "backups", "backup.retention_secs", "10"));
+        var first = 0L;
+        for (var i = 0; i < 50; i++) {
+            first = put(servers.getFirst(), "cold" + i, "x".repeat(1_000));
+        }
+        advanceSeconds(20);
+        var cold = namesIn("values");
+        members.restart(servers.getFirst());
+
+        var last = put(members.leader(servers), "cold3", "changed");
+        for (var i = 0; i < 40; i++) {
+            last = put(members.leader(servers), "hot", "v" + i);
+            advanceSeconds(1);
+        }
+        advanceSeconds(6);
+
+        assertThat(cold).hasSize(5);
+        assertThat(namesIn("values")).containsAll(cold).hasSizeLessThan(cold.size() + 5);
+        assertThat(namesIn("changes")).hasSizeLessThan(7);
+        assertRestores(new Latest(), last);
+        var expired = new Revision(first);
+        assertThatThrownBy(() -> restore(expired)).hasMessageContaining("the backup begins at");
+    }
+
+    @Test
+    void aCompactionLosesNoRevision() throws IOException {
+        var server = members.alone(BACKUP);
+        advanceSeconds(1);
+        var overwritten = put(server, "k", "1");
+        compact(server, put(server, "k", "2"));
+        advanceSeconds(6);
+
+        assertRestores(new Revision(overwritten), overwritten);
+    }
+
+    @Test
+    void aCheckpointBridgesARevisionThatIsTooLarge() throws IOException {
+        members.cluster().tune(tuning -> tuning.withBackupObjectBytes(100));
+        var server = members.alone(BACKUP);
+        advanceSeconds(1);
+        var before = put(server, "k", "1");
+        var large = put(server, "k", "x".repeat(1_000));
+        var after = put(server, "k", "2");
+        advanceSeconds(6);
+
+        assertRestores(new Revision(before), before);
+        assertRestores(new Latest(), after);
+        assertThatThrownBy(() -> restore(new Revision(large)))
+                .hasMessageContainingAll("were never uploaded", "before it is revision " + before);
+    }
+
+    @Test
+    void restoresLeasesAndUsersButNoKeyThatSignsTokens() throws IOException {
+        var server = members.alone(BACKUP);
+        var leases = LeaseGrpc.newBlockingStub(channel(server));
+        var _ = leases.leaseGrant(LeaseGrantRequest.newBuilder().setID(1).setTTL(500).build());
+        advanceSeconds(6);
+        var before = now();
+        var _ = leases.leaseGrant(LeaseGrantRequest.newBuilder().setID(2).setTTL(600).build());
+        var _ = leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(1).build());
+        var auth = AuthGrpc.newBlockingStub(channel(server));
+        var _ =
+                auth.userAdd(
+                        AuthUserAddRequest.newBuilder().setName("root").setPassword("p").build());
+        var _ =
+                auth.userGrantRole(
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("root")
+                                .setRole("root")
+                                .build());
+        var _ = auth.authEnable(AuthEnableRequest.getDefaultInstance());
+        advanceSeconds(6);
+
+        var latest = restore(new Latest());
+        assertThat(latest.leases()).containsExactly(new Lease(2, 600_000, 600_000, 1));
+        assertThat(latest.auth().isEnabled()).isTrue();
+        assertThat(latest.auth().users()).containsOnlyKeys("root");
+        assertThat(latest.auth().tokenKey().isEmpty()).isTrue();
+        var earlier = restore(new Time(before));
+        assertThat(earlier.leases()).extracting(Lease::id).contains(1L);
+        assertThat(earlier.auth().users()).isEmpty();
+    }
+
+    @Test
+    void namesAMissingOrDamagedObjectAndTheLatestRestorableRevision() {
+        var server = members.alone(BACKUP);
+        advanceSeconds(1);
+        for (var i = 0; i < 4; i++) {
+            put(server, "k", "v" + i);
+            advanceSeconds(6);
+        }
+        var changes = namesIn("changes");
+        var missing = changes.get(3);
+
+        objects.objects().remove(missing);
+        assertThatThrownBy(() -> restore(new Latest()))
+                .hasMessageContainingAll(
+                        missing.substring(0, missing.lastIndexOf('/') + 27) + "* is missing",
+                        "before it is revision 3,");
+
+        objects.objects().put(changes.get(2), objects.objects().get(changes.get(1)));
+        assertThatThrownBy(() -> restore(new Latest()))
+                .hasMessageContainingAll(
+                        changes.get(2) + " is damaged", "before it is revision 2,");
+    }
+
+    @Test
+    void fallsBackToAnEarlierCheckpoint() throws IOException {
+        var server = members.alone(Map.of("backup.url", "backups", "backup.retention_secs", "10"));
+        advanceSeconds(1);
+        var last = put(server, "k", "v");
+        advanceSeconds(16);
+        var values = namesIn("values").getLast();
+        objects.objects().remove(values);
+
+        var reader = BackupReader.open(objects);
+        assertThat(
+                        reader.read(new Latest(), Progress.IGNORED, ContinuousBackupTest::load)
+                                .revision())
+                .isEqualTo(last);
+        assertThat(reader.problems()).containsExactly(values + " is missing");
+    }
+
+    @Test
+    void startsOverIfItsObjectsAreDeleted() throws IOException {
+        var server = members.alone(Map.of("backup.url", "backups", "backup.interval_secs", "1"));
+        var last = put(server, "k", "v");
+        advanceSeconds(5);
+
+        objects.objects().clear();
+        advanceSeconds(130);
+
+        assertRestores(new Latest(), last);
+    }
+
+    /// It has the same cluster id, and repeats the terms and revisions.
+    @Test
+    void anEmptyClusterWithTheSameSettingsLeavesTheBackupAlone() {
+        var server = members.alone(BACKUP);
+        put(server, "k", "v");
+        advanceSeconds(6);
+        var original = new TreeMap<>(objects.objects());
+
+        server.crash();
+        server.wipe();
+        server.start();
+        advanceSeconds(10);
+
+        assertThat(objects.objects()).containsAllEntriesOf(original);
+        assertThatThrownBy(() -> BackupReader.open(objects))
+                .hasMessageContaining("several clusters");
+    }
+
+    private void assertRestores(RestoreTarget target, long revision) throws IOException {
+        var store = restore(target);
+        var found = new ArrayList<io.balsa.kv.store.model.KeyValue>();
+        store.keyValues(found::add);
+
+        assertThat(store.revision()).as("%s", target).isEqualTo(revision);
+        assertThat(found)
+                .containsExactlyInAnyOrderElementsOf(
+                        members.cluster().ledger().keyValuesAt(revision).values());
+    }
+
+    private StoreContent restore(RestoreTarget target) throws IOException {
+        return BackupReader.open(objects)
+                .read(target, Progress.IGNORED, ContinuousBackupTest::load);
+    }
+
+    private static StoreContent load(RestorePoint point) throws IOException {
+        var store = new KvStore();
+        store.restore(point);
+        return store.content();
+    }
+
+    private List<String> namesIn(String directory) {
+        return objects.objects().keySet().stream()
+                .filter(name -> name.contains("/" + directory + "/"))
+                .toList();
+    }
+
+    private long put(SimulatedServer server, String key, String value) {
+        var put = PutRequest.newBuilder().setKey(copyFromUtf8(key)).setValue(copyFromUtf8(value));
+        return KVGrpc.newBlockingStub(channel(server)).put(put.build()).getHeader().getRevision();
+    }
+
+    private void compact(SimulatedServer server, long revision) {
+        var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
+        var _ = KVGrpc.newBlockingStub(channel(server)).compact(request.build());
+    }
+
+    private ManagedChannel channel(SimulatedServer server) {
+        return channels.computeIfAbsent(server, members::channel);
+    }
+
+    private void advanceSeconds(int seconds) {
+        members.advance(Duration.ofSeconds(seconds));
+    }
+
+    private Instant now() {
+        return members.cluster().members().getFirst().host().timeOfDay();
+    }
+}
