@@ -114,6 +114,13 @@ public final class ClusterFaults {
         }
     }
 
+    /// Drops the messages to a member, unless the faults have ended.
+    public void deafen(SimulatedServer member, long nanos) {
+        if (!hasEnded) {
+            repairAfter(nanos, partitions.deafen(List.of(member.id())));
+        }
+    }
+
     /// Pauses a member, unless it is down or the faults have ended.
     public void pause(SimulatedServer member, long nanos) {
         if (!hasEnded && member.isUp()) {

@@ -8,13 +8,17 @@ import io.balsa.simulator.workload.WorkloadContext;
 
 import java.util.function.Consumer;
 
-/// Lets writes time out at a member that has lost its leader. The member is paused just before, so
-/// that their retries and their timeouts are due at the same instant.
+/// Leaves writes without a response from the leader. First, the leader accepts a forwarded write,
+/// its response is lost, and it is deposed. Then writes time out at a member that has lost its
+/// leader. The member is paused just before, so that their retries and their timeouts are due at
+/// the same instant.
 final class StrandedWrites {
     /// With two election timeouts, this is less than the timeout of a client.
     private static final long BASE_TIMEOUT_NANOS = MILLISECONDS.toNanos(100);
 
     private static final long POLL_NANOS = MILLISECONDS.toNanos(25);
+    private static final long DEAF_NANOS = MILLISECONDS.toNanos(50);
+    private static final long DEPOSITION_NANOS = MILLISECONDS.toNanos(150);
     private static final long ISOLATION_NANOS = MILLISECONDS.toNanos(1_500);
     private static final long PAUSE_NANOS =
             MILLISECONDS.toNanos(NoNeedlessDoubt.PAUSE_MILLIS_MAX - 20);
@@ -31,15 +35,30 @@ final class StrandedWrites {
     }
 
     void start() {
+        withFollower(this::loseResponse);
+    }
+
+    private void loseResponse(SimulatedServer follower) {
+        context.faults().deafen(follower, DEAF_NANOS);
+        write.accept(follower.address());
+        after(2 * DEAF_NANOS, () -> context.faults().deposeLeaderUnnoticed(DEPOSITION_NANOS));
+        after(2 * DEAF_NANOS + DEPOSITION_NANOS, () -> withFollower(this::strand));
+    }
+
+    private void strand(SimulatedServer follower) {
+        context.faults().isolate(follower, ISOLATION_NANOS);
+        writeWithoutLeader(follower);
+    }
+
+    private void withFollower(Consumer<SimulatedServer> step) {
         if (context.faults().hasEnded()) {
             return;
         }
         var follower = context.anyFollower();
         if (follower == null) {
-            after(POLL_NANOS, this::start);
+            after(POLL_NANOS, () -> withFollower(step));
         } else {
-            context.faults().isolate(follower, ISOLATION_NANOS);
-            writeWithoutLeader(follower);
+            step.accept(follower);
         }
     }
 
