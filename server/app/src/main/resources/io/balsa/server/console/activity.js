@@ -4,7 +4,7 @@ import {get, memberName} from './api.js';
 import {Failure, Stat, useLive} from './components.js';
 import {Icon} from './icons.js';
 import {SERIES, aggregate, loadMeasurements} from './measurements.js';
-import {count, dateTime, duration, t} from './i18n.js';
+import {count, dateTime, roughDuration, t} from './i18n.js';
 
 const TREND_SECONDS = 900;
 const WIDTH = 200;
@@ -48,13 +48,14 @@ export function Events() {
 /** A sparkline, with its latest value as text. */
 function Trend({name, measurements}) {
     const {title, unit, text} = SERIES[name];
+    const {times} = measurements;
     const values = aggregate(measurements, name);
     const top = Math.max(...values, 1e-9);
     const points = values.flatMap((value, at) => (value === null ? [] : [
         [WIDTH * at / Math.max(1, values.length - 1), HEIGHT - 1 - (HEIGHT - 3) * value / top]]));
     const last = values.at(-1) ?? null;
     return html`
-        <${Stat} name=${html`${t(title)}<small class="minor">${duration(TREND_SECONDS)}</small>`}
+        <${Stat} name=${html`${t(title)}<small class="minor">${roughDuration(times.at(-1) - times[0])}</small>`}
             value=${last === null ? '–' : html`${text(last)} <small>${t(unit)}</small>`}>
             <svg class="trend" viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" aria-hidden="true">
                 ${points.length > 1 && html`
@@ -67,7 +68,7 @@ function Trend({name, measurements}) {
 /** Throughput and latency. They are absent if metrics are disabled. */
 export function Trends() {
     const {value: measurements} = useLive(signal => loadMeasurements(TREND_SECONDS, signal), [], 10_000);
-    return measurements && html`
+    return measurements?.times.length > 0 && html`
         <dl class="stats">
             ${['writes_per_second', 'reads_per_second', 'write_p99_ms', 'disk_write_p99_ms'].map(name => html`
                 <${Trend} key=${name} name=${name} measurements=${measurements} />`)}

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +29,15 @@ public final class ClusterEvents {
 
     private static final long POLL_NANOS = MILLISECONDS.toNanos(500);
 
+    /// A problem is recorded once it has lasted this many polls. A new leader, for example, reports
+    /// members as unreachable until they have responded to it.
+    private static final int PROBLEM_POLLS_MIN = 6;
+
     private final InstantSource wallClock;
 
     // Guarded by this.
     private final List<Event> events = new ArrayList<>();
+    private final Map<ProblemId, Integer> problemPolls = new HashMap<>();
     private final Map<ProblemId, Problem> openProblems = new LinkedHashMap<>();
     private @Nullable List<ClusterHealth.Member> members;
     private long leaderTerm;
@@ -142,8 +148,10 @@ public final class ClusterEvents {
             }
         });
         openProblems.keySet().retainAll(current.keySet());
+        problemPolls.keySet().retainAll(current.keySet());
         current.forEach((id, problem) -> {
-            if (openProblems.putIfAbsent(id, problem) == null) {
+            if (problemPolls.merge(id, 1, Integer::sum) >= PROBLEM_POLLS_MIN
+                    && openProblems.putIfAbsent(id, problem) == null) {
                 add(Kind.PROBLEM_RAISED, id.member, problem.getDescription());
             }
         });

@@ -41,13 +41,26 @@ class ClusterEventsTest {
         assertThat(eventsAfter(3, observer)).startsWith("STARTED 2");
 
         http.postJson(observer, "/cluster/leader", "{'member':'3'}");
-        assertThat(eventsAfter(3, observer)).contains("LEADER_ELECTED 3");
+        assertThat(eventsAfter(5, observer)).containsExactly("STARTED 2", "LEADER_ELECTED 3");
         compact(observer);
         assertThat(eventsAfter(1, observer)).endsWith("COMPACTED 0");
         servers.getFirst().crash();
-        assertThat(eventsAfter(8, observer)).endsWith("PROBLEM_RAISED 1");
+        assertThat(eventsAfter(10, observer)).endsWith("PROBLEM_RAISED 1");
         http.postJson(observer, "/v3/cluster/member/remove", "{'ID':1}");
         assertThat(eventsAfter(3, observer)).endsWith("MEMBER_REMOVED 1", "PROBLEM_RESOLVED 1");
+    }
+
+    @Test
+    void aProblemOfASecondIsNoEvent() {
+        var servers = members.three();
+        var before = eventsAfter(3, servers.getFirst());
+
+        members.separate(servers.getLast());
+        members.advance(Duration.ofSeconds(3));
+        assertThat(http.get(servers.getFirst(), "/cluster/health")).contains("MEMBER_UNREACHABLE");
+        members.heal();
+
+        assertThat(eventsAfter(10, servers.getFirst())).isEqualTo(before);
     }
 
     @Test
