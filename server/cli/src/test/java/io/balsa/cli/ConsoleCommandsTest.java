@@ -72,6 +72,9 @@ class ConsoleCommandsTest {
     private static List<String> examples(String expression, String code) {
         var choice = Pattern.compile("const " + Pattern.quote(expression) + " = .* \\? (.*--.*)");
         var options = found(choice, code).flatMap(line -> found(TEXT, line)).toList();
+        if (expression.equals("time")) {
+            return List.of("2026-12-20T18:00:00Z");
+        }
         return options.isEmpty()
                 ? List.of(expression.contains("address") ? "10.0.0.4:2380" : "1")
                 : options;

@@ -1,12 +1,12 @@
 /** What can be restored, and a download of the store. */
 import {html, useRef, useState} from './preact.js';
 import {Commands, download} from './actions.js';
-import {connection, stream} from './api.js';
+import {connection, isLeaderless, stream} from './api.js';
 import {toArray} from './bytes.js';
-import {Card, Failure, Notice, Title} from './components.js';
+import {Card, Failure, Notice, Stat, Title} from './components.js';
 import {BackupAge} from './overview.js';
 import {isRoot} from './permissions.js';
-import {size, t} from './i18n.js';
+import {count, dateTime, duration, size, t} from './i18n.js';
 
 /** Downloads the store as one file, which `balsa snapshot restore` and etcd's tools read. */
 function Snapshot() {
@@ -45,14 +45,35 @@ function Snapshot() {
         <//>`;
 }
 
+/** The times to which the continuous backup can restore the store. */
+function Span({verdict}) {
+    const {backup_age_seconds: age, backup_oldest_unix_seconds: oldest, backup_revision: revision} = verdict;
+    const [first, last] = [1000 * oldest, Math.max(1000 * oldest, Date.now() - 1000 * age)];
+    const time = new Date(last).toISOString().replace(/\.\d+/, '');
+    return html`
+        <dl class="stats">
+            <${BackupAge} verdict=${verdict}>${t('Every earlier write is in the backup')}<//>
+            <${Stat} name=${t('Restorable span')} value=${duration((last - first) / 1000)}>${t('since {0}', dateTime(first))}<//>
+            <${Stat} name=${t('Latest revision')} value=${count(revision)} />
+        </dl>
+        <${Card} title=${t('Point-in-time restore')} kind="padded">
+            <p>${t('The store can be restored as it was at any time in this span.')}</p>
+            <div class="timeline"><time>${dateTime(first)}</time><span></span><time>${dateTime(last)}</time></div>
+            <${Commands} balsa=${`restore --from $BALSA_BACKUP_URL --time ${time} --data-dir restored`} />
+        <//>`;
+}
+
 export default function Backups() {
     const {verdict} = connection;
     const overdue = verdict?.problems.find(({kind}) => kind === 'BACKUP_OVERDUE');
+    const exists = verdict?.backup_age_seconds !== undefined;
     return html`
         <${Title} title=${t('Backups')} />
         ${overdue && html`<${Notice}><span lang="en">${overdue.description} ${overdue.remedy}</span><//>`}
-        ${verdict && !overdue && verdict.backup_age_seconds === undefined && html`
-            <${Notice}>${t('The cluster has no backup. To make backups automatically, set backup.dir on the members.')}<//>`}
-        ${verdict && html`<dl class="stats"><${BackupAge} verdict=${verdict} /></dl>`}
+        ${exists && html`<${Span} verdict=${verdict} />`}
+        ${!exists && !overdue && html`
+            <${Notice}>${!verdict || isLeaderless()
+                ? t('The state of the backup is unknown, because only the leader reports it.')
+                : t('The cluster has no backup yet. For a continuous backup, set backup.url on all members.')}<//>`}
         ${isRoot() && html`<${Snapshot} />`}`;
 }

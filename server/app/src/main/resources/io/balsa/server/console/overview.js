@@ -120,7 +120,8 @@ export function Quota({verdict}) {
 
 export function BackupAge({verdict, children}) {
     const {backup_age_seconds: age} = verdict;
-    const value = age === undefined ? t('None') : t('{0} ago', roughDuration(age));
+    const absent = verdict.leader === '0' ? t('Unknown') : t('None'); // Only the leader knows.
+    const value = age === undefined ? absent : t('{0} ago', roughDuration(age));
     const level = hasProblem(verdict, 'BACKUP_OVERDUE') ? 'warning' : '';
     return html`<${Stat} name=${t('Latest backup')} value=${value} level=${level}>${children}<//>`;
 }

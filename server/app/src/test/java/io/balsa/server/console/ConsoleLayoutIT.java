@@ -31,7 +31,7 @@ class ConsoleLayoutIT {
                     new View("charts", "canvas"),
                     new View("members", "table"),
                     new View("storage", "table"),
-                    new View("backups", ".stat"),
+                    new View("backups", ".card"),
                     new View("keys?in=app/&key=app/limits", ".panes:has(.tree li) .entry pre"),
                     new View("history?in=app/", "table"),
                     new View("watch", ".empty"),

@@ -302,6 +302,18 @@ class ConsoleMembersIT {
     }
 
     @Test
+    void showsTheSpanThatTheBackupCanRestore() throws Exception {
+        var url = members.directory().toString();
+        var server = members.alone(Map.of("backup.url", url, "backup.interval_secs", "1"));
+        http.post(server, "/kv/a", "1");
+        var page = open(server, "backups");
+
+        page.awaitText("Restorable span");
+        page.await("/Latest revision\\s+2\\b/.test(text())");
+        assertThat(page.errors()).isEmpty();
+    }
+
+    @Test
     void offersNoChangesIfItIsReadOnly() throws Exception {
         var server = members.alone(Map.of("console.mode", "read-only"));
         http.post(server, "/kv/a", "1");
