@@ -25,6 +25,7 @@ final class JavaWatcher {
 
     private static final long PAUSE_MILLIS = 200;
     private static final long LISTENER_MILLIS = 100;
+    private static final long REJECTION_MILLIS = 20;
 
     private final WorkloadContext context;
     private final JavaWatchesAreReliable property;
@@ -66,9 +67,10 @@ final class JavaWatcher {
             return;
         }
         watches.removeIf(open -> open.watch.end().isDone());
-        if (watches.isEmpty() || context.oneIn(4)) {
-            var count = context.oneIn(8) ? CONNECTION_WATCHES_MAX : 1;
-            Stream.generate(this::open).limit(count).forEach(watches::add);
+        if (context.oneIn(8)) {
+            openOneTooMany();
+        } else if (watches.isEmpty() || context.oneIn(4)) {
+            watches.add(open(context.random().nextInt(-REVISIONS_AWAY, REVISIONS_AWAY + 1)));
             closeAllBut(CONNECTION_WATCHES_MAX + 1);
         } else if (context.oneIn(2)) {
             context.any(watches).watch.requestProgress();
@@ -78,8 +80,19 @@ final class JavaWatcher {
         client.startAfter(context.drawNanos(PAUSE_MILLIS), this::start);
     }
 
-    private OpenWatch open() {
-        var away = context.random().nextInt(-REVISIONS_AWAY, REVISIONS_AWAY + 1);
+    /// The watch that is rejected asks for progress. All start in the past, because one that starts
+    /// in the future would withhold the stream's progress.
+    private void openOneTooMany() {
+        closeAllBut(0);
+        while (watches.size() <= CONNECTION_WATCHES_MAX) {
+            watches.add(open(-context.random().nextInt(REVISIONS_AWAY)));
+        }
+        client.startAfter(
+                context.drawNanos(REJECTION_MILLIS), watches.getLast().watch::requestProgress);
+    }
+
+    /// @param away the start revision, relative to the present one
+    private OpenWatch open(int away) {
         Executor slow = task -> client.startAfter(context.drawNanos(LISTENER_MILLIS), task);
         return new OpenWatch(
                 Math.max(1, context.ledger().revision() + away),
