@@ -22,6 +22,7 @@ import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
+import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.command.Command.StartTimeline;
@@ -65,6 +66,7 @@ import io.balsa.kv.store.snapshot.StateHeader;
 import io.balsa.kv.store.snapshot.StateMerger;
 import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.kv.store.txn.QueryExecution;
+import io.balsa.kv.store.txn.ReplayExecution;
 import io.balsa.kv.store.txn.WriteCheck;
 import io.balsa.kv.store.txn.WriteExecution;
 import io.balsa.raft.core.EntryId;
@@ -102,7 +104,8 @@ import java.util.stream.Stream;
 /// - A command is atomic. It is decoded, authorized and checked against the state and its limits
 ///   before the first write, so there is no rollback. A [Rejected] command changes no key, although
 ///   its session remembers the rejection.
-/// - An operation that changes keys creates exactly one revision; any other creates none.
+/// - An operation that changes keys creates exactly one revision; any other creates none. Only a
+///   migration's [Replay] writes many.
 /// - No log entry, however corrupt, makes [#apply] throw. The member stops rather than diverge only
 ///   if its build does not support the cluster version, or its disk fails.
 /// - Members that have applied the same entries have the same [#stateDigest], whatever they have
@@ -237,6 +240,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                     case Execute execute -> execute(sessionOwner(principal), execute);
                     case Compact(var revision) -> compact(revision);
                     case BumpRevision(var revision) -> bump(revision);
+                    case Replay replay -> replay(replay, id.index());
                     case SetQuota(var member, var quota) -> setQuota(member, quota);
                     case ChangeMember change -> changeMember(change);
                     case RejectPuts(var isRejecting) -> rejectPuts(isRejecting);
@@ -266,6 +270,9 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
             case Execute execute -> execution(execute).problem(execute.operation());
             case Compact(var revision) when revision > revision() -> Problem.FUTURE_REVISION;
             case Compact(var revision) when revision <= compactedRevision() -> Problem.COMPACTED;
+            case Replay replay when replay.after() != revision() -> null;
+            case Replay _ when space.isFull() -> space.noSpace();
+            case Replay replay -> new ReplayExecution(store, replay).problem();
             case GrantLease _ when space.isFull() -> space.noSpace();
             case GrantLease(var id, _) when lease(id) != null -> Problem.LEASE_EXISTS;
             case RevokeLease(var id) when lease(id) == null -> Problem.LEASE_NOT_FOUND;
@@ -371,6 +378,14 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private KvResult startTimeline(long id) {
         timeline = timeline == 0 ? id : timeline;
         return new SettingResult(revision());
+    }
+
+    private KvResult replay(Replay command, long index) {
+        var continues = command.after() == revision();
+        if (continues) {
+            new ReplayExecution(store, command).run(index);
+        }
+        return new KvResult.TxnResult(revision(), continues, List.of());
     }
 
     private KvResult setQuota(MemberId member, Quota quota) {

@@ -115,6 +115,7 @@ final class Model {
                 revision = Math.max(at, revision + 1);
                 yield compact(revision);
             }
+            case Command.Replay _ -> throw new IllegalArgumentException("see ReplayTest");
             case SetQuota _,
                     Command.ChangeMember _,
                     RejectPuts _,

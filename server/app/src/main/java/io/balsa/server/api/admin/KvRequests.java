@@ -3,19 +3,25 @@ package io.balsa.server.api.admin;
 import static io.balsa.server.service.codec.ByteStrings.bytes;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.command.Command.LeaseCopy;
+import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.raft.node.Consistency;
 import io.balsa.server.api.etcd.SessionHeader;
+import io.balsa.server.service.codec.ByteStrings;
 import io.balsa.server.service.store.IdempotencyToken;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.History;
 import io.balsa.wire.v1.Put;
+import io.balsa.wire.v1.ReplayRequest;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Converts requests for keys. An invalid one causes an [IllegalArgumentException] with a message
 /// for the client.
@@ -79,5 +85,35 @@ final class KvRequests {
             case CONSISTENCY_LOCAL -> Consistency.LOCAL;
             case UNRECOGNIZED -> Consistency.LINEARIZABLE; // From a later version: use the safest.
         };
+    }
+
+    static Replay replay(ReplayRequest request) {
+        var leases =
+                request.getLeasesList().stream()
+                        .map(lease ->
+                                new LeaseCopy(
+                                        lease.getId(), lease.getTtlMs(), lease.getRemainingMs()));
+        var changes =
+                IntStream.range(0, request.getChangesCount()).mapToObj(i -> change(request, i));
+        return new Replay(
+                request.getAfter(),
+                request.getThrough(),
+                request.getCompacted(),
+                leases.toList(),
+                changes.toList());
+    }
+
+    private static KeyValue change(ReplayRequest request, int index) {
+        var change = request.getChanges(index);
+        var subRevision =
+                index < request.getSubRevisionsCount() ? request.getSubRevisions(index) : 0;
+        return new KeyValue(
+                ByteStrings.bytes(change.getKey()),
+                ByteStrings.bytes(change.getValue()),
+                change.getCreateRevision(),
+                change.getModRevision(),
+                change.getVersion(),
+                change.getLease(),
+                subRevision);
     }
 }

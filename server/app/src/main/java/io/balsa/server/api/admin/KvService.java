@@ -1,5 +1,6 @@
 package io.balsa.server.api.admin;
 
+import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.server.api.binding.GrpcService;
 import io.balsa.server.api.binding.Response;
@@ -12,10 +13,12 @@ import io.balsa.server.telemetry.metrics.RevisionTimes;
 import io.balsa.wire.v1.ExecuteRequest;
 import io.balsa.wire.v1.ExecuteResponse;
 import io.balsa.wire.v1.KVServiceGrpc;
+import io.balsa.wire.v1.ReplayRequest;
+import io.balsa.wire.v1.ReplayResponse;
 import io.grpc.BindableService;
 import io.grpc.StatusException;
 
-/// Balsa's own key-value service: key history, sessions, and basic put, get and delete.
+/// Balsa's own key-value service: key history, sessions, migration, and basic put, get and delete.
 ///
 /// @param timeoutNanos how long a client may take nothing of a large response
 public record KvService(
@@ -29,7 +32,8 @@ public record KvService(
                         timeoutNanos)
                 .unary(
                         KVServiceGrpc.getRevisionTimesMethod(),
-                        _ -> Request.of(call -> call.compute(times::samples)));
+                        _ -> Request.of(call -> call.compute(times::samples)))
+                .unary(KVServiceGrpc.getReplayMethod(), this::replay);
     }
 
     private Request<Response<ExecuteResponse>> execute(ExecuteRequest request)
@@ -43,6 +47,15 @@ public record KvService(
         } catch (IllegalArgumentException wrong) {
             throw errors.invalid(String.valueOf(wrong.getMessage()));
         }
+    }
+
+    private Request<ReplayResponse> replay(ReplayRequest request) {
+        return requests.command(KvRequests.replay(request))
+                .map(reply ->
+                        ReplayResponse.newBuilder()
+                                .setApplied(((KvResult.TxnResult) reply.result()).succeeded())
+                                .setRevision(reply.result().revision())
+                                .build());
     }
 
     private ExecuteResponse.Builder head(StoreResult reply) {

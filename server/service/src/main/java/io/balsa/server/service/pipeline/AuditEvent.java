@@ -46,6 +46,7 @@ public record AuditEvent(boolean isChange, Supplier<String> description) {
     private static String describe(Command command) {
         return switch (command) {
             case Command.Compact(var revision) -> "compact up to revision " + revision;
+            case Command.Replay replay -> "replay up to revision " + replay.through();
             case Command.GrantLease(var id, var millis) ->
                     "grant lease %x for %d ms".formatted(id, millis);
             case Command.RevokeLease(var id) -> "revoke lease %x".formatted(id);

@@ -67,7 +67,8 @@ public final class NoChangeWithoutPermission implements Property {
             case Command.GrantLease _ -> rights.isUser();
             case Command.RevokeLease _ ->
                     rights.mayWriteAll(commit.changes().stream().map(KeyChange::key).toList());
-            case Command.Compact _, Command.RejectPuts _, Command.ChangeAuth _ -> rights.isRoot();
+            case Command.Compact _, Command.RejectPuts _, Command.ChangeAuth _, Command.Replay _ ->
+                    rights.isRoot();
             case Command.RenewLeases _,
                     Command.CheckpointLeases _,
                     Command.ExtendTokens _,

@@ -16,6 +16,7 @@ import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
+import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.command.Command.SetQuota;
@@ -64,6 +65,10 @@ import java.util.List;
 ///
 ///     compact    = revision:number
 ///     bump       = revision:number                              from 1 to 2^61
+///     replay     = after:number through:number isCompacted:number
+///                  count:number (id:number ttlMillis:number remainingMillis:number)…
+///                  count:number (key:bytes value:bytes create:number mod:number version:number
+///                  lease:number subRevision:number)…
 ///     grant      = id:number ttlMillis:number
 ///     revoke     = id:number
 ///     renew      = count:number id:number…
@@ -117,6 +122,7 @@ public final class CommandFormat {
     static final int EXTEND_TOKENS = 19;
     static final int BUMP_REVISION = 20;
     static final int START_TIMELINE = 21;
+    static final int REPLAY = 22;
     static final int WITH_SESSION = 0x80;
     static final int WITH_TRACE = 0x40;
     static final int WITH_LIMITS = 0x20;
@@ -198,6 +204,7 @@ public final class CommandFormat {
         switch (command) {
             case Compact(var revision) -> writeNumber(writer, COMPACT, revision);
             case BumpRevision(var revision) -> writeNumber(writer, BUMP_REVISION, revision);
+            case Replay replay -> writeReplay(writer, replay);
             case SetQuota(var member, var quota) -> writeQuota(writer, member, quota);
             case ChangeMember change -> writeMember(writer, change);
             case RejectPuts(var isRejecting) ->
@@ -244,6 +251,28 @@ public final class CommandFormat {
         for (var expiry : extension.tokens()) {
             writer.number(expiry.token());
             writer.number(expiry.epochMillis());
+        }
+    }
+
+    private static void writeReplay(CommandWriter writer, Replay replay) {
+        writeNumber(writer, REPLAY, replay.after());
+        writer.number(replay.through());
+        writer.number(replay.isCompacted() ? 1 : 0);
+        writer.number(replay.leases().size());
+        for (var lease : replay.leases()) {
+            writer.number(lease.id());
+            writer.number(lease.ttlMillis());
+            writer.number(lease.remainingMillis());
+        }
+        writer.number(replay.changes().size());
+        for (var change : replay.changes()) {
+            writer.bytes(change.key());
+            writer.bytes(change.value());
+            writer.number(change.createRevision());
+            writer.number(change.modRevision());
+            writer.number(change.version());
+            writer.number(change.lease());
+            writer.number(change.subRevision());
         }
     }
 

@@ -11,12 +11,14 @@ import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.Command.ExtendTokens;
 import io.balsa.kv.store.command.Command.ForgetMember;
 import io.balsa.kv.store.command.Command.GrantLease;
+import io.balsa.kv.store.command.Command.LeaseCopy;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.Remaining;
 import io.balsa.kv.store.command.Command.RenewLeases;
+import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetPeerUrls;
 import io.balsa.kv.store.command.Command.SetQuota;
@@ -26,6 +28,7 @@ import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Compare.OfNumber;
 import io.balsa.kv.store.model.Compare.OfValue;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Operation.DeleteRange;
 import io.balsa.kv.store.model.Operation.Put;
@@ -85,7 +88,7 @@ public final class CommandReader {
     }
 
     private Command command(int kind) throws MalformedCommandException {
-        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.START_TIMELINE) {
+        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.REPLAY) {
             return withoutSession(kind);
         }
         var sessionSerial = (kind & CommandFormat.WITH_SESSION) == 0 ? null : sessionSerial();
@@ -101,6 +104,7 @@ public final class CommandReader {
         return switch (kind) {
             case CommandFormat.COMPACT -> new Compact(number());
             case CommandFormat.BUMP_REVISION -> bumpRevision();
+            case CommandFormat.REPLAY -> replay();
             case CommandFormat.GRANT_LEASE -> new GrantLease(lease(), positive());
             case CommandFormat.REVOKE_LEASE -> new RevokeLease(lease());
             case CommandFormat.RENEW_LEASES -> renewLeases();
@@ -141,6 +145,29 @@ public final class CommandReader {
         var revision = positive();
         require(revision <= BumpRevision.REVISION_MAX);
         return new BumpRevision(revision);
+    }
+
+    private Replay replay() throws MalformedCommandException {
+        var after = number();
+        var through = number();
+        var isCompacted = isSet();
+        var leases = new ArrayList<LeaseCopy>();
+        for (var left = length(); left > 0; left--) {
+            leases.add(new LeaseCopy(number(), number(), number()));
+        }
+        var changes = new ArrayList<KeyValue>();
+        for (var left = length(); left > 0; left--) {
+            changes.add(
+                    new KeyValue(
+                            bytes(), value(), number(), number(), number(), number(), integer()));
+        }
+        return new Replay(after, through, isCompacted, leases, changes);
+    }
+
+    private int integer() throws MalformedCommandException {
+        var number = number();
+        require(number == (int) number);
+        return (int) number;
     }
 
     private RaiseVersion raiseVersion() throws MalformedCommandException {

@@ -14,6 +14,7 @@ import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RaiseVersion;
 import io.balsa.kv.store.command.Command.RejectPuts;
 import io.balsa.kv.store.command.Command.RenewLeases;
+import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.command.Command.RevokeLease;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.command.Command.StartTimeline;
@@ -55,7 +56,7 @@ public record Authorization(AuthState state, LeaseKeys leases) {
     public @Nullable Problem check(Principal principal, Command command) {
         return switch (command) {
             case Execute(var operation, _, _) -> check(principal, operation);
-            case Compact _, ChangeAuth _, RejectPuts _ -> checkRoot(principal);
+            case Compact _, ChangeAuth _, RejectPuts _, Replay _ -> checkRoot(principal);
             case GrantLease _ -> checkUser(principal);
             case RevokeLease(var id) -> checkLeaseChange(principal, id);
             // Only members propose these. Each renewal was authorized before it was batched.

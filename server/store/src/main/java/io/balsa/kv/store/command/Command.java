@@ -3,6 +3,7 @@ package io.balsa.kv.store.command;
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.auth.TokenExpiry;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
@@ -31,6 +32,38 @@ public sealed interface Command {
         /// Leaves so much headroom that a store never overflows, and its backups can be restored.
         public static final long REVISION_MAX = 1L << 61;
     }
+
+    /// Writes the changes of another store under their own revisions, for a migration. It does
+    /// nothing unless the store is at revision `after`, so it is idempotent, and safe against other
+    /// writers. Its result is a `TxnResult` that says whether it was applied.
+    ///
+    /// @param through the revision of the store afterwards
+    /// @param isCompacted whether the other store has only the surviving changes of these
+    ///   revisions. This one is then compacted at `through`. Otherwise no revision may be missing
+    /// @param leases created or updated before the changes. One with a TTL of 0 is removed if it
+    ///   has no keys
+    /// @param changes whole revisions, in order. A deleted key has version 0. If `isCompacted`,
+    ///   each creates a key, and keeps its sub revision
+    record Replay(
+            long after,
+            long through,
+            boolean isCompacted,
+            List<LeaseCopy> leases,
+            List<KeyValue> changes)
+            implements Command {
+        /// etcd's maximum TTL.
+        public static final long MILLIS_MAX = 9_000_000_000_000L;
+
+        public Replay {
+            leases = List.copyOf(leases);
+            changes = List.copyOf(changes);
+        }
+    }
+
+    /// A lease of another store.
+    ///
+    /// @param remainingMillis how long it lasts without a renewal, if that is more than its TTL
+    record LeaseCopy(long id, long ttlMillis, long remainingMillis) {}
 
     /// Sets a member's quota, or removes it with [Quota#NONE]; see `StoreSpace.isFull`.
     record SetQuota(MemberId member, Quota quota) implements Command {}

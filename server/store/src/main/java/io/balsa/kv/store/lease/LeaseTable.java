@@ -86,6 +86,13 @@ public final class LeaseTable {
         }
     }
 
+    /// Removes a lease, unless it has keys.
+    public void removeIfUnused(long id) {
+        if (nextKey(id, Bytes.EMPTY) == null) {
+            remove(id);
+        }
+    }
+
     /// Moves a key from one lease to another. 0 means no lease.
     public void move(Bytes key, long from, long to) {
         var left = entries.get(from);

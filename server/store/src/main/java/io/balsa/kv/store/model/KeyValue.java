@@ -172,6 +172,11 @@ public final class KeyValue {
         return valueSize == 0 ? this : new KeyValue(this, valueSize, valueChecksum, store, value());
     }
 
+    /// A copy at another position within its revision.
+    public KeyValue withSubRevision(int position) {
+        return new KeyValue(key, value(), createRevision, modRevision, version, lease, position);
+    }
+
     public Bytes key() {
         return key;
     }

@@ -72,7 +72,9 @@ public enum Problem {
     /// The log entry is not a valid command.
     MALFORMED_COMMAND(Category.UNREADABLE_COMMAND, "command is malformed"),
     /// The log entry uses a command format that this version of Balsa does not support.
-    UNKNOWN_FORMAT(Category.UNREADABLE_COMMAND, "command format is not supported by this version");
+    UNKNOWN_FORMAT(Category.UNREADABLE_COMMAND, "command format is not supported by this version"),
+    /// The changes of a `Command.Replay` are malformed, or do not fit the store's keys.
+    INVALID_REPLAY(Category.INVALID, "the replayed changes do not continue this store's history");
 
     private final Category category;
     private final String message;

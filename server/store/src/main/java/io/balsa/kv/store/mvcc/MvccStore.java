@@ -220,16 +220,68 @@ public final class MvccStore implements LeaseCommands.Keys {
     ///
     /// @throws UncheckedIOException if the disk fails
     public void skipTo(long later) {
+        skipFilesTo(later);
+        continueAt(new Revisions(later, later, later));
+    }
+
+    private void skipFilesTo(long later) {
         try {
             files.skipTo(later);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        revision = later;
-        compactedRevision = later;
-        history.compact(later);
-        historySize.compact(later);
-        log.reset(new Revisions(later, later, later));
+    }
+
+    private void continueAt(Revisions next) {
+        revision = next.last();
+        compactedRevision = next.compacted();
+        history.compact(compactedRevision);
+        historySize.compact(compactedRevision);
+        log.reset(next);
+    }
+
+    /// Commits the next revisions of another store, which must continue the history of this one.
+    public void replay(List<KeyValue> replayed) {
+        for (var change : replayed) {
+            if (change.modRevision() > revision + 1) {
+                commit();
+            }
+            replay(change);
+        }
+        commit();
+    }
+
+    /// Adds new keys, which are left of compacted revisions of another store. The store is
+    /// compacted at `last` afterwards, so no watch sees these changes.
+    ///
+    /// @throws UncheckedIOException if the disk fails
+    public void replayCompacted(List<KeyValue> replayed, long last) {
+        var written = revision;
+        for (var change : replayed) {
+            if (change.modRevision() > written && !changes.isEmpty()) {
+                writeChanges();
+            }
+            written = change.modRevision();
+            put(change, null);
+        }
+        if (!changes.isEmpty()) {
+            writeChanges();
+        }
+        if (last > written) {
+            skipFilesTo(last);
+        }
+        continueAt(new Revisions(last, last, last + 1));
+    }
+
+    private void replay(KeyValue change) {
+        var key = change.key();
+        if (change.version() == 0) {
+            deleteKey(key);
+        } else if (latest.get(key) != null) {
+            put(key, change.value(), change.lease());
+        } else {
+            put(change.withSubRevision(changes.size()), null);
+        }
     }
 
     /// The revisions of a store.

@@ -84,6 +84,7 @@ final class ApplyMetrics implements CommandListener {
         return switch (command) {
             case Command.Execute execute -> execute.operation().getClass().getSimpleName();
             case Command.Compact _, Command.BumpRevision _ -> "Compaction";
+            case Command.Replay _ -> "Txn";
             case Command.GrantLease _ -> "LeaseGrant";
             case Command.RevokeLease _ -> "LeaseRevoke";
             case Command.RenewLeases _ -> "LeaseRenew";

@@ -1,0 +1,109 @@
+package io.balsa.kv.store.txn;
+
+import io.balsa.kv.store.command.Command.BumpRevision;
+import io.balsa.kv.store.command.Command.Replay;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.mvcc.MvccStore;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+
+/// Executes a [Replay] that continues at the store's revision.
+public record ReplayExecution(MvccStore store, Replay command) {
+    /// Why it must not run, or null. Changes nothing.
+    public @Nullable Problem problem() {
+        if (!hasValidRevisions()) {
+            return Problem.INVALID_REPLAY;
+        }
+        var granted = new HashMap<Long, Boolean>();
+        for (var lease : command.leases()) {
+            var old = store.leases().get(lease.id());
+            if (lease.id() == 0 || lease.ttlMillis() < 0 || lease.remainingMillis() < 0) {
+                return Problem.INVALID_REPLAY;
+            }
+            if (Math.max(lease.ttlMillis(), lease.remainingMillis()) > Replay.MILLIS_MAX) {
+                return Problem.LEASE_TTL_TOO_LARGE;
+            }
+            granted.put(lease.id(), lease.ttlMillis() > 0 && (old == null || !old.isRevoked()));
+        }
+        var latest = new HashMap<Bytes, KeyValue>();
+        for (var change : command.changes()) {
+            var earlier = latest.put(change.key(), change);
+            var old = earlier != null ? earlier : store.latest().get(change.key());
+            var isNewKey = old == null && change.version() > 0;
+            if (!isValid(change, old) || (command.isCompacted() && !isNewKey)) {
+                return Problem.INVALID_REPLAY;
+            }
+            var lease = change.lease();
+            if (lease != 0 && !granted.getOrDefault(lease, store.leases().isLive(lease))) {
+                return Problem.LEASE_NOT_FOUND;
+            }
+        }
+        return null;
+    }
+
+    private boolean hasValidRevisions() {
+        if (command.through() > BumpRevision.REVISION_MAX) {
+            return false;
+        }
+        var last = command.after();
+        var lastSub = -1;
+        for (var change : command.changes()) {
+            var revision = change.modRevision();
+            var isInOrder = revision > command.after() && revision >= last;
+            var fits =
+                    command.isCompacted()
+                            ? change.subRevision() > (revision == last ? lastSub : -1)
+                            : revision - last <= 1;
+            if (!isInOrder || !fits) {
+                return false;
+            }
+            lastSub = change.subRevision();
+            last = revision;
+        }
+        return command.isCompacted() ? last <= command.through() : last == command.through();
+    }
+
+    /// @param old the last change of its key, if there is one
+    private static boolean isValid(KeyValue change, @Nullable KeyValue old) {
+        if (change.key().isEmpty() || (old != null && old.modRevision() == change.modRevision())) {
+            return false;
+        }
+        var exists = old != null && old.version() > 0;
+        if (change.version() == 0) {
+            return exists && change.lease() == 0;
+        }
+        if (old != null && exists) {
+            return change.version() == old.version() + 1
+                    && change.createRevision() == old.createRevision();
+        }
+        return change.createRevision() > 0
+                && change.version() > 0
+                && change.version() <= change.modRevision() - change.createRevision() + 1;
+    }
+
+    /// Call it only if there is no [#problem].
+    ///
+    /// @param index of the log entry
+    public void run(long index) {
+        for (var lease : command.leases()) {
+            var old = store.leases().get(lease.id());
+            if (lease.ttlMillis() == 0) {
+                store.leases().removeIfUnused(lease.id());
+            } else if (old == null || !old.isRevoked()) {
+                var remaining = Math.max(lease.ttlMillis(), lease.remainingMillis());
+                var renewals = old == null ? index : old.renewals() + 1;
+                store.leases().set(new Lease(lease.id(), lease.ttlMillis(), remaining, renewals));
+            }
+        }
+        if (command.isCompacted()) {
+            store.replayCompacted(command.changes(), command.through());
+        } else {
+            store.replay(command.changes());
+        }
+    }
+}

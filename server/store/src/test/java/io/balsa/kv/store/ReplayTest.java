@@ -1,0 +1,145 @@
+package io.balsa.kv.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command.LeaseCopy;
+import io.balsa.kv.store.command.Command.Replay;
+import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.Rejected;
+import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+
+class ReplayTest {
+    private LoggedStore copy = new LoggedStore();
+
+    /// Each store is copied in batches, and a third one is restored from the copy after each.
+    @Test
+    void reproducesAnotherStoreWithItsHistory() throws Exception {
+        for (var seed = 0; seed < 50; seed++) {
+            var original = new LoggedStore();
+            var commands = new RandomCommands(seed);
+            for (var i = 0; i < 200; i++) {
+                original.apply(commands.encoded());
+            }
+            var content = original.store.content();
+            copy = new LoggedStore();
+            var changes = new ArrayList<KeyValue>();
+            if (content.compactedRevision() > 0) {
+                content.keyValues(changes::add);
+                replayInBatches(changes, content.compactedRevision(), true);
+                changes.clear();
+            }
+            content.changes(changes::add);
+            replayInBatches(changes, content.revision(), false);
+
+            var restored = new LoggedStore();
+            Snapshots.install(copy.store, restored.store);
+            assertSameHistory(copy, original);
+            assertSameHistory(restored, original);
+        }
+    }
+
+    private void replayInBatches(List<KeyValue> changes, long last, boolean isCompacted)
+            throws Exception {
+        do {
+            var after = copy.store.revision();
+            var pending = changes.stream().filter(change -> change.modRevision() > after).toList();
+            var through = pending.size() > 3 ? pending.get(2).modRevision() : last;
+            var batch = pending.stream().filter(change -> change.modRevision() <= through).toList();
+            var leases =
+                    batch.stream()
+                            .filter(change -> change.lease() != 0)
+                            .map(change -> new LeaseCopy(change.lease(), 1_000, 0))
+                            .toList();
+
+            assertThat(apply(new Replay(after, through, isCompacted, leases, batch)))
+                    .isEqualTo(applied(through));
+            copy.checkpointAndClean();
+            Snapshots.install(copy.store, new LoggedStore().store);
+        } while (copy.store.revision() < last);
+    }
+
+    private static void assertSameHistory(LoggedStore one, LoggedStore original) throws Exception {
+        var first = Math.max(original.store.compactedRevision(), 1);
+        assertThat(one.store.revision()).isEqualTo(original.store.revision());
+        assertThat(one.changesFrom(first + 1)).hasSameSizeAs(original.changesFrom(first + 1));
+        for (var revision = first; revision <= original.store.revision(); revision++) {
+            var query = RangeQuery.of(KeyRange.ALL).at(revision);
+            assertThat(one.store.read(query)).isEqualTo(original.store.read(query));
+        }
+    }
+
+    @Test
+    void aDuplicateOrALateRequestChangesNothing() {
+        var replay = new Replay(1, 2, false, List.of(), List.of(created("a", 2, 0)));
+        assertThat(apply(replay)).isEqualTo(applied(2));
+        copy.delete("a");
+
+        assertThat(apply(replay)).isEqualTo(new TxnResult(3, false, List.of()));
+        assertThat(copy.get("a")).isNull();
+    }
+
+    @Test
+    void rejectsChangesThatDoNotContinueTheHistoryAsAWhole() {
+        copy.put("a", "1");
+        var digest = copy.store.digest();
+        var valid = created("b", 3, 0);
+        for (var invalid :
+                List.of(
+                        created("c", 5, 0),
+                        created("c", 2, 0),
+                        created("b", 3, 0),
+                        created("a", 4, 0),
+                        created("", 4, 0),
+                        KeyValue.deleted(Bytes.of("absent"), 4),
+                        new KeyValue(Bytes.of("c"), Bytes.EMPTY, 9, 4, 1))) {
+            var through = Math.max(3, invalid.modRevision());
+            assertThat(apply(new Replay(2, through, false, List.of(), List.of(valid, invalid))))
+                    .as("%s", invalid)
+                    .isEqualTo(new Rejected(2, Problem.INVALID_REPLAY));
+        }
+        assertThat(apply(new Replay(2, 3, false, List.of(), List.of(created("b", 3, 7)))))
+                .isEqualTo(new Rejected(2, Problem.LEASE_NOT_FOUND));
+        assertThat(copy.store.digest()).isEqualTo(digest);
+    }
+
+    @Test
+    void aLeaseOutlastsItsTtlAndIsRemovedOnlyWithoutKeys() {
+        var leases = List.of(new LeaseCopy(7, 1_000, 60_000), new LeaseCopy(8, 1_000, 0));
+        apply(new Replay(1, 2, false, leases, List.of(created("a", 2, 7))));
+
+        apply(
+                new Replay(
+                        2,
+                        2,
+                        false,
+                        List.of(new LeaseCopy(7, 0, 0), new LeaseCopy(8, 0, 0)),
+                        List.of()));
+
+        assertThat(copy.store.lease(7)).isEqualTo(new Lease(7, 1_000, 60_000, 1));
+        assertThat(copy.store.lease(8)).isNull();
+    }
+
+    private static KeyValue created(String key, long revision, long lease) {
+        return KeyValue.created(Bytes.of(key), Bytes.of("value"), revision, 0, lease);
+    }
+
+    private static KvResult applied(long revision) {
+        return new TxnResult(revision, true, List.of());
+    }
+
+    private KvResult apply(Replay replay) {
+        return copy.apply(CommandFormat.encode(replay));
+    }
+}
