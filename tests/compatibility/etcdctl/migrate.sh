@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Migrates from a running etcd to Balsa while a client writes: take a snapshot, restore three members from it, run,
-# interrupt and resume `balsa migrate`, and switch over. Both must then have the same keys, history and leases.
+# Migrates from a three-member etcd with authentication to an empty Balsa, while 64 clients write without a pause. A member
+# of each cluster is killed, and `balsa migrate` is interrupted and resumed. Both must then have the same keys, history and
+# leases.
 #
 #   tests/compatibility/etcdctl/migrate.sh
 #
@@ -12,119 +13,108 @@ set -euo pipefail
 export ETCDCTL_API=3
 
 ctl() {
-  etcdctl --endpoints "$1" "${@:2}" 2>>"$work_dir/etcdctl.log"
+  etcdctl --user root:secret --dial-timeout 30s --command-timeout 30s --endpoints "$1" "${@:2}" 2>>"$work_dir/etcdctl.log"
 }
+
+old() { ctl "$survivors" "$@" >/dev/null; }
 
 # Everything that must be the same on both sides.
 content() {
   ctl "$1" get --prefix '' -w json | sed -E 's/"header":\{[^}]*\},//'
   ctl "$1" lease list | sort # It is in the order of expiry, which a migration does not keep.
-  timeout 3 etcdctl --endpoints "$1" watch --prefix '' --rev "$first" || true
+  ctl "$1" endpoint hashkv -w json | grep -oE '"(revision|hash|compact_revision)":-?[0-9]+'
 }
 
 start_etcd() {
-  take_port
-  etcd_url=$host:$port
-  take_port
-  etcd --data-dir "$work_dir/etcd" --log-level error --listen-client-urls "http://$etcd_url" \
-    --advertise-client-urls "http://$etcd_url" --listen-peer-urls "http://$host:$port" \
-    >"$work_dir/etcd.log" 2>&1 9>&- &
-  etcd=$!
-  others=("$etcd")
-  trap 'result=$?; kill "${others[@]}" 2>/dev/null || true; finish "$result"' EXIT
-  await 'etcd serves' curl -sf -o "$work_dir/health" "http://$etcd_url/health"
+  local id cluster='' clients=() peers=()
+  for id in 0 1 2; do
+    take_port
+    clients+=("$host:$port")
+    take_port
+    peers+=("http://$host:$port")
+    cluster+=${cluster:+,}e$id=${peers[id]}
+  done
+  for id in 0 1 2; do
+    etcd --name "e$id" --data-dir "$work_dir/etcd-$id" --log-level error --bcrypt-cost 4 \
+      --election-timeout 3000 --initial-cluster "$cluster" \
+      --listen-client-urls "http://${clients[id]}" --advertise-client-urls "http://${clients[id]}" \
+      --listen-peer-urls "${peers[id]}" --initial-advertise-peer-urls "${peers[id]}" >"$work_dir/etcd-$id.log" 2>&1 9>&- &
+    others+=($!)
+  done
+  survivors=${clients[1]},${clients[2]}
+  etcd_urls=${clients[0]},$survivors
+  await 'etcd serves' curl -sf -o "$work_dir/health" "http://${clients[1]}/health"
+  old user add root:secret
+  old role add root
+  old user grant-role root root
+  old auth enable
 }
 
-# Writes until etcd rejects a put, and records the number of the last acknowledged one.
+# Transactions, deletions and leases, until etcd rejects puts.
 write_until_rejected() {
   local number=0 lease
-  while ctl "$etcd_url" put "counter/$((number % 7))" "$number" >/dev/null; do
-    echo "$number" >"$work_dir/last"
+  until grep -q 'space exceeded' "$work_dir/etcdctl.log"; do
     number=$((number + 1))
-    sleep 0.1
-    case $((number % 10)) in
-      3) printf '\nput both/a %s\nput both/b %s\n\n\n' "$number" "$number" | ctl "$etcd_url" txn >/dev/null ;;
-      5) ctl "$etcd_url" del both/a >/dev/null ;;
-      7)
-        lease=$(ctl "$etcd_url" lease grant 600 | cut -d ' ' -f 2)
-        ctl "$etcd_url" put --lease="$lease" "leased/$number" x >/dev/null
-        [ $((number % 20)) -ne 7 ] || ctl "$etcd_url" lease revoke "$lease" >/dev/null
-        ;;
-    esac
+    printf '\nput both/a %s\nput both/b %s\n\n\n' "$number" "$number" | old txn || continue
+    old del both/a || continue
+    lease=$(ctl "$survivors" lease grant 600 | cut -d ' ' -f 2) || continue
+    old put --lease="$lease" "leased/$number" x || continue
+    [ $((number % 2)) = 0 ] || old lease revoke "$lease" || continue
   done
-}
-
-# More changes in one revision than a transaction may have.
-write_many() {
-  local number lease
-  lease=$(ctl "$etcd_url" lease grant 600 | cut -d ' ' -f 2)
-  for number in $(seq 100 164); do
-    printf '\nput many/%s-1 x\nput many/%s-2 x\nput many/%s-3 x --lease=%s\nput many/%s-4 x --lease=%s\n\n\n' \
-      "$number" "$number" "$number" "$lease" "$number" "$lease" | ctl "$etcd_url" txn >/dev/null
-  done
-  ctl "$etcd_url" lease revoke "$lease" >/dev/null
-  ctl "$etcd_url" del --prefix many/ >/dev/null
-}
-
-restore_three() {
-  local id other peers
-  for id in 1 2 3; do
-    peers=
-    for other in 1 2 3; do
-      [ "$other" = "$id" ] || peers+=${peers:+,}$other=$host:${peer_ports[$other]}
-    done
-    "$balsa" snapshot restore "$work_dir/snapshot" --keep-revisions --lease-grace 1h --data-dir "$work_dir/data-$id" --node-id "$id" \
-      --listen-addr "$host:${peer_ports[$id]}" --set cluster.name=new --set "cluster.peers=$peers" 9>&-
-    "$balsa" serve --exit-on-stdin-eof --data-dir "$work_dir/data-$id" --node-id "$id" \
-      --listen-addr "$host:${peer_ports[$id]}" --http-port "${client_ports[$id]}" --set cluster.name=new \
-      --set "cluster.peers=$peers" <"$work_dir/lifeline" >"$work_dir/member-$id.log" 2>&1 9>&- &
-    pids[id]=$!
-  done
-  await 'Balsa serves the snapshot' curl -sf -o "$work_dir/health" "http://$(client 1)/health"
 }
 
 # Replaces the calling subshell, so that signals reach the command.
 migrate() {
-  exec "$balsa" migrate --from "$etcd_url" -e "$(client 1),$(client 2),$(client 3)" "$@" 9>&-
+  ETCDCTL_USER=root:secret exec "$balsa" migrate --from "$etcd_urls" -e "$(client 1),$(client 2),$(client 3)" \
+    --temp-dir "$work_dir" --max-pause 30s "$@" 9>&-
 }
 
+revision() { ctl "$1" get x -w json | sed -E 's/.*"revision":([0-9]+).*/\1/'; }
+has_reached() { [ "$(revision "$1")" -ge "$2" ]; }
+
 begin
-step 'Write to etcd, and take a snapshot meanwhile'
+others=()
+trap 'result=$?; kill -9 "${others[@]}" 2>/dev/null || true; finish "$result"' EXIT
+start_three
+
+step 'Write to etcd, and compact it'
 start_etcd
-write_until_rejected &
+write_until_rejected 9>&- &
 writer=$!
 others+=("$writer")
-sleep 2
-ctl "$etcd_url" snapshot save "$work_dir/snapshot" >/dev/null
-first=$(ctl "$etcd_url" get x -w json | sed -E 's/.*"revision":([0-9]+).*/\1/')
+"$balsa" bench put --clients 64 --keys 1000 --warmup 0s --duration 1h --timeout 60s --user root:secret -e "$survivors" \
+  >"$work_dir/bench.log" 2>&1 9>&- &
+load=$!
+others+=("$load")
+await 'etcd has 3,000 revisions' has_reached "$survivors" 3000
+old compact 2000
 
-step 'Restore three members from it'
-restore_three
-
-step 'Replicate from etcd, interrupt, and resume'
-migrate >"$work_dir/first.txt" 2>&1 &
+step 'Copy it, and kill the member that is in use on each side'
+migrate >"$work_dir/first.log" 2>&1 &
 copying=$!
 others+=("$copying")
-await 'Balsa has caught up' grep -q 'has caught up' "$work_dir/first.txt"
-write_many
+await 'Balsa has caught up' grep -q 'has caught up' "$work_dir/first.log"
+kill -9 "${others[0]}"
+kill_member 1
+await 'the copy goes on' has_reached "$(client 2)" $(($(revision "$survivors") + 1000))
+
+step 'Interrupt, resume and switch'
 kill "$copying"
 wait "$copying" || true
-migrate --switch | tee "$work_dir/second.txt"
+cat "$work_dir/first.log"
+migrate --switch | tee "$work_dir/second.log"
+kill "$load"
 wait "$writer" || true
 
 step 'Compare'
-if ctl "$etcd_url" put late x >/dev/null; then fail 'etcd accepts puts'; else ok 'etcd now rejects puts'; fi
-last=$(cat "$work_dir/last")
-if [ "$(ctl "$(client 2)" get "counter/$((last % 7))" --print-value-only)" = "$last" ]; then
-  ok "the last acknowledged put is present, number $last"
-else
-  fail "put $last is lost"
-fi
-content "$etcd_url" >"$work_dir/there"
+if old put late x; then fail 'etcd accepts puts'; else ok 'etcd now rejects puts'; fi
+if grep -q 'checksums match' "$work_dir/second.log"; then ok 'it compared checksums'; else fail 'it compared no checksums'; fi
+(migrate --switch >/dev/null) # The writer may have deleted a key since.
+content "${survivors%,*}" >"$work_dir/there"
 content "$(client 3)" >"$work_dir/here"
 if diff "$work_dir/there" "$work_dir/here" >"$work_dir/diff.log"; then
-  ok "Balsa has what etcd has, $(wc -l <"$work_dir/here") lines"
+  ok "Balsa has what etcd has, up to revision $(revision "$(client 3)")"
 else
   fail 'the contents differ'
 fi
-if ctl "$(client 1)" put mine x >/dev/null; then ok 'Balsa accepts writes'; else fail 'Balsa rejects writes'; fi
+if ctl "$(client 2)" put mine x >/dev/null; then ok 'Balsa accepts writes'; else fail 'Balsa rejects writes'; fi

@@ -19,10 +19,8 @@ import io.balsa.wire.v1.DebugServiceGrpc;
 import io.balsa.wire.v1.MemberStatus;
 import io.balsa.wire.v1.StatusRequest;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.MetadataUtils;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +36,6 @@ import java.util.concurrent.TimeoutException;
 
 /// A connection to one member. It does not use the Java client, whose login needs a quorum.
 final class MemberProbe implements AutoCloseable {
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
-
     /// For starting Flight Recorder, and writing its file.
     private static final Duration PROFILE_OVERHEAD = Duration.ofSeconds(20);
 
@@ -86,10 +81,7 @@ final class MemberProbe implements AutoCloseable {
                 DebugServiceGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(options.timeout.plus(more));
         if (options.token != null) {
-            var headers = new Metadata();
-            headers.put(AUTHORIZATION, "Bearer " + options.token.secret());
-            return stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                    .collect(request);
+            return stub.withInterceptors(ChannelBuilders.bearing(options.token)).collect(request);
         }
         if (options.login != null) {
             try {

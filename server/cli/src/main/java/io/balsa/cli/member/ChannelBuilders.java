@@ -1,6 +1,7 @@
 package io.balsa.cli.member;
 
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
@@ -27,6 +28,9 @@ import java.util.List;
 public final class ChannelBuilders {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private ChannelBuilders() {}
 
@@ -72,6 +76,13 @@ public final class ChannelBuilders {
                 throw failure;
             }
         }
+        return MetadataUtils.newAttachHeadersInterceptor(headers);
+    }
+
+    /// An interceptor that adds the admin token to each call.
+    public static ClientInterceptor bearing(AdminToken token) {
+        var headers = new Metadata();
+        headers.put(AUTHORIZATION, "Bearer " + token.secret());
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 

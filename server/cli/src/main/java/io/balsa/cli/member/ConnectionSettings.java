@@ -66,7 +66,11 @@ public final class ConnectionSettings {
     ///
     /// @param flag where they are from
     public ConnectionSettings at(String flag, String endpoints) {
-        var first = new ConnectionSource(_ -> flag, Map.of(ENDPOINTS, endpoints));
+        var places = sources.getFirst().place();
+        var first =
+                new ConnectionSource(
+                        setting -> setting == ENDPOINTS ? flag : places.apply(setting),
+                        Map.of(ENDPOINTS, endpoints));
         return new ConnectionSettings(Stream.concat(Stream.of(first), sources.stream()).toList());
     }
 

@@ -1,170 +1,113 @@
 package io.balsa.cli.migrate;
 
-import io.balsa.wire.etcd.LeaseGrantRequest;
+import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.LeaseGrpc;
-import io.balsa.wire.etcd.LeaseKeepAliveRequest;
-import io.balsa.wire.etcd.LeaseKeepAliveResponse;
 import io.balsa.wire.etcd.LeaseLeasesRequest;
-import io.balsa.wire.etcd.LeaseRevokeRequest;
 import io.balsa.wire.etcd.LeaseTimeToLiveRequest;
-import io.balsa.wire.etcd.LeaseTimeToLiveResponse;
-import io.grpc.stub.StreamObserver;
+import io.balsa.wire.v1.LeaseCopy;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
-/// The copies of etcd's leases in the new cluster. Their owners renew them only in etcd, so this
-/// class renews the copies until the owners switch over.
+/// The copies of etcd's leases in the new cluster. Their owners renew them only in etcd, so the
+/// copies get a grace period until the owners switch over. None may expire: its keys go when their
+/// deletion is copied.
 ///
 /// Confined to one thread.
 final class CopiedLeases {
-    /// A lease is renewed after this fraction of its TTL.
-    private static final double PART = 0.25;
+    /// How long a migration can be interrupted.
+    static final Duration GRACE = Duration.ofHours(1);
 
-    /// The TTL for the copy of a lease that has already expired in etcd. It lasts until the
-    /// deletion of its keys is copied.
-    private static final long ENDED_SECONDS = 3_600;
+    private static final int CONCURRENT_LOOKUPS = 64;
 
-    private static final long TIMEOUT_SECONDS = 10;
+    /// In place of the TTL of a lease that has already ended in etcd.
+    private static final long ENDED = -1;
 
     private final EtcdConnection source;
     private final EtcdConnection target;
-    private final Map<Long, Copy> copies = new HashMap<>();
 
-    /// @param seconds the granted TTL
-    /// @param renewAt when to renew it, in nanoseconds
-    private record Copy(long seconds, long renewAt) {
-        /// @param left the remaining seconds, which can be far more than the granted TTL
-        static Copy of(long seconds, long left) {
-            var wait = left - (1 - PART) * seconds;
-            return new Copy(seconds, System.nanoTime() + (long) (Math.max(0, wait) * 1e9));
-        }
-    }
+    /// The TTL in seconds of each lease that has been copied.
+    private final Map<Long, Long> copies = new HashMap<>();
 
     CopiedLeases(EtcdConnection source, EtcdConnection target) {
         this.source = source;
         this.target = target;
     }
 
-    /// Loads the leases of the new cluster.
-    void read() {
-        for (var id : ids(target)) {
-            var found = timeToLive(target, id);
-            copies.put(id, Copy.of(found.getGrantedTTL(), found.getTTL()));
-        }
+    /// The leases that these changes need, and the new cluster lacks.
+    List<LeaseCopy> missingFor(List<KeyValue> changes) {
+        var missing =
+                changes.stream()
+                        .map(KeyValue::getLease)
+                        .filter(id -> id != 0 && !copies.containsKey(id))
+                        .distinct()
+                        .toList();
+        lookUp(missing);
+        return missing.stream().map(id -> copy(id, GRACE)).toList();
     }
 
-    /// Grants a lease in the new cluster, unless it exists already.
-    void copy(long id) {
-        if (id == 0 || copies.containsKey(id)) {
-            return;
-        }
-        var original = timeToLive(source, id);
-        var seconds = original.getTTL() < 0 ? ENDED_SECONDS : original.getGrantedTTL();
-        if (timeToLive(target, id).getTTL() < 0) {
-            var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build();
-            target.call(LeaseGrpc::newBlockingStub, leases -> leases.leaseGrant(request));
-        }
-        copies.put(id, Copy.of(seconds, seconds));
-    }
-
-    /// Renews the leases that are due.
-    void renew() {
-        var now = System.nanoTime();
-        renew(
-                copies.entrySet().stream()
-                        .filter(lease -> now - lease.getValue().renewAt() >= 0)
-                        .map(Map.Entry::getKey)
-                        .toList());
-    }
-
-    private void renew(List<Long> due) {
-        if (due.isEmpty()) {
-            return;
-        }
-        var responses = new Responses(due.size());
-        var requests = LeaseGrpc.newStub(target.channel()).leaseKeepAlive(responses);
-        due.forEach(id -> requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build()));
-        try {
-            responses.all.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            requests.onCompleted();
-            due.forEach(id ->
-                    copies.computeIfPresent(
-                            id, (_, copy) -> Copy.of(copy.seconds(), copy.seconds())));
-            responses.ended.forEach(copies::remove);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException _) {
-            target.leave(); // The next attempt uses the next member.
-        }
-    }
-
-    /// Synchronizes the remaining leases, which no key uses, with etcd.
-    void finish() {
+    /// The updates that give the new cluster etcd's leases, including those without keys.
+    ///
+    /// @param grace how long they last without a renewal, if that is more than their TTL
+    List<LeaseCopy> reconcile(Duration grace) {
         var wanted = ids(source);
-        wanted.forEach(this::copy);
+        lookUp(wanted.stream().filter(id -> copies.getOrDefault(id, ENDED) == ENDED).toList());
+        copies.keySet().retainAll(wanted);
+        var updates = new ArrayList<LeaseCopy>();
+        wanted.forEach(id -> updates.add(copy(id, grace)));
         for (var id : ids(target)) {
             if (!wanted.contains(id)) {
-                var request = LeaseRevokeRequest.newBuilder().setID(id).build();
-                target.call(LeaseGrpc::newBlockingStub, leases -> leases.leaseRevoke(request));
-                copies.remove(id);
+                updates.add(copy(id, grace)); // In case it still has keys.
+                updates.add(LeaseCopy.newBuilder().setId(id).build());
             }
         }
-        renew(List.copyOf(copies.keySet()));
+        return updates;
     }
 
     int count() {
         return copies.size();
     }
 
+    private LeaseCopy copy(long id, Duration grace) {
+        long seconds = copies.getOrDefault(id, ENDED);
+        return LeaseCopy.newBuilder()
+                .setId(id)
+                .setTtlMs(TimeUnit.SECONDS.toMillis(Math.max(seconds, 1)))
+                .setRemainingMs(grace.toMillis())
+                .build();
+    }
+
+    private void lookUp(List<Long> ids) {
+        copies.putAll(
+                ids.stream()
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        CONCURRENT_LOOKUPS, id -> Map.entry(id, ttlSeconds(id))))
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
+    private long ttlSeconds(long id) {
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+        var lease = source.call(LeaseGrpc::newBlockingStub, stub -> stub.leaseTimeToLive(request));
+        return lease.getGrantedTTL() > 0 ? lease.getGrantedTTL() : ENDED;
+    }
+
+    /// A member lists its own leases, so it must have caught up first.
     private static Set<Long> ids(EtcdConnection cluster) {
         var request = LeaseLeasesRequest.getDefaultInstance();
+        cluster.revision();
         var ids = new HashSet<Long>();
         cluster.call(LeaseGrpc::newBlockingStub, leases -> leases.leaseLeases(request))
                 .getLeasesList()
                 .forEach(lease -> ids.add(lease.getID()));
         return ids;
-    }
-
-    private static LeaseTimeToLiveResponse timeToLive(EtcdConnection cluster, long id) {
-        var request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
-        return cluster.call(LeaseGrpc::newBlockingStub, leases -> leases.leaseTimeToLive(request));
-    }
-
-    private static final class Responses implements StreamObserver<LeaseKeepAliveResponse> {
-        final CompletableFuture<Void> all = new CompletableFuture<>();
-        final Set<Long> ended = new HashSet<>();
-        private int missing;
-
-        Responses(int missing) {
-            this.missing = missing;
-        }
-
-        @Override
-        public void onNext(LeaseKeepAliveResponse response) {
-            if (response.getTTL() <= 0) {
-                ended.add(response.getID());
-            }
-            if (--missing == 0) {
-                all.complete(null);
-            }
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            all.completeExceptionally(failure);
-        }
-
-        @Override
-        public void onCompleted() {
-            all.complete(null);
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.balsa.cli.migrate;
 import io.balsa.cli.member.ChannelBuilders;
 import io.balsa.cli.member.ConnectionSettings;
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.client.AdminToken;
 import io.balsa.client.ClientOptions.Login;
 import io.balsa.client.ConnectionSecurity;
 import io.balsa.client.Endpoint;
@@ -22,72 +23,89 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /// A connection to a cluster with etcd's API: etcd, or Balsa. Fails over to the next endpoint.
-///
-/// Confined to one thread.
+/// Thread-safe.
 final class EtcdConnection implements AutoCloseable {
     /// The timeout of one attempt.
     private static final Duration CALL_TIME = Duration.ofSeconds(10);
 
-    /// How long a call is retried before the cluster counts as unavailable.
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /// Pings end the calls without a deadline if their member falls silent.
+    private static final long KEEP_ALIVE_SECONDS = 10;
 
-    private static final long PAUSE_MILLIS = 100;
+    private static final long PAUSE_MILLIS = 50;
 
-    /// Transient failures: a retry may succeed, on another member or later.
+    /// Transient failures: a retry may succeed, on another member or later. etcd reports some of
+    /// its timeouts as `UNKNOWN`.
     private static final Set<Status.Code> TRANSIENT =
             Set.of(
                     Status.Code.UNAVAILABLE,
                     Status.Code.DEADLINE_EXCEEDED,
                     Status.Code.CANCELLED,
                     Status.Code.UNAUTHENTICATED,
+                    Status.Code.UNKNOWN,
                     Status.Code.ABORTED);
 
     private final String name;
     private final List<Endpoint> endpoints;
     private final ConnectionSecurity security;
+    private final @Nullable AdminToken adminToken;
     private final @Nullable Login login;
+    private final Duration timeout;
+
+    // Guarded by this.
     private int turn;
     private @Nullable ManagedChannel channel;
     private @Nullable Channel authenticated;
 
     /// @param name the cluster's name in messages
-    EtcdConnection(String name, ConnectionSettings settings) {
+    /// @param timeout how long a call is retried before the cluster counts as unavailable
+    EtcdConnection(
+            String name, ConnectionSettings settings, @Nullable Login login, Duration timeout) {
         this.name = name;
         this.endpoints = settings.endpoints();
         this.security = settings.security();
-        this.login = settings.login();
+        this.adminToken = settings.adminToken();
+        this.login = login;
+        this.timeout = timeout;
+    }
+
+    /// Whether calls can be in the name of a user.
+    boolean hasCredentials() {
+        return login != null
+                || adminToken != null
+                || (security instanceof ConnectionSecurity.Tls tls && tls.certificate() != null);
     }
 
     /// Makes a call with a stub, such as `call(KVGrpc::newBlockingStub, stub -> stub.range(…))`.
     /// Retries after transient failures, so the request must be idempotent.
     ///
-    /// @throws CommandLineFailure if it is rejected, or no member responds for a minute
+    /// @throws CommandLineFailure if it is rejected, or no member responds in time
     <S extends AbstractBlockingStub<S>, T> T call(
             Function<Channel, S> stub, Function<S, T> request) {
-        return retry(() -> {
-            var ready = stub.apply(connect());
-            return request.apply(
-                    ready.withDeadlineAfter(CALL_TIME.toMillis(), TimeUnit.MILLISECONDS));
-        });
+        return retry(member -> request.apply(stub.apply(member).withDeadlineAfter(CALL_TIME)));
     }
 
-    /// Tries the members in turn until one responds.
-    private <T> T retry(Supplier<T> attempt) {
-        var end = System.nanoTime() + TIMEOUT.toNanos();
+    /// Like [#call], without a deadline. Tries the members in turn until one responds.
+    <T> T retry(Function<Channel, T> attempt) {
+        var failingSince = OptionalLong.empty();
         while (true) {
+            Channel member = null;
             try {
-                return attempt.get();
+                member = connect();
+                return attempt.apply(member);
             } catch (StatusRuntimeException failure) {
-                if (!isTransient(failure) || System.nanoTime() - end > 0) {
+                var since = failingSince.orElseGet(System::nanoTime);
+                if (!isTransient(failure) || System.nanoTime() - since > timeout.toNanos()) {
                     throw explain(failure);
                 }
-                leave();
+                failingSince = OptionalLong.of(since);
+                leave(member);
                 pause();
             }
         }
@@ -100,7 +118,7 @@ final class EtcdConnection implements AutoCloseable {
                 members -> members.status(StatusRequest.getDefaultInstance()));
     }
 
-    /// The latest revision of the cluster.
+    /// The latest revision of the cluster. The current member has applied it afterwards.
     long revision() {
         var nothing =
                 RangeRequest.newBuilder()
@@ -113,14 +131,15 @@ final class EtcdConnection implements AutoCloseable {
 
     /// The channel to the current member, or to the next one at which the login succeeds.
     ///
-    /// @throws CommandLineFailure if the login is rejected, or no member responds for a minute
+    /// @throws CommandLineFailure if the login is rejected, or no member responds in time
     Channel channel() {
-        return retry(this::connect);
+        return retry(member -> member);
     }
 
-    private Channel connect() {
+    private synchronized Channel connect() {
         if (authenticated == null) {
-            channel = open(endpoints.get(turn % endpoints.size()));
+            close();
+            channel = open(endpoints.get(turn++ % endpoints.size()));
             authenticated =
                     login == null
                             ? channel
@@ -130,10 +149,12 @@ final class EtcdConnection implements AutoCloseable {
         return authenticated;
     }
 
-    /// Disconnects from the current member. The next call goes to another one.
-    void leave() {
-        close();
-        turn++;
+    /// Disconnects from a member, unless another call has done so. The next call goes to another
+    /// one, and logs in again.
+    synchronized void leave(@Nullable Channel member) {
+        if (Objects.equals(member, authenticated)) {
+            close();
+        }
     }
 
     static boolean isTransient(Throwable failure) {
@@ -142,9 +163,10 @@ final class EtcdConnection implements AutoCloseable {
 
     CommandLineFailure explain(Throwable failure) {
         var status = Status.fromThrowable(failure);
-        var description = status.getDescription();
-        return CommandLineFailure.failed(
-                name + ": " + (description == null ? status.getCode() : description), failure);
+        var why = Objects.requireNonNullElse(status.getDescription(), status.getCode());
+        var cause =
+                status.getCause() == null ? "" : " (%s)".formatted(status.getCause().getMessage());
+        return CommandLineFailure.failed(name + ": " + why + cause, failure);
     }
 
     static void pause() {
@@ -157,13 +179,17 @@ final class EtcdConnection implements AutoCloseable {
     }
 
     private ManagedChannel open(Endpoint endpoint) {
-        return ChannelBuilders.to(endpoint, security)
-                .maxInboundMessageSize(Integer.MAX_VALUE)
-                .build();
+        var builder =
+                ChannelBuilders.to(endpoint, security)
+                        .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                        .maxInboundMessageSize(Integer.MAX_VALUE);
+        return adminToken == null
+                ? builder.build()
+                : builder.intercept(ChannelBuilders.bearing(adminToken)).build();
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         if (channel != null) {
             channel.shutdownNow();
         }

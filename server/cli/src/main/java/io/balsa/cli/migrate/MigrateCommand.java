@@ -4,6 +4,8 @@ import io.balsa.cli.member.ConnectionOptions;
 import io.balsa.cli.member.ConnectionSetting;
 import io.balsa.cli.member.ConnectionSettings;
 import io.balsa.cli.member.ConnectionSource;
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.DurationConverter;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputOption;
@@ -15,6 +17,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -23,10 +27,11 @@ import java.util.concurrent.Callable;
 @Command(
         name = "migrate",
         description = {
-            "Replicates writes from a running etcd until its clients switch to Balsa.",
-            "Start from a snapshot of etcd (balsa snapshot restore --keep-revisions).",
-            "Then run this command, and run it again with --switch to cut over.",
-            "Revision numbers are preserved, so nothing else may write to Balsa until then."
+            "Moves a running etcd's data to an empty Balsa cluster, with a short pause.",
+            "It copies a snapshot with the users, and then every later write, until Ctrl-C.",
+            "Run it with --switch, at once or later, to cut over.",
+            "Revision numbers are preserved, so nothing else may write to Balsa until then.",
+            "ETCDCTL_ variables apply to etcd. Without --user, etcd's user logs in to Balsa too."
         })
 public final class MigrateCommand implements Callable<Integer> {
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
@@ -69,13 +74,35 @@ public final class MigrateCommand implements Callable<Integer> {
             description = "File whose first line is that user's password.")
     private @Nullable Path passwordFile;
 
+    @Option(
+            names = "--temp-dir",
+            paramLabel = "DIR",
+            description = "Directory for the snapshot (default: ${DEFAULT-VALUE}).")
+    private Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+
+    @Option(
+            names = "--timeout",
+            defaultValue = "60s",
+            converter = DurationConverter.class,
+            paramLabel = "DURATION",
+            description = "How long either cluster may be unavailable (default: ${DEFAULT-VALUE}).")
+    private Duration timeout = Duration.ZERO;
+
+    @Option(
+            names = "--max-pause",
+            defaultValue = "2s",
+            converter = DurationConverter.class,
+            paramLabel = "DURATION",
+            description = "Switch once the rest can be copied in this time (default: 2s).")
+    private Duration pause = Duration.ZERO;
+
     @Mixin private OutputOption output = new OutputOption();
 
     @Option(
             names = "--switch",
             description = {
                 "Once Balsa has caught up, make etcd reject puts, copy the rest, and exit.",
-                "Writes are unavailable for about a second, plus the time clients take to switch."
+                "Puts fail from then until the clients have switched."
             })
     private boolean isSwitch;
 
@@ -85,18 +112,24 @@ public final class MigrateCommand implements Callable<Integer> {
         var environment = new HashMap<>(System.getenv());
         var variables = ConnectionSource.ofVariables(ConnectionOptions.ETCDCTL, environment);
         environment.keySet().removeIf(name -> name.startsWith(ConnectionOptions.ETCDCTL));
+        var flags = ConnectionSource.ofFlags("--from-", this::flag);
         var source =
-                new ConnectionSettings(
-                        List.of(ConnectionSource.ofFlags("--from-", this::flag), variables));
-        try (var etcd = new EtcdConnection("etcd", source.at("--from", String.join(",", from)));
-                var balsa = new EtcdConnection("Balsa", connection.settings(environment))) {
-            var migration =
-                    new Migration(
+                new ConnectionSettings(List.of(flags, variables))
+                        .at("--from", String.join(",", from));
+        var target = connection.settings(environment);
+        if (!Collections.disjoint(source.endpoints(), target.endpoints())) {
+            throw CommandLineFailure.usage("--from and --endpoints name the same member")
+                    .hint("Pass the members of etcd as --from, and those of Balsa as --endpoints.");
+        }
+        var login = target.login() != null ? target.login() : source.login();
+        try (var etcd = new EtcdConnection("etcd", source, source.login(), timeout);
+                var balsa = new EtcdConnection("Balsa", target, login, timeout)) {
+            new Migration(
                             etcd,
                             balsa,
-                            line -> output.printLine(Json.object().put("message", line), line));
-            migration.check();
-            migration.run(isSwitch);
+                            pause,
+                            line -> output.printLine(Json.object().put("message", line), line))
+                    .run(temporary, isSwitch);
         }
         return ExitCode.OK;
     }

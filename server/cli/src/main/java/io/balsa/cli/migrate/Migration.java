@@ -1,137 +1,240 @@
 package io.balsa.cli.migrate;
 
 import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.kv.store.KvStore;
 import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
 import io.balsa.wire.etcd.AlarmType;
 import io.balsa.wire.etcd.HashKVRequest;
 import io.balsa.wire.etcd.HashKVResponse;
 import io.balsa.wire.etcd.MaintenanceGrpc;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 
+import org.jspecify.annotations.Nullable;
+
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Replicates etcd's writes, revision by revision, to a new cluster that was restored from an etcd
-/// snapshot, until clients switch over.
+/// Copies a running etcd to a new cluster: a snapshot, and then every later revision, until the
+/// clients switch over.
+///
+/// It works in rounds, each of which copies up to the revision that etcd had when the round began.
+/// The copy is faster than etcd's writes, so the rounds get shorter. After a short one, little is
+/// left, and the switch can stop etcd's puts whatever the load is. Everything slow happens before
+/// that pause.
 ///
 /// The new cluster's revision is the only progress marker, so a migration can be interrupted and
 /// resumed.
 final class Migration {
-    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+    static final String START_OVER =
+            "Start over with an empty Balsa cluster, and keep clients away from it.";
+
+    /// The pause has about two rounds. A round is short if it takes this part of the pause.
+    private static final int SHORT_PART = 6;
+
+    /// Where a round trip is slow, this part is enough if the rounds no longer shrink.
+    private static final int STEADY_PART = 2;
+
+    /// After this time without a change, the member that should send them is checked.
+    private static final Duration SILENCE = Duration.ofMillis(500);
+
     private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_RECONCILIATIONS = Duration.ofMinutes(1);
 
     private final EtcdConnection etcd;
     private final EtcdConnection balsa;
-    private final RevisionWriter writer;
     private final CopiedLeases leases;
+    private final RevisionWriter writer;
+    private final Duration pause;
     private final Consumer<String> report;
+    private long reportedAt = System.nanoTime();
+    private long reconciledAt = System.nanoTime();
 
+    /// @param pause how long the switch should block puts at most
     /// @param report receives progress messages
-    Migration(EtcdConnection etcd, EtcdConnection balsa, Consumer<String> report) {
+    Migration(EtcdConnection etcd, EtcdConnection balsa, Duration pause, Consumer<String> report) {
+        this.pause = pause;
         this.etcd = etcd;
         this.balsa = balsa;
-        this.writer = new RevisionWriter(balsa);
         this.leases = new CopiedLeases(etcd, balsa);
+        this.writer = new RevisionWriter(balsa, leases, balsa.revision());
         this.report = report;
     }
 
-    /// Compares the clusters, and reports what will not be copied.
+    /// Copies until the thread is interrupted, or, if `isSwitch`, until Balsa has everything and
+    /// etcd rejects puts.
     ///
-    /// @throws CommandLineFailure if the new cluster was not restored from a snapshot of etcd
-    void check() {
+    /// @param temporary a directory for the snapshot
+    /// @throws CommandLineFailure if the new cluster has data that is not etcd's
+    void run(Path temporary, boolean isSwitch) throws InterruptedException {
+        begin(temporary);
+        var feed = new ChangeFeed(etcd, writer.revision() + 1);
+        var first = writer.revision();
+        var start = System.nanoTime();
+        catchUp(feed);
+        report.accept(
+                "Balsa has caught up to revision %d: %d revisions in %d ms"
+                        .formatted(
+                                writer.revision(),
+                                writer.revision() - first,
+                                since(start).toMillis()));
+        while (!isSwitch) {
+            round(feed);
+            reconcileLeasesIfDue();
+            EtcdConnection.pause();
+        }
+        verify();
+        writer.reconcileLeases(CopiedLeases.GRACE);
+        var member = etcd.status().getHeader().getMemberId();
+        catchUp(feed);
+        try {
+            switchOver(feed, member);
+        } catch (CommandLineFailure failure) {
+            throw failure.note(
+                    "etcd may reject puts: run this command again, or `etcdctl alarm disarm`.");
+        }
+    }
+
+    private void begin(Path temporary) {
         var version = etcd.status().getVersion();
         var there = etcd.revision();
-        var here = balsa.revision();
+        var here = writer.revision();
         report.accept("etcd %s is at revision %d, Balsa at %d".formatted(version, there, here));
-        if (here > there || (here == 1 && there > 1) || differ(here)) {
-            throw CommandLineFailure.failed(
-                    "Balsa's data differs from etcd's at revision %d. Start from a snapshot of"
-                                    .formatted(here)
-                            + " etcd: `etcdctl snapshot save`, then `balsa snapshot restore"
-                            + " --keep-revisions` for each member");
+        if (here > there) {
+            throw differentData();
         }
+        if (here == KvStore.FIRST_REVISION) {
+            new SnapshotCopy(etcd, balsa, writer, report, this::reportIfDue).run(temporary);
+        } else {
+            verify();
+        }
+        writer.reconcileLeases(CopiedLeases.GRACE);
         report.accept(
                 "not copied: members and their settings, alarms, and changes to"
                         + " users and roles since the snapshot");
     }
 
-    /// Whether the clusters differ at a revision. If they were compacted at different revisions,
-    /// their hashes are not comparable, and they count as equal.
-    private boolean differ(long revision) {
-        var there = hash(etcd, revision);
-        var here = hash(balsa, revision);
-        return there.getCompactRevision() == here.getCompactRevision()
-                && there.getHash() != here.getHash();
-    }
-
-    private static HashKVResponse hash(EtcdConnection cluster, long revision) {
-        var request = HashKVRequest.newBuilder().setRevision(revision).build();
-        return cluster.call(MaintenanceGrpc::newBlockingStub, stub -> stub.hashKV(request));
-    }
-
-    /// Copies changes until the thread is interrupted, or, if `isSwitch`, until Balsa has them all
-    /// and etcd rejects further ones.
-    void run(boolean isSwitch) throws InterruptedException {
-        leases.read();
-        var done = balsa.revision();
-        var feed = new ChangeFeed(etcd, done + 1);
-        var hasCaughtUp = false;
-        var switchStart = 0L;
-        var lastReport = System.nanoTime();
+    private void catchUp(ChangeFeed feed) throws InterruptedException {
+        var previous = ChronoUnit.FOREVER.getDuration();
         while (true) {
-            var changes = feed.poll(POLL_TIMEOUT);
-            leases.renew();
-            if (!changes.isEmpty()) {
-                changes.forEach(change -> leases.copy(change.getKv().getLease()));
-                writer.write(changes);
-                done = changes.getFirst().getKv().getModRevision();
-                if (!hasCaughtUp && System.nanoTime() - lastReport > BETWEEN_REPORTS.toNanos()) {
-                    lastReport = System.nanoTime();
-                    report.accept("at revision %d of %d".formatted(done, etcd.revision()));
-                }
-            } else if (etcd.revision() == done) {
-                if (!hasCaughtUp) {
-                    report.accept("Balsa has caught up to revision %d".formatted(done));
-                    hasCaughtUp = true;
-                }
-                if (isSwitch && switchStart != 0) {
-                    finish(done, switchStart);
-                    return;
-                }
-                if (isSwitch) {
-                    switchStart = System.nanoTime();
-                    rejectPuts();
-                }
+            var start = System.nanoTime();
+            round(feed);
+            var time = since(start);
+            var isSteady =
+                    time.compareTo(previous) >= 0
+                            && time.compareTo(pause.dividedBy(STEADY_PART)) < 0;
+            if (time.compareTo(pause.dividedBy(SHORT_PART)) < 0 || isSteady) {
+                return;
             }
+            previous = time;
+            reconcileLeasesIfDue();
+            reportIfDue();
         }
     }
 
-    /// Raises the NOSPACE alarm, so that etcd rejects puts.
-    private void rejectPuts() {
-        var member = etcd.status().getHeader().getMemberId();
+    /// Copies up to etcd's current revision. Returns whether there was anything to copy.
+    private boolean round(ChangeFeed feed) throws InterruptedException {
+        var latest = etcd.revision();
+        var isBehind = writer.revision() < latest;
+        while (writer.revision() < latest) {
+            var changes = feed.poll(latest, SILENCE);
+            if (changes.isEmpty()) {
+                etcd.revision(); // Leaves a member that has lost its quorum.
+            } else {
+                writer.add(changes);
+            }
+            if (writer.revision() < latest) {
+                reportIfDue();
+            }
+        }
+        writer.flush();
+        return isBehind;
+    }
+
+    private void reportIfDue() {
+        if (since(reportedAt).compareTo(BETWEEN_REPORTS) > 0) {
+            reportedAt = System.nanoTime();
+            report.accept("at revision %d of %d".formatted(writer.revision(), etcd.revision()));
+        }
+    }
+
+    private void reconcileLeasesIfDue() {
+        if (since(reconciledAt).compareTo(BETWEEN_RECONCILIATIONS) > 0) {
+            writer.reconcileLeases(CopiedLeases.GRACE);
+            reconciledAt = System.nanoTime();
+        }
+    }
+
+    /// Compares the checksums of both clusters at the revision that has been written.
+    private void verify() {
+        var revision = writer.revision();
+        var there = hash(etcd, revision);
+        var here = hash(balsa, revision);
+        if (there == null
+                || here == null
+                || there.getCompactRevision() != here.getCompactRevision()) {
+            report.accept(
+                    "checksums not compared: the clusters are compacted at different revisions");
+        } else if (there.getHash() == here.getHash()) {
+            report.accept("the checksums match at revision " + revision);
+        } else {
+            throw differentData();
+        }
+    }
+
+    private CommandLineFailure differentData() {
+        return CommandLineFailure.failed(
+                        "Balsa's data differs from etcd's at revision " + writer.revision())
+                .hint(START_OVER);
+    }
+
+    /// Null if the revision is compacted.
+    private static @Nullable HashKVResponse hash(EtcdConnection cluster, long revision) {
+        var request = HashKVRequest.newBuilder().setRevision(revision).build();
+        cluster.revision();
+        return cluster.retry(
+                        member -> {
+                            try {
+                                return Optional.of(
+                                        MaintenanceGrpc.newBlockingStub(member).hashKV(request));
+                            } catch (StatusRuntimeException failure) {
+                                if (failure.getStatus().getCode() != Status.Code.OUT_OF_RANGE) {
+                                    throw failure;
+                                }
+                                return Optional.<HashKVResponse>empty();
+                            }
+                        })
+                .orElse(null);
+    }
+
+    /// Raises the NOSPACE alarm, so that etcd rejects puts, and copies the rest.
+    private void switchOver(ChangeFeed feed, long member) throws InterruptedException {
         var alarm =
                 AlarmRequest.newBuilder()
                         .setAction(AlarmAction.ACTIVATE)
                         .setMemberID(member)
                         .setAlarm(AlarmType.NOSPACE)
                         .build();
+        var start = System.nanoTime();
         etcd.call(MaintenanceGrpc::newBlockingStub, stub -> stub.alarm(alarm));
         report.accept("etcd now rejects puts (to roll back, run `etcdctl alarm disarm`)");
-    }
-
-    private void finish(long revision, long start) {
-        leases.finish();
-        if (differ(revision)) {
-            throw CommandLineFailure.failed(
-                    ("Balsa and etcd differ at revision %d. Keep using etcd: `etcdctl"
-                                    + " alarm disarm`")
-                            .formatted(revision));
+        // etcd still accepts deletions, and expires leases.
+        var isBehind = true;
+        while (isBehind) {
+            isBehind = round(feed);
         }
+        writer.reconcileLeases(Duration.ZERO);
         report.accept(
                 ("Balsa has all of etcd's data, including %d leases, after %d ms."
                                 + " Switch the clients over now")
-                        .formatted(
-                                leases.count(),
-                                Duration.ofNanos(System.nanoTime() - start).toMillis()));
+                        .formatted(leases.count(), since(start).toMillis()));
+    }
+
+    private static Duration since(long nanos) {
+        return Duration.ofNanos(System.nanoTime() - nanos);
     }
 }

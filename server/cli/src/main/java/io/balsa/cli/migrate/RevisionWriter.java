@@ -3,134 +3,157 @@ package io.balsa.cli.migrate;
 import com.google.protobuf.ByteString;
 
 import io.balsa.cli.terminal.CommandLineFailure;
-import io.balsa.wire.etcd.Compare;
-import io.balsa.wire.etcd.Compare.CompareResult;
-import io.balsa.wire.etcd.Compare.CompareTarget;
+import io.balsa.server.service.codec.EtcdMessages;
 import io.balsa.wire.etcd.DeleteRangeRequest;
-import io.balsa.wire.etcd.Event;
-import io.balsa.wire.etcd.Event.EventType;
 import io.balsa.wire.etcd.KVGrpc;
-import io.balsa.wire.etcd.LeaseGrpc;
-import io.balsa.wire.etcd.LeaseRevokeRequest;
-import io.balsa.wire.etcd.LeaseTimeToLiveRequest;
-import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.KeyValue;
 import io.balsa.wire.etcd.RangeRequest;
-import io.balsa.wire.etcd.RangeResponse;
-import io.balsa.wire.etcd.RequestOp;
-import io.balsa.wire.etcd.TxnRequest;
+import io.balsa.wire.v1.KVServiceGrpc;
+import io.balsa.wire.v1.LeaseCopy;
+import io.balsa.wire.v1.ReplayRequest;
 
-import java.util.Comparator;
-import java.util.HashSet;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/// Writes each etcd revision to the new cluster as one revision with the same number. Every request
-/// is idempotent.
+/// Writes etcd's revisions to the new cluster under the same numbers, many in one request. Every
+/// request is idempotent.
+///
+/// Confined to one thread.
 final class RevisionWriter {
-    /// The default limit for operations in a transaction.
-    private static final int OPERATIONS_MAX = 128;
+    /// With its leases, a batch stays below the smallest limit for the size of a request.
+    private static final int BATCH_BYTES = 256 << 10;
 
-    private static final Comparator<ByteString> ORDER =
-            ByteString.unsignedLexicographicalComparator();
+    private static final int BATCH_LEASES = 10_000;
+
+    /// A revision with more bytes of deleted keys is written as the deletion of a range.
+    private static final int DELETION_BYTES_MAX = 1 << 20;
 
     private final EtcdConnection target;
+    private final CopiedLeases leases;
+    private final List<KeyValue> batch = new ArrayList<>();
+    private final List<Integer> subRevisions = new ArrayList<>();
+    private long batchBytes;
+    private long written;
 
-    RevisionWriter(EtcdConnection target) {
+    /// Whether the revisions that are being added are compacted in etcd.
+    private boolean isCompacted;
+
+    /// @param written the revision of the new cluster
+    RevisionWriter(EtcdConnection target, CopiedLeases leases, long written) {
         this.target = target;
+        this.leases = leases;
+        this.written = written;
     }
 
-    /// Writes the changes of a revision.
+    /// The last revision that was added.
+    long revision() {
+        return batch.isEmpty() ? written : batch.getLast().getModRevision();
+    }
+
+    /// Adds the changes of the next revision.
     ///
-    /// @throws CommandLineFailure if it got a different revision number, because another client is
-    ///   writing
-    void write(List<Event> changes) {
-        var wanted = changes.getFirst().getKv().getModRevision();
-        var got = changes.size() <= OPERATIONS_MAX ? inTransaction(changes) : many(changes);
-        if (got != wanted) {
+    /// @throws CommandLineFailure if another client has written to the new cluster
+    void add(List<KeyValue> changes) {
+        var bytes = changes.stream().mapToLong(KeyValue::getSerializedSize).sum();
+        if (batchBytes + bytes > BATCH_BYTES) {
+            flush();
+        }
+        if (bytes <= DELETION_BYTES_MAX || !deleteAsRange(changes)) {
+            batch.addAll(changes);
+            batchBytes += bytes;
+        }
+    }
+
+    /// Adds what is left of a revision that etcd has compacted. Revisions may be missing.
+    void addCompacted(List<io.balsa.kv.store.model.KeyValue> survivors) {
+        isCompacted = true;
+        add(survivors.stream().map(EtcdMessages::keyValue).toList());
+        survivors.forEach(survivor -> subRevisions.add(survivor.subRevision()));
+    }
+
+    /// Ends the compacted revisions, at the one at which etcd is compacted.
+    void endCompacted(long compacted) {
+        isCompacted = true;
+        write(compacted, leases.missingFor(batch));
+        isCompacted = false;
+    }
+
+    /// Writes the revisions that were added.
+    void flush() {
+        if (!batch.isEmpty()) {
+            write(revision(), leases.missingFor(batch));
+        }
+    }
+
+    /// See [CopiedLeases#reconcile].
+    void reconcileLeases(Duration grace) {
+        flush();
+        var updates = leases.reconcile(grace);
+        for (var i = 0; i < updates.size(); i += BATCH_LEASES) {
+            write(written, updates.subList(i, Math.min(i + BATCH_LEASES, updates.size())));
+        }
+    }
+
+    private void write(long through, List<LeaseCopy> copies) {
+        var request =
+                ReplayRequest.newBuilder()
+                        .setAfter(written)
+                        .setThrough(through)
+                        .setCompacted(isCompacted)
+                        .addAllLeases(copies)
+                        .addAllChanges(batch)
+                        .addAllSubRevisions(subRevisions)
+                        .build();
+        var attempts = new AtomicInteger();
+        var response =
+                target.call(
+                        KVServiceGrpc::newBlockingStub,
+                        keys -> {
+                            attempts.incrementAndGet();
+                            return keys.replay(request);
+                        });
+        // An earlier attempt may have been applied.
+        requireOwn(
+                (response.getApplied() || attempts.get() > 1) && response.getRevision() == through);
+        written = through;
+        batch.clear();
+        subRevisions.clear();
+        batchBytes = 0;
+    }
+
+    private void requireOwn(boolean isOwnRevision) {
+        if (!isOwnRevision) {
             throw CommandLineFailure.failed(
-                    ("revision %d of etcd became revision %d: another client has written"
-                                    + " to the new cluster. Start over from a new snapshot, and"
-                                    + " keep clients away until the migration is complete")
-                            .formatted(wanted, got));
+                            "another client has written to Balsa after revision " + written)
+                    .hint(Migration.START_OVER);
         }
     }
 
-    private long inTransaction(List<Event> changes) {
-        var request = TxnRequest.newBuilder().addCompare(isNew(changes.getFirst()));
-        changes.forEach(change -> request.addSuccess(operation(change)));
-        return target.call(KVGrpc::newBlockingStub, keys -> keys.txn(request.build()))
-                .getHeader()
-                .getRevision();
-    }
-
-    /// Holds if the change has not been written yet.
-    private static Compare isNew(Event change) {
-        var compare = Compare.newBuilder().setKey(change.getKv().getKey());
-        return change.getType() == EventType.DELETE
-                ? compare.setTarget(CompareTarget.VERSION)
-                        .setResult(CompareResult.GREATER)
-                        .setVersion(0)
-                        .build()
-                : compare.setTarget(CompareTarget.MOD)
-                        .setResult(CompareResult.LESS)
-                        .setModRevision(change.getKv().getModRevision())
-                        .build();
-    }
-
-    private static RequestOp operation(Event change) {
-        var keyValue = change.getKv();
-        return change.getType() == EventType.DELETE
-                ? RequestOp.newBuilder()
-                        .setRequestDeleteRange(
-                                DeleteRangeRequest.newBuilder().setKey(keyValue.getKey()))
-                        .build()
-                : RequestOp.newBuilder()
-                        .setRequestPut(
-                                PutRequest.newBuilder()
-                                        .setKey(keyValue.getKey())
-                                        .setValue(keyValue.getValue())
-                                        .setLease(keyValue.getLease()))
-                        .build();
-    }
-
-    /// Revisions this large are usually deletions: of a range, or of the keys of a lease.
-    private long many(List<Event> changes) {
-        if (changes.stream().allMatch(change -> change.getType() == EventType.DELETE)) {
-            var keys =
-                    changes.stream().map(change -> change.getKv().getKey()).sorted(ORDER).toList();
-            var first = keys.getFirst();
-            var end = EtcdKeys.after(keys.getLast());
-            var range = RangeRequest.newBuilder().setKey(first).setRangeEnd(end);
-            var found = read(range.setCountOnly(true).build()).getCount();
-            if (found == keys.size() || found == 0) {
-                var deletion = DeleteRangeRequest.newBuilder().setKey(first).setRangeEnd(end);
-                return target.call(
-                                KVGrpc::newBlockingStub, all -> all.deleteRange(deletion.build()))
-                        .getHeader()
-                        .getRevision();
-            }
-            var keyValue = read(RangeRequest.newBuilder().setKey(first).build());
-            var lease = keyValue.getKvsCount() == 0 ? 0 : keyValue.getKvs(0).getLease();
-            if (lease != 0 && new HashSet<>(keysOf(lease)).equals(new HashSet<>(keys))) {
-                return revoke(lease);
-            }
+    /// Returns false unless the changes delete all keys of a range, and nothing else.
+    private boolean deleteAsRange(List<KeyValue> changes) {
+        if (changes.stream().anyMatch(change -> change.getVersion() != 0)) {
+            return false;
         }
-        return inTransaction(changes);
-    }
-
-    private RangeResponse read(RangeRequest request) {
-        return target.call(KVGrpc::newBlockingStub, keys -> keys.range(request));
-    }
-
-    private List<ByteString> keysOf(long lease) {
-        var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(true).build();
-        return target.call(LeaseGrpc::newBlockingStub, leases -> leases.leaseTimeToLive(request))
-                .getKeysList();
-    }
-
-    private long revoke(long lease) {
-        var request = LeaseRevokeRequest.newBuilder().setID(lease).build();
-        return target.call(LeaseGrpc::newBlockingStub, leases -> leases.leaseRevoke(request))
-                .getHeader()
-                .getRevision();
+        var order = ByteString.unsignedLexicographicalComparator();
+        var keys = changes.stream().map(KeyValue::getKey).sorted(order).toList();
+        var end = EtcdKeys.after(keys.getLast());
+        var range =
+                RangeRequest.newBuilder()
+                        .setKey(keys.getFirst())
+                        .setRangeEnd(end)
+                        .setCountOnly(true)
+                        .build();
+        if (target.call(KVGrpc::newBlockingStub, all -> all.range(range)).getCount()
+                != keys.size()) {
+            return false;
+        }
+        var deletion =
+                DeleteRangeRequest.newBuilder().setKey(keys.getFirst()).setRangeEnd(end).build();
+        var response = target.call(KVGrpc::newBlockingStub, all -> all.deleteRange(deletion));
+        requireOwn(response.getHeader().getRevision() == changes.getFirst().getModRevision());
+        written++;
+        return true;
     }
 }

@@ -28,8 +28,9 @@ class EtcdConnectionIT {
         var variables =
                 Map.of("BALSA_ENDPOINTS", "127.0.0.1:1," + address, "BALSA_USER", "root:secret");
 
+        var settings = new ConnectionOptions().settings(variables);
         try (var connection =
-                new EtcdConnection("etcd", new ConnectionOptions().settings(variables))) {
+                new EtcdConnection("etcd", settings, settings.login(), TestCluster.TIMEOUT)) {
             var leases = LeaseGrpc.newBlockingStub(connection.channel());
             assertThat(leases.leaseLeases(LeaseLeasesRequest.getDefaultInstance()).getLeasesList())
                     .isEmpty();

@@ -3,98 +3,160 @@ package io.balsa.cli.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.cli.CliRunner;
-import io.balsa.server.Server;
-import io.balsa.server.config.ConfigReader;
+import io.balsa.cli.member.ConnectionOptions;
+import io.balsa.client.BalsaClient;
+import io.balsa.client.KeyRange;
 import io.balsa.testkit.TestCluster;
+import io.balsa.wire.etcd.AuthGrpc;
+import io.balsa.wire.etcd.AuthUserAddRequest;
 
+import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Migrates from a server with etcd's API, which is Balsa here.
-/// `tests/compatibility/etcdctl/migrate.sh` uses a real etcd.
+/// `tests/compatibility/etcdctl/migrate.sh` uses a real etcd, and kills members.
 class MigrateCommandIT {
     @RegisterExtension final TestCluster cluster = new TestCluster();
-
-    @TempDir private Path directory;
 
     private String old = "";
     private String target = "";
 
     @BeforeEach
-    void beginWithASnapshot() throws Exception {
-        old = TestCluster.endpoint(cluster.alone());
-        run("put", "a", "1", "-e", old);
-        var lease = run("lease", "grant", "1h", "-e", old, "-o", "json");
-        run("put", "leased", "1", "--lease", field("lease", lease), "-e", old);
-        var file = directory.resolve("saved").toString();
-        run("snapshot", "save", file, "-e", old);
-        var settings =
-                Map.of(
-                        "node.data_dir", directory.resolve("new").toString(),
-                        "node.listen_addr", "127.0.0.1:0",
-                        "http.listen_addr", "127.0.0.1:0",
-                        "cluster.name", "new");
-        var restore =
-                new ArrayList<>(
-                        List.of(
-                                "snapshot",
-                                "restore",
-                                file,
-                                "--keep-revisions",
-                                "--lease-grace",
-                                "1h"));
-        settings.forEach((key, value) -> restore.addAll(List.of("--set", key + "=" + value)));
-        run(restore.toArray(String[]::new));
-        target =
-                TestCluster.endpoint(
-                        cluster.keep(Server.start(ConfigReader.withoutFile(settings))));
+    void start() throws Exception {
+        old = TestCluster.endpoint(cluster.alone(Map.of()));
+        target = TestCluster.endpoint(cluster.alone(Map.of()));
     }
 
     @Test
-    void copiesLaterWritesAndBlocksPutsOnTheSource() {
-        run("put", "a", "2", "-e", old);
-        run("put", "b", "3", "-e", old);
-        run("del", "b", "-e", old);
+    void movesKeysHistoryLeasesAndUsersInOneCommand() {
+        var lease = on(old, "lease grant 1h").split(" ", -1)[1];
+        on(
+                old,
+                "lease grant 2h",
+                "put a 1",
+                "txn --put gone 1 --put kept 1",
+                "put leased 1 --lease " + lease);
+        on(old, "put a 2", "del gone", "compact 6", "put b 3", "txn --put a 4 --delete b");
+        addUser("root", "secret");
+        addUser("ann", "word");
+        on(old, "user grant-role root root");
+        on(
+                old,
+                "role add some",
+                "role grant-permission some a",
+                "user grant-role ann some",
+                "auth enable");
 
-        assertThat(run("migrate", "--from", old, "-e", target, "--switch"))
-                .contains("at revision 6, Balsa at 3")
-                .contains("has all of etcd's data, including 1 leases");
+        assertThat(on(target, "migrate --switch --from-user root:secret --from " + old))
+                .contains("the checksums match at revision 8", "including 2 leases");
 
-        assertThat(changes(target)).isEqualTo(changes(old));
-        assertThat(CliRunner.run("put", "late", "x", "-e", old).err()).contains("space exceeded");
-        run("put", "a", "4", "-e", target);
+        for (var read :
+                List.of(
+                        "range -o json",
+                        "range --revision 6 -o json",
+                        "watch  --prefix --revision 7 --changes 3 -o json")) {
+            var asRoot = read + " --user root:secret";
+            assertThat(on(target, asRoot)).isEqualTo(on(old, asRoot));
+        }
+        assertThat(on(target, "lease timetolive --keys --user root:secret " + lease))
+                .contains("leased");
+        assertThat(run(old, "put a 5 --user ann:word").err()).contains("space exceeded");
+        assertThat(on(target, "put a 5 --user ann:word")).contains("revision 9");
+        assertThat(run(target, "put b 5 --user ann:word").err()).contains("permission denied");
+    }
+
+    /// With a bcrypt hash, as etcd has them.
+    private void addUser(String name, String password) {
+        var hash = OpenBSDBCrypt.generate("2a", password.toCharArray(), new byte[16], 4);
+        var user =
+                AuthUserAddRequest.newBuilder()
+                        .setName(name)
+                        .setHashedPassword(
+                                Base64.getEncoder()
+                                        .encodeToString(hash.getBytes(StandardCharsets.UTF_8)))
+                        .build();
+        var settings = new ConnectionOptions().settings(Map.of("BALSA_ENDPOINTS", old));
+        try (var etcd = new EtcdConnection("etcd", settings, null, TestCluster.TIMEOUT)) {
+            etcd.call(AuthGrpc::newBlockingStub, stub -> stub.userAdd(user));
+        }
+    }
+
+    @Test
+    void switchesWhileClientsNeverStopWriting() {
+        var acknowledged = new AtomicLong();
+        var client = cluster.keep(BalsaClient.of(old));
+        var writers =
+                IntStream.range(0, 8)
+                        .mapToObj(i -> writeUntilRejected(client, "k" + i, acknowledged))
+                        .toList();
+        TestCluster.await(() -> acknowledged.get() > 100);
+
+        on(target, "migrate --switch --from " + old);
+
+        writers.forEach(CompletableFuture::join);
+        assertThat(on(target, "range -o json")).isEqualTo(on(old, "range -o json"));
+    }
+
+    private static CompletableFuture<Void> writeUntilRejected(
+            BalsaClient client, String key, AtomicLong count) {
+        return CompletableFuture.runAsync(
+                        () ->
+                                Stream.generate(count::incrementAndGet)
+                                        .forEach(next -> client.keys().put(key, "" + next)),
+                        Thread::startVirtualThread)
+                .exceptionally(_ -> null);
+    }
+
+    @Test
+    void resumesWithABacklogForSeveralWatchersAndAHugeDeletion() {
+        on(old, "put a 1", "put a 2");
+        on(target, "migrate --switch --from " + old);
+        on(old, "alarm disarm");
+        on(old, "bench put -n 2500 --keys 2500 --key-bytes 600 --value-bytes 1 --warmup 0s");
+        var client = cluster.keep(BalsaClient.of(old));
+        client.keys().delete(KeyRange.ALL);
+        on(old, "put last 1");
+
+        assertThat(on(target, "migrate --switch --from " + old))
+                .contains("Balsa at 3", "the checksums match at revision 2505");
     }
 
     @Test
     void rejectsATargetWithOtherWrites() {
-        run("put", "a", "2", "-e", old);
-        run("put", "mine", "x", "-e", target);
+        on(old, "put a 2");
+        on(target, "put mine x");
 
-        var outcome = CliRunner.run("migrate", "--from", old, "-e", target, "--switch");
+        var outcome = run(target, "migrate --switch --from " + old);
 
         assertThat(outcome.exitCode()).isEqualTo(1);
-        assertThat(outcome.err()).contains("Balsa's data differs from etcd's at revision 4");
-        run("put", "a", "3", "-e", old);
+        assertThat(outcome.err()).contains("Balsa's data differs from etcd's at revision 2");
+        on(old, "put a 3");
     }
 
-    private static String changes(String endpoint) {
-        return run(("watch  --prefix --revision 2 --changes 5 -o json -e " + endpoint).split(" "));
+    /// Returns the output of the last command.
+    private static String on(String endpoint, String... commands) {
+        var out = "";
+        for (var command : commands) {
+            var outcome = run(endpoint, command);
+            assertThat(outcome.exitCode()).as(command + ": " + outcome).isZero();
+            out = outcome.out();
+        }
+        return out;
     }
 
-    private static String field(String name, String json) {
-        return json.replaceAll("(?s).*\"" + name + "\"\\s*:\\s*\"?([^\",}\\s]+).*", "$1");
-    }
-
-    private static String run(String... arguments) {
-        var outcome = CliRunner.run(arguments);
-        assertThat(outcome.exitCode()).as("%s: %s", List.of(arguments), outcome.err()).isZero();
-        return outcome.out();
+    private static CliRunner.Outcome run(String endpoint, String command) {
+        var line = command.replace("--switch", "--switch --max-pause 1m");
+        return CliRunner.run((line + " --timeout 1m -e " + endpoint).split(" "));
     }
 }

@@ -212,8 +212,7 @@ public final class CommandFormat {
             case RaiseVersion(var version) -> writeNumber(writer, RAISE_VERSION, version);
             case StartTimeline(var id) -> writeNumber(writer, START_TIMELINE, id);
             case GrantLease(var id, var ttlMillis) -> {
-                writer.octet(GRANT_LEASE);
-                writer.number(id);
+                writeNumber(writer, GRANT_LEASE, id);
                 writer.number(ttlMillis);
             }
             case RevokeLease(var id) -> writeNumber(writer, REVOKE_LEASE, id);
