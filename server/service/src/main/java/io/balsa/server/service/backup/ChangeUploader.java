@@ -135,10 +135,13 @@ final class ChangeUploader {
         try {
             while (end < last && (end == revision || encoder.size() < objectBytes)) {
                 var batch = log.onDisk(end + 1, last, BATCH_CHANGES);
-                if (batch.isEmpty() || batch.getFirst().revision() != end + 1) {
+                if (batch.isEmpty()) {
                     return skip(end, "it has been compacted");
                 }
                 for (var changes : batch) {
+                    if (changes.revision() != end + 1) {
+                        return skip(end, "it has been compacted");
+                    }
                     if (bytes(changes) > (long) REVISION_OBJECTS_MAX * objectBytes) {
                         return skip(end, "it is too large");
                     }
