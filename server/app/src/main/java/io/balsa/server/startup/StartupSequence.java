@@ -217,8 +217,7 @@ public final class StartupSequence {
         }
         clientPorts.release(apis);
         clientPorts.add(apis); // Its streams must end before the port drains.
-        var published = member.publish(urls.attributes());
-        var ready = CompletableFuture.allOf(published, member.readiness().firstReady());
+        var ready = whenReady(member, urls);
         return new OpenedMember(
                 member,
                 transport,
@@ -228,6 +227,11 @@ public final class StartupSequence {
                 peerAddress,
                 ready,
                 startWatchdog(member, peerPort));
+    }
+
+    private static CompletableFuture<Void> whenReady(Member member, ClientUrls urls) {
+        var published = member.publish(urls.attributes());
+        return CompletableFuture.allOf(published, member.readiness().firstReady());
     }
 
     private Map<Purpose, Handlers> handlers(
