@@ -56,7 +56,7 @@ public final class ExportCommand implements Callable<Integer> {
         try (var client = options.openClient(command.getErr())) {
             var range =
                     new PagedRange(
-                            client, keys, point == null ? 0 : Timeline.revision(client, point));
+                            client, keys, point == null ? 0 : SampledTimes.revision(client, point));
             var exported = 0L;
             var skipped = 0L;
             while (range.hasNext()) {

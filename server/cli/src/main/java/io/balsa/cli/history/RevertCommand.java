@@ -71,7 +71,7 @@ public final class RevertCommand implements Callable<Integer> {
     public Integer call() {
         var keys = KeyRange.startingWith(KeyValueArguments.text("PREFIX", prefix));
         try (var client = options.openClient(spec.commandLine().getErr())) {
-            var past = new PagedRange(client, keys, Timeline.revision(client, point));
+            var past = new PagedRange(client, keys, SampledTimes.revision(client, point));
             var present = new PagedRange(client, keys, 0);
             var leases = new HashMap<Long, Boolean>();
             var plan =

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Maps revisions to times and back, from the samples of all members that respond. A member has
 /// none for the time in which it was down, but then the others do.
-record Timeline(List<RevisionSample> samples) {
+record SampledTimes(List<RevisionSample> samples) {
     /// An interval of this length passes for a point in time. The samples of older revisions are
     /// further apart, so it grows by a part of the age.
     private static final Duration TOLERANCE = Duration.ofSeconds(15);
@@ -42,7 +42,7 @@ record Timeline(List<RevisionSample> samples) {
         }
     }
 
-    static Timeline of(CommandLineClient client) {
+    static SampledTimes of(CommandLineClient client) {
         var samples = new ConcurrentLinkedQueue<RevisionSample>();
         var first = new CompletableFuture<Void>();
         var requests =
@@ -56,7 +56,7 @@ record Timeline(List<RevisionSample> samples) {
         client.await(
                 () -> ProgressBar.Step.of("reading the times of revisions"),
                 CompletableFuture.anyOf(all, first.thenRunAsync(() -> {}, late)));
-        return new Timeline(List.copyOf(samples));
+        return new SampledTimes(List.copyOf(samples));
     }
 
     private static boolean isPrecise(Instant after, Instant until, Instant now) {

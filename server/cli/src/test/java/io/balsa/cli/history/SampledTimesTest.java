@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-class TimelineTest {
+class SampledTimesTest {
     private static final Instant NOW = ofEpochSecond(1_000);
 
     /// This member was down from second 200 to second 800.
@@ -28,21 +28,21 @@ class TimelineTest {
 
     @Test
     void knowsNoRevisionBeforeItsSamplesOrInAGap() {
-        var timeline = new Timeline(RESTARTED);
+        var times = new SampledTimes(RESTARTED);
 
-        assertThat(timeline.revisionAt(ofEpochSecond(99), NOW)).isEmpty();
-        assertThat(timeline.revisionAt(ofEpochSecond(150), NOW)).hasValue(5);
-        assertThat(timeline.revisionAt(ofEpochSecond(600), NOW)).isEmpty();
-        assertThat(timeline.revisionAt(ofEpochSecond(900), NOW)).hasValue(9);
-        assertThat(timeline.of(9, NOW).text(NOW)).isEqualTo("before 1970-01-01T00:13:20Z");
+        assertThat(times.revisionAt(ofEpochSecond(99), NOW)).isEmpty();
+        assertThat(times.revisionAt(ofEpochSecond(150), NOW)).hasValue(5);
+        assertThat(times.revisionAt(ofEpochSecond(600), NOW)).isEmpty();
+        assertThat(times.revisionAt(ofEpochSecond(900), NOW)).hasValue(9);
+        assertThat(times.of(9, NOW).text(NOW)).isEqualTo("before 1970-01-01T00:13:20Z");
     }
 
     @Test
     void anotherMemberFillsTheGap() {
-        var timeline = new Timeline(Stream.concat(RESTARTED.stream(), OTHER.stream()).toList());
+        var times = new SampledTimes(Stream.concat(RESTARTED.stream(), OTHER.stream()).toList());
 
-        assertThat(timeline.revisionAt(ofEpochSecond(499), NOW)).hasValue(5);
-        assertThat(timeline.revisionAt(ofEpochSecond(600), NOW)).hasValue(9);
-        assertThat(timeline.of(9, NOW).text(NOW)).isEqualTo("1970-01-01T00:08:20Z");
+        assertThat(times.revisionAt(ofEpochSecond(499), NOW)).hasValue(5);
+        assertThat(times.revisionAt(ofEpochSecond(600), NOW)).hasValue(9);
+        assertThat(times.of(9, NOW).text(NOW)).isEqualTo("1970-01-01T00:08:20Z");
     }
 }
