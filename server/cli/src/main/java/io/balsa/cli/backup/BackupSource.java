@@ -36,6 +36,15 @@ public final class BackupSource {
                     "The age identities of an encrypted backup. Default: BALSA_BACKUP_KEY_FILE.")
     private @Nullable Path keyFile;
 
+    /// For picocli.
+    public BackupSource() {}
+
+    /// A backup that other options name.
+    public BackupSource(String url, @Nullable Path keyFile) {
+        this.url = url;
+        this.keyFile = keyFile;
+    }
+
     /// Work on a backup.
     @FunctionalInterface
     public interface Work<T> {

@@ -3,10 +3,12 @@ package io.balsa.cli.history;
 import io.balsa.cli.keys.KeyValueArguments;
 import io.balsa.cli.keys.PrintableBytes;
 import io.balsa.cli.member.ClientCommandOptions;
+import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.PointInTime;
+import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
 
 import org.jspecify.annotations.Nullable;
@@ -51,12 +53,11 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var keys = KeyRange.startingWith(KeyValueArguments.text("PREFIX", prefix));
+        var bytes = KeyValueArguments.text("PREFIX", prefix);
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
-            var range =
-                    new PagedRange(
-                            client, keys, point == null ? 0 : SampledTimes.revision(client, point));
+            var state = read(client, bytes);
+            var range = state.keyValues();
             var exported = 0L;
             var skipped = 0L;
             while (range.hasNext()) {
@@ -82,8 +83,18 @@ public final class ExportCommand implements Callable<Integer> {
             command.getErr()
                     .printf(
                             "keys exported at revision %d: %d%s%n",
-                            range.revision(), exported, omitted);
+                            state.revision(), exported, omitted);
             return ExitCode.OK;
         }
+    }
+
+    private PastKeys read(CommandLineClient client, Bytes bytes) {
+        var past = point;
+        if (past != null) {
+            return PastKeys.inHistory(client, bytes, past)
+                    .orElseThrow(() -> PastKeys.notInHistory(past));
+        }
+        var latest = new PagedRange(client, KeyRange.startingWith(bytes), 0);
+        return new PastKeys(latest.revision(), latest);
     }
 }

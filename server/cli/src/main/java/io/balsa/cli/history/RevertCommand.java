@@ -2,6 +2,7 @@ package io.balsa.cli.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.balsa.cli.backup.BackupSource;
 import io.balsa.cli.history.BatchWriter.Write;
 import io.balsa.cli.keys.KeyValueArguments;
 import io.balsa.cli.keys.PrintableBytes;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -57,6 +59,20 @@ public final class RevertCommand implements Callable<Integer> {
             description = "The state to return to: " + PointInTime.FORMS + ".")
     private PointInTime point = new PointInTime.Revision(0);
 
+    @Option(
+            names = "--backup",
+            defaultValue = "${env:BALSA_BACKUP_URL}",
+            paramLabel = "URL",
+            description = "The backup to read if the history is gone (default: BALSA_BACKUP_URL).")
+    private @Nullable String backupUrl;
+
+    @Option(
+            names = "--key-file",
+            defaultValue = "${env:BALSA_BACKUP_KEY_FILE}",
+            paramLabel = "FILE",
+            description = "The key of an encrypted backup (default: BALSA_BACKUP_KEY_FILE).")
+    private @Nullable Path keyFile;
+
     @Option(names = "--dry-run", description = "Show all changes, and write none.")
     private boolean isDryRun;
 
@@ -69,14 +85,14 @@ public final class RevertCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var keys = KeyRange.startingWith(KeyValueArguments.text("PREFIX", prefix));
+        var bytes = KeyValueArguments.text("PREFIX", prefix);
         try (var client = options.openClient(spec.commandLine().getErr())) {
-            var past = new PagedRange(client, keys, SampledTimes.revision(client, point));
-            var present = new PagedRange(client, keys, 0);
+            var past = PastKeys.inHistory(client, bytes, point).orElseGet(() -> inBackup(bytes));
+            var present = new PagedRange(client, KeyRange.startingWith(bytes), 0);
             var leases = new HashMap<Long, Boolean>();
             var plan =
                     RevertPlan.of(
-                            past,
+                            past.keyValues(),
                             present,
                             id -> leases.computeIfAbsent(id, _ -> isLive(client, id)));
             var json =
@@ -91,6 +107,14 @@ public final class RevertCommand implements Callable<Integer> {
             confirm();
             return report(plan.execute(client), present.revision(), json);
         }
+    }
+
+    private PastKeys inBackup(Bytes bytes) {
+        if (backupUrl == null || backupUrl.isEmpty()) {
+            throw PastKeys.notInHistory(point).note("To revert from a backup, pass --backup URL.");
+        }
+        var backup = new BackupSource(backupUrl, keyFile);
+        return PastKeys.inBackup(backup, bytes, point, spec.commandLine().getErr());
     }
 
     private static boolean isLive(CommandLineClient client, long lease) {

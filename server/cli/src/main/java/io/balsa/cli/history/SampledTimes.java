@@ -3,7 +3,6 @@ package io.balsa.cli.history;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.balsa.cli.member.CommandLineClient;
-import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.PointInTime;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.admin.RevisionSample;
@@ -94,23 +93,14 @@ record SampledTimes(List<RevisionSample> samples) {
         return isPrecise(next.after(), end, now) ? revision : OptionalLong.empty();
     }
 
-    /// The revision that a user means.
-    ///
-    /// @throws CommandLineFailure if the members have no record of that time
-    static long revision(CommandLineClient client, PointInTime point) {
+    /// The revision that a user means; empty if the members have no record of that time.
+    static OptionalLong revision(CommandLineClient client, PointInTime point) {
         return switch (point) {
-            case PointInTime.Revision(var revision) -> revision;
+            case PointInTime.Revision(var revision) -> OptionalLong.of(revision);
             case PointInTime.Time(var time) -> {
                 client.awaitCluster();
-                yield of(client).revisionAt(time, Instant.now()).orElseThrow(() -> unknown(time));
+                yield of(client).revisionAt(time, Instant.now());
             }
         };
-    }
-
-    private static CommandLineFailure unknown(Instant time) {
-        return CommandLineFailure.failed(
-                        "no member that responded knows the revision at "
-                                + time.truncatedTo(SECONDS))
-                .hint("Pass all members in --endpoints, or a revision from 'balsa history'.");
     }
 }

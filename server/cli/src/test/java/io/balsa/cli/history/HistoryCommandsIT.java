@@ -120,7 +120,25 @@ class HistoryCommandsIT {
         does("revert a --yes --to " + then);
 
         assertThat(does("get a")).isEqualTo("good\n");
-        assertThat(run("revert a --to 1d").err()).contains("no member that responded knows");
+        assertThat(run("revert a --to 1d").err()).contains("no member has a record");
+    }
+
+    @Test
+    void revertsFromTheBackupWhatIsCompacted() throws Exception {
+        var backup = directory.resolve("backup").toString();
+        endpoint =
+                TestCluster.endpoint(
+                        cluster.alone(Map.of("backup.url", backup, "backup.interval_secs", "1")));
+        does("put a/1 one", "put a/2 two", "put b other");
+        TestCluster.await(() ->
+                CliRunner.run("backup", "verify", "--from", backup, "--revision", "4").exitCode()
+                        == 0);
+        does("del --prefix a/", "put b kept", "compact 6");
+        assertThat(run("revert a/ --to 4 --yes").err()).contains("is compacted", "--backup");
+
+        does("revert a/ --to 4 --yes --backup " + backup);
+
+        assertThat(does("range")).isEqualTo("a/1\tone\na/2\ttwo\nb\tkept\n");
     }
 
     @Test

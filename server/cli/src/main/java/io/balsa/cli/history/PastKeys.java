@@ -1,0 +1,91 @@
+package io.balsa.cli.history;
+
+import io.balsa.cli.backup.BackupSource;
+import io.balsa.cli.member.CommandLineClient;
+import io.balsa.cli.terminal.CommandLineFailure;
+import io.balsa.cli.terminal.PointInTime;
+import io.balsa.client.Bytes;
+import io.balsa.client.FailureReason;
+import io.balsa.client.KeyRange;
+import io.balsa.client.KeyValue;
+import io.balsa.server.service.backup.archive.BackupReader;
+import io.balsa.server.service.backup.archive.RestorePoint;
+import io.balsa.server.service.backup.archive.RestoreTarget;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.temporal.ChronoUnit;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The key-values of a prefix at a past revision, in key order.
+record PastKeys(long revision, Iterator<KeyValue> keyValues) {
+    /// Reads them from the cluster. Empty if it has compacted them, or has no record of the time.
+    static Optional<PastKeys> inHistory(CommandLineClient client, Bytes prefix, PointInTime point) {
+        var revision = SampledTimes.revision(client, point);
+        if (revision.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            var range = new PagedRange(client, KeyRange.startingWith(prefix), revision.getAsLong());
+            return Optional.of(new PastKeys(range.revision(), range));
+        } catch (CommandLineFailure failure) {
+            if (!CommandLineClient.isCausedBy(failure, FailureReason.COMPACTED)) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /// The failure if they are not [#inHistory].
+    static CommandLineFailure notInHistory(PointInTime point) {
+        return switch (point) {
+            case PointInTime.Revision(var revision) ->
+                    CommandLineFailure.failed("revision %d is compacted".formatted(revision));
+            case PointInTime.Time(var time) ->
+                    CommandLineFailure.failed(
+                                    "the history at %s is compacted, or no member has a record of that time"
+                                            .formatted(time.truncatedTo(ChronoUnit.SECONDS)))
+                            .hint("Pass all members in --endpoints, or a revision.");
+        };
+    }
+
+    /// Reads them from a continuous backup, into memory.
+    ///
+    /// @param err receives progress
+    static PastKeys inBackup(
+            BackupSource backup, Bytes prefix, PointInTime point, PrintWriter err) {
+        RestoreTarget target =
+                switch (point) {
+                    case PointInTime.Revision(var revision) -> new RestoreTarget.Revision(revision);
+                    case PointInTime.Time(var time) -> new RestoreTarget.Time(time);
+                };
+        return backup.use(
+                "read",
+                err,
+                (store, progress) ->
+                        BackupReader.open(store)
+                                .read(target, progress, state -> of(state, prefix)));
+    }
+
+    private static PastKeys of(RestorePoint state, Bytes prefix) throws IOException {
+        var found = new TreeMap<Bytes, KeyValue>();
+        state.keyValues(each -> {
+            var key = Bytes.copyOf(each.key().array());
+            if (key.startsWith(prefix)) {
+                var value = Bytes.copyOf(each.value().array());
+                found.put(
+                        key,
+                        new KeyValue(
+                                key,
+                                value,
+                                each.createRevision(),
+                                each.modRevision(),
+                                each.version(),
+                                each.lease()));
+            }
+        });
+        return new PastKeys(state.revision(), found.values().iterator());
+    }
+}
