@@ -45,7 +45,7 @@ record PastKeys(long revision, Iterator<KeyValue> keyValues) {
                     CommandLineFailure.failed("revision %d is compacted".formatted(revision));
             case PointInTime.Time(var time) ->
                     CommandLineFailure.failed(
-                                    "the history at %s is compacted, or no member has a record of that time"
+                                    "%s is compacted, or no member has a record of it"
                                             .formatted(time.truncatedTo(ChronoUnit.SECONDS)))
                             .hint("Pass all members in --endpoints, or a revision.");
         };
