@@ -206,8 +206,7 @@ public final class StartupSequence {
                         peer -> transport.clientAddress(peer).map(Address::of));
         var clientPorts = parts.add(new OpenResources());
         var apis = clientPorts.add(new ClientApis(config, member, urls, tracing));
-        var diagnostics = new MetricsDiagnostics(config.node().id(), metrics, process);
-        var grpc = apis.grpc(diagnostics, metrics.revisionTimes());
+        var grpc = apis.grpc(new MetricsDiagnostics(metrics, process), metrics.revisionTimes());
         var accepts = member.readyForConnections();
         var opener = new ClientPortOpener(config, clientPorts, failure, accepts, reloads);
         var port = opener.open(handlers(apis, grpc, metrics), member.pipeline().access(), metrics);

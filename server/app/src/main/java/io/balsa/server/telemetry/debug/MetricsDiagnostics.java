@@ -3,7 +3,6 @@ package io.balsa.server.telemetry.debug;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.core.MemberId;
 import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.telemetry.metrics.RecentMetrics.Range;
 import io.balsa.server.telemetry.metrics.RecentMetrics.Recording;
@@ -16,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Adds a member's current and recent metrics to the diagnostics of its process.
-public record MetricsDiagnostics(MemberId member, ServerMetrics metrics, Diagnostics process)
+public record MetricsDiagnostics(ServerMetrics metrics, Diagnostics process)
         implements Diagnostics {
     @Override
     public Map<String, byte[]> collect(@Nullable Runnable profilePeriod) {
@@ -31,7 +30,7 @@ public record MetricsDiagnostics(MemberId member, ServerMetrics metrics, Diagnos
 
     /// All series have the same length, and the oldest sample comes first.
     private String csv(Recording recent) {
-        var series = recent.members().getOrDefault(member, Map.of());
+        var series = recent.members().getOrDefault(metrics.member(), Map.of());
         var text = new StringBuilder("time," + String.join(",", series.keySet()) + "\n");
         var rows = series.values().stream().mapToInt(row -> row.length).min().orElse(0);
         for (var row = 0; row < rows; row++) {

@@ -53,6 +53,7 @@ public final class ServerMetrics implements AutoCloseable {
     private final StoreMeters storeMeters;
     private final HttpMeters httpMeters;
     private final HealthMeters healthMeters;
+    private final MemberId member;
     private final boolean isExtensive;
     private final Map<String, Credentials> certificates = new ConcurrentHashMap<>();
     private final CallCounts calls = new CallCounts();
@@ -70,6 +71,7 @@ public final class ServerMetrics implements AutoCloseable {
 
     /// @param isExtensive see [EtcdMetrics.Sources]
     public ServerMetrics(MemberId member, boolean isExtensive) {
+        this.member = member;
         this.isExtensive = isExtensive;
         registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         registry.config().commonTags("node_id", member.toString());
@@ -83,6 +85,11 @@ public final class ServerMetrics implements AutoCloseable {
         FunctionCounter.builder("grpc_calls_cancelled", calls, CallCounts::cancelled)
                 .description("gRPC calls cancelled by clients")
                 .register(registry);
+    }
+
+    /// The member that is measured.
+    public MemberId member() {
+        return member;
     }
 
     /// Measures what the member does.
