@@ -113,9 +113,10 @@ record PeerCalls(PeerClient client, UnaryOperator<JoinResponse> filter) implemen
                 || ClusterId.haveSameName(response.getCluster(), ClusterId.of(config))) {
             return response;
         }
-        var error = "its cluster is not named \"%s\": check cluster.name and the join addresses";
         return JoinResponse.newBuilder()
-                .setError(error.formatted(name))
+                .setError(
+                        "its cluster is not named \"%s\": check cluster.name and the join addresses"
+                                .formatted(name))
                 .setIsRetryable(true)
                 .build();
     }

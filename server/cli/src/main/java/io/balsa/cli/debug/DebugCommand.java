@@ -111,7 +111,7 @@ public final class DebugCommand implements Callable<Integer> {
             throw CommandLineFailure.usage("--file %s is not a regular file".formatted(archive));
         }
         var directory = archive.toAbsolutePath().getParent();
-        if (!Files.isDirectory(directory)) {
+        if (directory != null && !Files.isDirectory(directory)) {
             throw CommandLineFailure.usage("the directory %s does not exist".formatted(directory));
         }
     }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -43,7 +44,7 @@ public record LeaseChanges(SortedMap<Long, Long> ttlMillis, List<Long> ended, bo
         return ttlMillis.isEmpty() && ended.isEmpty() && !isComplete;
     }
 
-    void applyTo(SortedMap<Long, Long> leases) {
+    void applyTo(Map<Long, Long> leases) {
         if (isComplete) {
             leases.clear();
         }
