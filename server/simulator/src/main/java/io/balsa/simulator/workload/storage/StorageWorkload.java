@@ -34,6 +34,7 @@ public final class StorageWorkload implements Workload {
     private final WorkloadContext context;
     private final SimulatedApiClient client;
     private int puts;
+    private boolean isCompacting = true;
     private boolean isFinishing;
 
     public StorageWorkload(WorkloadContext context) {
@@ -49,6 +50,8 @@ public final class StorageWorkload implements Workload {
             scheduleRequest();
         }
         if (isSingle) {
+            // Cleaning would replace the files that are marked as damaged.
+            isCompacting = context.oneIn(2);
             client.startAfter(READABLE_NANOS, this::readWhileUnreadable);
         }
     }
@@ -61,7 +64,7 @@ public final class StorageWorkload implements Workload {
         if (isFinishing) {
             return;
         }
-        if (context.oneIn(6)) {
+        if (isCompacting && context.oneIn(6)) {
             var revision = Math.max(1, context.ledger().revision() - context.random().nextInt(4));
             var compaction = CompactionRequest.newBuilder().setRevision(revision).build();
             context.call(client, KVGrpc.getCompactMethod(), compaction, (_, _) -> {});
