@@ -107,7 +107,7 @@ function Directory({prefix, route, changed, onChange}) {
         async signal => (await post('storage/sizes', {prefixes: [btoa(prefix)]}, signal)).sizes[0], [changed], 5000);
     const isWritable = mayWritePrefix(prefix);
     const actions = html`
-        <${Export} prefix=${prefix} revision=${route.at} />
+        <${Export} key=${prefix} prefix=${prefix} revision=${route.at} />
         <a class="button" href=${link('history', {in: prefix})}>${t('History')}</a>
         <a class="button" href=${link('watch', {in: prefix})}>${t('Watch')}</a>
         ${prefix && isWritable && !route.at && usage?.keys > 0 && html`

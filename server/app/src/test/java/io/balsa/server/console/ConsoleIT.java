@@ -316,20 +316,26 @@ class ConsoleIT {
     void importsWhatItExports(@TempDir Path directory) throws Exception {
         putMany("moved/%03d"::formatted, 250);
         put("moved/249", "exported");
+        call("lease/grant", "{'ID':'4242','TTL':'600'}");
+        call("kv/put", "{'key':'%s','lease':'4242'}".formatted(base64(Bytes.of("moved/lock"))));
         var page = open("keys?in=moved/");
         page.awaitText("Export");
         page.downloadTo(directory);
         page.press("Export");
         TestMembers.await(
-                () -> directory.toFile().list((_, name) -> name.endsWith(".json")).length > 0);
+                () -> directory.toFile().list((_, name) -> name.endsWith(".jsonl")).length > 0);
+        page.awaitText("Skipped keys with a lease: 1.");
+        var file = directory.toFile().listFiles()[0].toPath();
+        assertThat(file).content().endsWith("{\"key\":\"moved/249\",\"value\":\"exported\"}\n");
         call(
                 "kv/deleterange",
                 "{'key':'%s','range_end':'%s'}"
                         .formatted(base64(Bytes.of("moved/001")), base64(Bytes.of("moved0"))));
+        call("lease/revoke", "{'ID':'4242'}");
         put("moved/249", "changed");
 
         page.press("Import");
-        page.upload("File", directory.toFile().listFiles()[0].toPath());
+        page.upload("File", file);
         page.awaitText("New: 248. Different: 1. Identical: 1.");
         page.evaluate("field('Overwrite keys that have a different value').click()");
         page.press("Write 249 keys");
