@@ -123,7 +123,7 @@ function Login() {
 
 /** Loads a view's module, or returns the error. */
 function load(name) {
-    return import(`./${name in TITLES ? name : 'overview'}.js`)
+    return import(`./${Object.hasOwn(TITLES, name) ? name : 'overview'}.js`)
         .then(module => ({name, View: module.default}), error => ({name, error}));
 }
 
