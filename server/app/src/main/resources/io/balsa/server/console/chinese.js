@@ -176,6 +176,7 @@ export default {
     'No prefixes at this level.': '这里没有前缀。',
     'No services are registered. Put an address under a lease, or use recipes().registry("services") in Java.': '没有已注册的服务。请写入带租约的地址，或在 Java 中使用 recipes().registry("services")。',
     'No.': '不可以。',
+    'None among the keys that you may read.': '在您有权读取的键中未找到。',
     'None': '无',
     'None of the user’s roles permits it.': '没有任何角色允许。',
     'None yet.': '暂无。',

@@ -5,7 +5,7 @@ import {Bytes, shown} from './bytes.js';
 import {currentRevision} from './events.js';
 import {leaseName, loadLease} from './leases.js';
 import {Badge, Card, Empty, Failure, Filter, More, Table, Title, useLive} from './components.js';
-import {mayWrite} from './permissions.js';
+import {mayReadPrefix, mayWrite} from './permissions.js';
 import {link} from './router.js';
 import {CLIENTS_SHOWN, heldSince, loadQueues} from './queues.js';
 import {Time, timesOf} from './times.js';
@@ -95,6 +95,7 @@ export default function Locks({route: {filter = ''}}) {
                     ? html`<${Table} caption=${t('Locks and elections')} columns=${columns} rows=${value.rows}
                         id=${({holder}) => holder.key} />`
                     : html`<${Empty} icon="locks">${filter ? t('Nothing matches the filter.')
+                        : !mayReadPrefix('') ? t('None among the keys that you may read.')
                         : t('No locks or elections. Try: balsa lock backup -- sleep 60')}<//>`}
                 ${value.isPart && html`
                     <${More} onClick=${() => setPages(pages + 1)}>${t('Showing the first {0}.', count(value.total))}<//>`}

@@ -4,6 +4,7 @@ import {Bytes, ofText, toText} from './bytes.js';
 import {parseJson} from './formats.js';
 import {Countdown, loadLease} from './leases.js';
 import {Badge, Card, Empty, Failure, Filter, More, Table, Title, useLive} from './components.js';
+import {mayReadPrefix} from './permissions.js';
 import {findLeased, readKeys} from './prefixes.js';
 import {link} from './router.js';
 import {Time, timesOf} from './times.js';
@@ -88,5 +89,6 @@ export default function Services({route: {filter = ''}}) {
             <${More} onClick=${() => setPages(pages + 1)}>${t('Showing the first {0}.', count(value.services.length))}<//>`}
         ${value?.services.length === 0 && html`
             <${Card}><${Empty} icon="services">${filter ? t('Nothing matches the filter.')
+                : !mayReadPrefix('') ? t('None among the keys that you may read.')
                 : t('No services are registered. Put an address under a lease, or use recipes().registry("services") in Java.')}<//><//>`}`;
 }

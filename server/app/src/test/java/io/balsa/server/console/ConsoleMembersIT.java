@@ -290,7 +290,7 @@ class ConsoleMembersIT {
                 List.of(
                         "History Since revision",
                         "Watch Live",
-                        "Services No services",
+                        "Services None among the keys that you may read",
                         "Access Your permissions",
                         "Members leader")) {
             var texts = view.split(" ", 2);
