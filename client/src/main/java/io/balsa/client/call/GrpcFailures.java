@@ -133,7 +133,11 @@ public final class GrpcFailures {
             case REASON_SESSION_LOST -> FailureReason.SESSION_LOST;
             case REASON_CHANGE_REJECTED -> FailureReason.CHANGE_REJECTED;
             case REASON_ALREADY_INITIALIZED -> FailureReason.ALREADY_INITIALIZED;
-            case REASON_UNSPECIFIED, UNRECOGNIZED -> reason(status);
+            case REASON_UNSPECIFIED, UNRECOGNIZED -> {
+                // As in etcd, a missing token has the status code of an invalid argument.
+                var known = EtcdFailure.of(status);
+                yield known == null ? reason(status) : known.reason();
+            }
         };
     }
 

@@ -64,6 +64,19 @@ class ClientLoginTest {
     }
 
     @Test
+    void aReadWithoutALoginIsUnauthenticated() {
+        members.await(client.asyncUsers().enable());
+        var anonymous = members.client().javaClient(options.withLogin(null)).asyncKeys();
+
+        assertThatThrownBy(() -> members.await(anonymous.get("a")))
+                .isInstanceOfSatisfying(
+                        CallFailure.class,
+                        failure ->
+                                assertThat(failure.reason())
+                                        .isEqualTo(FailureReason.UNAUTHENTICATED));
+    }
+
+    @Test
     void aWriteIsRetriedWhenAuthenticationIsEnabledAfterItsLogin() {
         var writer = members.cluster().newClient("the writer");
         var calls = new ArrayList<String>();
