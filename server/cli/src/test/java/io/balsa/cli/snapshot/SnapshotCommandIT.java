@@ -136,7 +136,7 @@ class SnapshotCommandIT {
 
         assertThat(restoreError(file, "--start-revision=" + Long.MAX_VALUE))
                 .contains("and at most to");
-        assertThat(restoreError(file, "--start-revision=1")).contains("the snapshot is at 1");
+        assertThat(restoreError(file, "--start-revision=1")).contains("the backup is at 1");
         assertThat(restoreError(file, "--lease-grace=2600000h"))
                 .contains("--lease-grace must be at most");
     }
