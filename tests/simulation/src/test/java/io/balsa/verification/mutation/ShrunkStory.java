@@ -11,16 +11,17 @@ import java.util.stream.LongStream;
 /// Shrinks the first failing seed from a given one on, with the copy of Balsa that this class was
 /// loaded with. Returns the original plan, and then the story of the shrunk one.
 public final class ShrunkStory implements LongFunction<String> {
-    private static final int FAULTS_MIN = 3;
+    // Something to remove, but little: a large plan takes minutes to shrink.
+    private static final int WORKLOADS = 2;
+    private static final int FAULTS = 3;
 
     @Override
     public String apply(long firstSeed) {
         var failure =
                 LongStream.range(firstSeed, firstSeed + ServerSeeds.IN_A_BUILD)
                         .mapToObj(Plan::of)
-                        .filter(plan ->
-                                plan.incidents().size() >= FAULTS_MIN
-                                        && plan.workloads().size() > 1)
+                        .filter(plan -> plan.workloads().size() == WORKLOADS)
+                        .filter(plan -> plan.incidents().size() == FAULTS)
                         .map(ServerSimulation::run)
                         .filter(report -> report.violation() != null)
                         .findFirst()
