@@ -25,6 +25,7 @@ import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.pipeline.AuditSink;
 import io.balsa.server.service.store.WriteTracer;
 import io.balsa.server.telemetry.debug.MetricsDiagnostics;
+import io.balsa.server.telemetry.metrics.RevisionTimesFile;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;

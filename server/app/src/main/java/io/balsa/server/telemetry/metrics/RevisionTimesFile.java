@@ -1,10 +1,9 @@
-package io.balsa.server.startup;
+package io.balsa.server.telemetry.metrics;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.service.runtime.ServiceRuntime;
-import io.balsa.server.telemetry.metrics.RevisionTimes;
 import io.balsa.wire.v1.RevisionTimesResponse;
 
 import org.slf4j.Logger;
@@ -16,7 +15,7 @@ import java.nio.file.Path;
 
 /// Keeps the [RevisionTimes] across restarts. The file is not fsynced and not needed: if it is lost
 /// or stale, the times of some revisions are less precise on this member.
-final class RevisionTimesFile implements AutoCloseable {
+public final class RevisionTimesFile implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionTimesFile.class);
     private static final String NAME = "revision-times";
     private static final long INTERVAL_NANOS = SECONDS.toNanos(30);
@@ -31,7 +30,8 @@ final class RevisionTimesFile implements AutoCloseable {
     }
 
     /// Loads the samples into `times`, and saves them periodically and when it is closed.
-    static RevisionTimesFile open(Path directory, RevisionTimes times, ServiceRuntime runtime) {
+    public static RevisionTimesFile open(
+            Path directory, RevisionTimes times, ServiceRuntime runtime) {
         var opened = new RevisionTimesFile(directory.resolve(NAME), times);
         try {
             times.restore(RevisionTimesResponse.parseFrom(Files.readAllBytes(opened.file)));
