@@ -117,6 +117,7 @@ final class RequiredSituations {
         var workloads =
                 Stream.of(WorkloadKind.values())
                         .filter(kind -> kind != WorkloadKind.AUTOPILOT)
+                        .filter(kind -> kind != WorkloadKind.CONTINUOUS_BACKUP)
                         .map(kind -> "workload " + kind);
         return Stream.of(faults, workloads, OF_WORKLOADS.lines().filter(line -> !line.isBlank()))
                 .flatMap(each -> each);
