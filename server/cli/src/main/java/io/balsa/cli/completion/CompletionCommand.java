@@ -70,7 +70,7 @@ public final class CompletionCommand implements Runnable {
     public void run() {
         var root = spec.root();
         if (line != null) {
-            Candidates.of(root.commandLine(), line, replaced)
+            CompletionCandidates.of(root.commandLine(), line, replaced)
                     .forEach(candidate -> output.printText(candidate + "\n"));
             return;
         }

@@ -41,7 +41,7 @@ class BackupBugsTest {
         CONTINUOUS.assertFound(
                 PlantedBug.inService(
                         "old value objects are deleted unread",
-                        "backup/Expiry",
+                        "backup/BackupExpiry",
                         new Change("unused.remove(each.fileName())", "{}")),
                 RestorePointsEqualTheStore.class);
     }

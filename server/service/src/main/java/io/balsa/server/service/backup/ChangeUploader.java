@@ -8,11 +8,11 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
-import io.balsa.server.service.backup.LeaderView.State;
+import io.balsa.server.service.backup.BackupReadView.State;
 import io.balsa.server.service.backup.archive.ChangeObject;
 import io.balsa.server.service.backup.archive.LeaseChanges;
-import io.balsa.server.service.backup.archive.Mark;
 import io.balsa.server.service.backup.archive.ObjectName;
+import io.balsa.server.service.backup.archive.RevisionMark;
 import io.balsa.server.service.backup.archive.Timeline;
 import io.balsa.server.service.backup.archive.Timeline.Kind;
 
@@ -42,7 +42,7 @@ final class ChangeUploader {
     private static final int REVISION_OBJECTS_MAX = 8;
 
     private final Timeline timeline;
-    private final LeaderView leader;
+    private final BackupReadView leader;
     private final KeyChangeLog log;
     private final int objectBytes;
 
@@ -66,7 +66,7 @@ final class ChangeUploader {
     /// @param revision the last one in the backup, or [ObjectName#GAP]
     ChangeUploader(
             Timeline timeline,
-            LeaderView leader,
+            BackupReadView leader,
             KeyChangeLog log,
             int objectBytes,
             long revision) {
@@ -183,15 +183,15 @@ final class ChangeUploader {
     }
 
     /// That of the last mark of this revision or, without one, of the next mark.
-    private static Instant timeOf(long end, NavigableMap<Long, Mark> marks) {
+    private static Instant timeOf(long end, NavigableMap<Long, RevisionMark> marks) {
         var later = marks.values().stream().filter(mark -> mark.revision() >= end).toList();
         var same = later.stream().filter(mark -> mark.revision() == end).toList();
         return (same.isEmpty() ? later.getFirst() : same.getLast()).time();
     }
 
     /// The marks up to `revision`, with users and roles only where they have changed.
-    private List<Mark> take(NavigableMap<Long, Mark> marks) {
-        var taken = new ArrayList<Mark>();
+    private List<RevisionMark> take(NavigableMap<Long, RevisionMark> marks) {
+        var taken = new ArrayList<RevisionMark>();
         marks.forEach((number, mark) -> {
             if (mark.revision() <= revision) {
                 var next = requireNonNull(mark.auth()).revision();

@@ -1,7 +1,7 @@
 package io.balsa.server.service.backup;
 
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.server.service.backup.LeaderView.State;
+import io.balsa.server.service.backup.BackupReadView.State;
 import io.balsa.server.service.backup.archive.CheckpointObject;
 import io.balsa.server.service.backup.archive.DamagedObjectException;
 import io.balsa.server.service.backup.archive.LeaseChanges;

@@ -7,9 +7,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.files.Pin;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.service.backup.archive.Mark;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.ObjectStore;
+import io.balsa.server.service.backup.archive.RevisionMark;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -29,7 +29,8 @@ import java.util.concurrent.CompletionException;
 ///
 /// The leader uploads the changes since its last upload once per interval ([ChangeUploader]), and
 /// occasionally a checkpoint ([CheckpointUploader]). In between, every member marks which revision
-/// it sees at which time ([LeaderView]). A new leader lists the destination, and continues at once.
+/// it sees at which time ([BackupReadView]). A new leader lists the destination, and continues at
+/// once.
 ///
 /// ## Invariants
 ///
@@ -57,7 +58,7 @@ public final class ContinuousBackup {
     private volatile @Nullable Term term;
 
     // Confined to the scheduler thread.
-    private final Deque<Mark> followerMarks = new ArrayDeque<>();
+    private final Deque<RevisionMark> followerMarks = new ArrayDeque<>();
     private long markedIndex;
     private boolean isMarking;
 
@@ -127,7 +128,7 @@ public final class ContinuousBackup {
         if (current == null && state.member().equals(state.leader())) {
             current =
                     new Term(
-                            new LeaderView(
+                            new BackupReadView(
                                     parts.store, parts.runtime, state.term(), followerMarks));
             followerMarks.clear();
         }
@@ -147,10 +148,11 @@ public final class ContinuousBackup {
     private CompletableFuture<?> markAsFollower() {
         return parts.store
                 .queryAsCluster(
-                        replica -> Mark.of(replica, parts.runtime.wallClock()), Consistency.LOCAL)
+                        replica -> RevisionMark.of(replica, parts.runtime.wallClock()),
+                        Consistency.LOCAL)
                 .thenAcceptAsync(
                         mark -> {
-                            if (followerMarks.size() == LeaderView.MARKS_MAX) {
+                            if (followerMarks.size() == BackupReadView.MARKS_MAX) {
                                 followerMarks.removeFirst();
                             }
                             followerMarks.addLast(mark);
@@ -160,7 +162,7 @@ public final class ContinuousBackup {
 
     /// The timers of one term. Confined to the scheduler thread, except for what is volatile.
     private final class Term {
-        final LeaderView leader;
+        final BackupReadView leader;
         final long startNanos = scheduler.nanoTime();
 
         /// Null until the destination has been listed.
@@ -169,13 +171,13 @@ public final class ContinuousBackup {
         /// Keeps the changes that are not uploaded readable, even if they are compacted.
         volatile @Nullable Pin pin = parts.replica.pin();
 
-        private final FailureLog failures = new FailureLog(LOG, "the backup");
+        private final UploadFailureLog failures = new UploadFailureLog(LOG, "the backup");
         private long uploadedNanos = startNanos;
         private long retryNanos = startNanos;
         private boolean isBehind = true;
         private boolean isUploading;
 
-        Term(LeaderView leader) {
+        Term(BackupReadView leader) {
             this.leader = leader;
         }
 

@@ -3,7 +3,7 @@ package io.balsa.server.service.backup;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.kv.store.files.Pin;
-import io.balsa.server.service.backup.LeaderView.State;
+import io.balsa.server.service.backup.BackupReadView.State;
 import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.Timeline;
 
@@ -37,11 +37,11 @@ final class TermBackup {
     private static final int INTERVALS_PER_INSPECTION = 120;
 
     private final ContinuousBackup.Parts parts;
-    private final LeaderView leader;
+    private final BackupReadView leader;
     private final Timeline timeline;
     private final ChangeUploader changes;
     private final CheckpointUploader checkpoints;
-    private final FailureLog failures = new FailureLog(LOG, "the backup's checkpoints");
+    private final UploadFailureLog failures = new UploadFailureLog(LOG, "the backup's checkpoints");
 
     // Guarded by this.
     private @Nullable ObjectName lastChanges;
@@ -61,7 +61,7 @@ final class TermBackup {
     record Restorable(long nanos, BackupStatus.Span span) {}
 
     /// Finds out where the previous leader has stopped. Blocks.
-    TermBackup(ContinuousBackup.Parts parts, LeaderView leader) throws IOException {
+    TermBackup(ContinuousBackup.Parts parts, BackupReadView leader) throws IOException {
         this.parts = parts;
         this.leader = leader;
         this.timeline = Timeline.of(parts.destination(), parts.cluster(), leader.timeline());
@@ -193,7 +193,9 @@ final class TermBackup {
     private void expire(List<ObjectName> all, BackupSettings settings) throws IOException {
         if (!all.isEmpty() && isComplete()) {
             var cutoff = parts.runtime().wallClock().instant().minus(settings.retention());
-            onExpired(new Expiry(timeline, leader).deleteBefore(cutoff, all).getFirst(), settings);
+            onExpired(
+                    new BackupExpiry(timeline, leader).deleteBefore(cutoff, all).getFirst(),
+                    settings);
         }
     }
 

@@ -11,10 +11,11 @@ import java.util.List;
 ///     changes = keyValue… 0, count mark…, leases, count ended…, isComplete
 ///
 /// @param keyValues the result of each change, in order
-public record ChangeObject(List<KeyValue> keyValues, List<Mark> marks, LeaseChanges leases) {
+public record ChangeObject(
+        List<KeyValue> keyValues, List<RevisionMark> marks, LeaseChanges leases) {
     static ChangeObject read(ObjectReader in) throws IOException {
         var keyValues = in.keyValues();
-        var marks = new ArrayList<Mark>();
+        var marks = new ArrayList<RevisionMark>();
         for (var left = in.count(); left > 0; left--) {
             marks.add(in.mark());
         }
@@ -40,7 +41,7 @@ public record ChangeObject(List<KeyValue> keyValues, List<Mark> marks, LeaseChan
             return out.size();
         }
 
-        public byte[] finish(ObjectName name, List<Mark> marks, LeaseChanges leases)
+        public byte[] finish(ObjectName name, List<RevisionMark> marks, LeaseChanges leases)
                 throws IOException {
             out.endKeyValues();
             out.number(marks.size());

@@ -12,7 +12,8 @@ import java.util.SortedMap;
 ///
 /// @param mark includes the users and roles
 /// @param leases the TTL in milliseconds, by id
-public record CheckpointObject(Mark mark, SortedMap<Long, Long> leases, List<ValueObject> values) {
+public record CheckpointObject(
+        RevisionMark mark, SortedMap<Long, Long> leases, List<ValueObject> values) {
     static CheckpointObject read(ObjectReader in) throws IOException {
         var mark = in.mark();
         if (mark.auth() == null) {

@@ -93,8 +93,8 @@ final class ObjectReader {
         return new KeyValue(key, bytes(), createRevision, modRevision, version, lease, subRevision);
     }
 
-    Mark mark() throws IOException {
-        return new Mark(
+    RevisionMark mark() throws IOException {
+        return new RevisionMark(
                 Instant.ofEpochMilli(number()), number(), number(), number() == 0 ? null : auth());
     }
 

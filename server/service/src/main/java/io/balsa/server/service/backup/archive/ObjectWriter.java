@@ -67,7 +67,7 @@ final class ObjectWriter {
         number(0);
     }
 
-    void mark(Mark mark) throws IOException {
+    void mark(RevisionMark mark) throws IOException {
         number(mark.time().toEpochMilli());
         number(mark.revision());
         number(mark.keyValueHash());

@@ -43,7 +43,7 @@ public final class RestorePoint implements StoreContent {
     /// The last change of each key that has changed since the checkpoint.
     private final Map<Bytes, Change> changed = new HashMap<>();
 
-    private Mark mark;
+    private RevisionMark mark;
     private AuthState auth;
     private long revision;
 

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 
 /// Deletes what no moment within the retention needs: all that precedes the last checkpoint before
 /// it. Checkpoints go first, so that a crash leaves none without its objects.
-record Expiry(Timeline timeline, LeaderView leader) {
+record BackupExpiry(Timeline timeline, BackupReadView leader) {
     /// A clock that has jumped ahead must not delete the whole history at once.
     private static final int CHECKPOINTS_PER_PASS = 2;
 

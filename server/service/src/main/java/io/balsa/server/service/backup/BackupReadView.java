@@ -5,7 +5,7 @@ import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.raft.node.Consistency;
-import io.balsa.server.service.backup.archive.Mark;
+import io.balsa.server.service.backup.archive.RevisionMark;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
 
@@ -18,10 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/// Reads the store for the uploads of one term, and remembers the [Mark]s that are not uploaded
-/// yet. Every read is linearizable, and fails once this member no longer leads that term. So all
-/// reads of one term precede those of the next. Thread-safe.
-final class LeaderView {
+/// Reads the store for the uploads of one term, and remembers the [RevisionMark]s that are not
+/// uploaded yet. Every read is linearizable, and fails once this member no longer leads that term.
+/// So all reads of one term precede those of the next. Thread-safe.
+final class BackupReadView {
     /// Beyond this, every second mark is dropped, so a long outage costs precision, not memory.
     static final int MARKS_MAX = 1_024;
 
@@ -30,7 +30,7 @@ final class LeaderView {
     private final long term;
 
     // Guarded by this.
-    private final NavigableMap<Long, Mark> marks = new TreeMap<>();
+    private final NavigableMap<Long, RevisionMark> marks = new TreeMap<>();
     private long marked;
 
     /// The store at one instant.
@@ -39,15 +39,22 @@ final class LeaderView {
     /// @param marks those that are not uploaded, by number; the last is of this instant
     /// @param nanos no later than this instant
     /// @param liveBytes of the latest keys and values
-    record State(StoreContent content, NavigableMap<Long, Mark> marks, long nanos, long liveBytes) {
-        Mark mark() {
+    record State(
+            StoreContent content,
+            NavigableMap<Long, RevisionMark> marks,
+            long nanos,
+            long liveBytes) {
+        RevisionMark mark() {
             return marks.lastEntry().getValue();
         }
     }
 
     /// @param asFollower what this member saw before its term, in order
-    LeaderView(
-            ReplicatedStore store, ServiceRuntime runtime, long term, Collection<Mark> asFollower) {
+    BackupReadView(
+            ReplicatedStore store,
+            ServiceRuntime runtime,
+            long term,
+            Collection<RevisionMark> asFollower) {
         this.store = store;
         this.runtime = runtime;
         this.term = term;
@@ -115,19 +122,19 @@ final class LeaderView {
                         result.orElseThrow(() -> new IllegalStateException("leadership was lost")));
     }
 
-    private synchronized NavigableMap<Long, Mark> addMarkAndCopy(KvStore replica) {
+    private synchronized NavigableMap<Long, RevisionMark> addMarkAndCopy(KvStore replica) {
         addMark(replica);
         return new TreeMap<>(marks);
     }
 
-    private synchronized Mark addMark(KvStore replica) {
+    private synchronized RevisionMark addMark(KvStore replica) {
         if (marks.size() == MARKS_MAX) {
             var numbers = List.copyOf(marks.keySet());
             for (var i = 0; i < numbers.size(); i += 2) {
                 marks.remove(numbers.get(i));
             }
         }
-        var mark = Mark.of(replica, runtime.wallClock());
+        var mark = RevisionMark.of(replica, runtime.wallClock());
         marks.put(++marked, mark);
         return mark;
     }

@@ -12,14 +12,15 @@ import java.time.InstantSource;
 ///
 /// @param keyValueHash see [KvStore#keyValueHash]
 /// @param auth the users and roles; in a change object, null if they are those of the previous mark
-public record Mark(Instant time, long revision, long keyValueHash, @Nullable AuthState auth) {
+public record RevisionMark(
+        Instant time, long revision, long keyValueHash, @Nullable AuthState auth) {
     /// The current state. Its time is rounded up, so that a restore to a time has no later write.
-    public static Mark of(KvStore store, InstantSource clock) {
+    public static RevisionMark of(KvStore store, InstantSource clock) {
         var time = Instant.ofEpochMilli(clock.millis() + 1);
-        return new Mark(time, store.revision(), store.keyValueHash(), store.auth());
+        return new RevisionMark(time, store.revision(), store.keyValueHash(), store.auth());
     }
 
-    public Mark withoutAuth() {
-        return new Mark(time, revision, keyValueHash, null);
+    public RevisionMark withoutAuth() {
+        return new RevisionMark(time, revision, keyValueHash, null);
     }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Completes what a static script cannot know: keys, settings and contexts.
-final class Candidates {
+final class CompletionCandidates {
     /// A word of a shell, whose last quote may be open.
     private static final Pattern WORD = Pattern.compile("(\"[^\"]*\"?|'[^']*'?|\\\\.|\\S)++");
 
@@ -36,7 +36,7 @@ final class Candidates {
     private static final int PAGE_KEYS = 100;
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    private Candidates() {}
+    private CompletionCandidates() {}
 
     /// The candidates for the last word of a line.
     ///
@@ -101,7 +101,7 @@ final class Candidates {
 
     private static void tolerateErrors(CommandLine command) {
         command.getCommandSpec().parser().collectErrors(true);
-        command.getSubcommands().values().forEach(Candidates::tolerateErrors);
+        command.getSubcommands().values().forEach(CompletionCandidates::tolerateErrors);
     }
 
     /// The keys with a prefix, each up to its next slash, like the entries of a directory.

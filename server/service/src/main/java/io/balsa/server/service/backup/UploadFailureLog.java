@@ -7,7 +7,7 @@ import io.balsa.server.service.request.FailureCauses;
 import org.slf4j.Logger;
 
 /// Logs a recurring failure once a minute, and its end. One thread at a time uses it.
-final class FailureLog {
+final class UploadFailureLog {
     private static final long INTERVAL_NANOS = MINUTES.toNanos(1);
 
     private final Logger log;
@@ -16,7 +16,7 @@ final class FailureLog {
     private long loggedNanos;
 
     /// @param subject what is uploaded
-    FailureLog(Logger log, String subject) {
+    UploadFailureLog(Logger log, String subject) {
         this.log = log;
         this.subject = subject;
     }
