@@ -108,7 +108,7 @@ backup:
   size: 20Gi
   storageClass: ""
 
-# Starts a new cluster from a backup of Balsa or etcd. It happens once for each clusterName.
+# Starts a new cluster from a backup of Balsa or etcd. It applies only while no member has data.
 restore:
   # A continuous backup: s3://bucket/path, or /backups/CLUSTER_NAME in the claim of `backup`.
   url: ""

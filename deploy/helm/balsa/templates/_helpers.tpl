@@ -109,7 +109,9 @@ labels:
 {{- if .Values.restore.url -}}
   {{- $_ := set $settings "restore.from" .Values.restore.url -}}
   {{- $_ := set $settings "restore.to" .Values.restore.to -}}
-  {{- $_ := set $settings "restore.member" (printf "%s-0" (include "balsa.fullname" .)) -}}
+{{- else if .Values.restore.file -}}
+  {{- $volume := empty .Values.restore.existingClaim | ternary "/backups" "/restore" -}}
+  {{- $_ := set $settings "restore.from" (printf "%s/%s" $volume .Values.restore.file) -}}
 {{- end -}}
 {{- if .Values.backup.encryptionSecret -}}
   {{- $_ := set $settings "backup.key_file" "/etc/balsa/backup/key" -}}
@@ -128,7 +130,7 @@ labels:
 {{ toJson $settings }}
 {{- end }}
 
-{{- /* What the member's container and that of a restore have in common. It ends within `env`. */ -}}
+{{- /* The image, volumes and settings of the member's container. It ends within `env`. */ -}}
 {{- define "balsa.container" -}}
 image: {{ printf "%s:%v" .Values.image.repository .Values.image.tag | quote }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
@@ -150,7 +152,7 @@ volumeMounts:
   - {name: backups, mountPath: /backups}
   {{- end }}
   {{- if and .Values.restore.file .Values.restore.existingClaim }}
-  - {name: restore, mountPath: /restore}
+  - {name: restore, mountPath: /restore, readOnly: true}
   {{- end }}
   {{- if .Values.backup.encryptionSecret }}
   - {name: backup-key, mountPath: /etc/balsa/backup, readOnly: true}

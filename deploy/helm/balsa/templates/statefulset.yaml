@@ -51,30 +51,14 @@ spec:
           labelSelector:
             matchLabels: {{- include "balsa.selector" $ | nindent 14 }}
         {{- end }}
-      {{- if .Values.restore.file }}
-      initContainers:
-        - name: restore
-          command:
-            - /bin/sh
-            - -c
-            - {{- .Files.Get "files/restore.sh" | toYaml | nindent 14 }}
-            - restore
-            - {{ empty .Values.restore.existingClaim | ternary "/backups" "/restore" }}
-            - {{ .Values.restore.file | quote }}
-            - {{ .Release.Namespace | quote }}
-          {{- include "balsa.container" . | nindent 10 }}
-      {{- end }}
       containers:
         - name: balsa
           args: [serve, --join, "{{ include "balsa.headlessHost" . }}:2380"]
           {{- include "balsa.container" . | nindent 10 }}
-            {{- if not (or .Values.restore.file .Values.restore.url) }}
-            # Not in the pod template, so that scaling restarts no member. After a restore it is
-            # unset, so that members without data never found a cluster.
+            # Not in the pod template, so that scaling restarts no member.
             - name: BALSA_CLUSTER_EXPECTED_VOTERS
               valueFrom:
                 configMapKeyRef: {name: {{ $name }}, key: replicas}
-            {{- end }}
           ports:
             - {name: client, containerPort: 2379}
             - {name: peer, containerPort: 2380}

@@ -15,7 +15,6 @@ import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
-import io.balsa.server.startup.MemberIdentity;
 import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;
 import io.balsa.server.startup.StartupSequence;
@@ -98,8 +97,7 @@ public final class Server implements AutoCloseable {
     /// @throws StartException if it cannot start; everything it opened has been closed
     public static Server start(ServerConfig configured, OpenPorts ports, Diagnostics process)
             throws StartException {
-        BackupRestore.atFirstStart(configured);
-        var config = MemberIdentity.resolve(configured);
+        var config = BackupRestore.resolveOrRestore(configured);
         var tracing =
                 config.tracing().enabled()
                         ? Tracing.open(config.node().id(), config.tracing())

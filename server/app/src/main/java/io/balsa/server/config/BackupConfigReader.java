@@ -1,5 +1,6 @@
 package io.balsa.server.config;
 
+import io.balsa.server.config.ServerConfig.Discovery;
 import io.balsa.server.config.ServerConfig.Restore;
 import io.balsa.server.config.Settings.Bounds;
 import io.balsa.server.service.backup.BackupLocation;
@@ -35,12 +36,18 @@ final class BackupConfigReader {
     }
 
     /// Null if no source is configured.
-    @Nullable Restore restore() {
+    @Nullable Restore restore(@Nullable Discovery discovery) {
         var url = url("restore.from");
         var target = target(settings.text("restore.to", ""));
-        var member = settings.text("restore.member", "");
         var location = new BackupLocation(url, settings.path("restore.key_file"));
-        return url.isEmpty() ? null : new Restore(location, target, member);
+        if (!url.isEmpty() && (discovery == null || discovery.joinAddresses().isEmpty())) {
+            settings.addError(
+                    "restore.from",
+                    "restore.from requires --join and --expect, by which a member without data"
+                            + " finds out whether its cluster still exists. A single member lists"
+                            + " its own address, and expects 1");
+        }
+        return url.isEmpty() ? null : new Restore(location, target);
     }
 
     private String url(String key) {

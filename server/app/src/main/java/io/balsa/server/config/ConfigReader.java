@@ -132,7 +132,7 @@ public final class ConfigReader {
                         snapshots.snapshots(),
                         new HistoryConfigReader(settings).retention(),
                         new BackupConfigReader(settings).backup(),
-                        new BackupConfigReader(settings).restore(),
+                        new BackupConfigReader(settings).restore(cluster.discovery()),
                         new LimitConfigReader(settings).limits(),
                         new LoggingConfigReader(settings).logging(),
                         metrics,

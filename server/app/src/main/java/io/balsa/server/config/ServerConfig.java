@@ -187,10 +187,10 @@ public record ServerConfig(
         return new Address(host, port);
     }
 
-    /// What a member restores if it starts without data.
+    /// What a member restores if it founds a cluster.
     ///
-    /// @param member the name of the one member that does so; empty for this one
-    public record Restore(BackupLocation from, RestoreTarget target, String member) {}
+    /// @param from a continuous backup, or a snapshot file
+    public record Restore(BackupLocation from, RestoreTarget target) {}
 
     /// The member itself.
     ///

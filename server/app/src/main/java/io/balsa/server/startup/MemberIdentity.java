@@ -43,15 +43,28 @@ public final class MemberIdentity {
         this.discovery = discovery;
     }
 
+    /// What a member does once its join addresses have shown that it is to found the cluster.
+    @FunctionalInterface
+    public interface Bootstrap {
+        /// Returns the configuration to start with.
+        ServerConfig run(ClusterDiscovery.Result founding) throws StartException;
+    }
+
     /// The configuration to start with. May call other members, and block until they respond.
     public static ServerConfig resolve(ServerConfig config) throws StartException {
+        return resolve(config, founding -> discovered(config, founding));
+    }
+
+    /// Like [#resolve(ServerConfig)], with another way to found a cluster at join addresses.
+    public static ServerConfig resolve(ServerConfig config, Bootstrap bootstrap)
+            throws StartException {
         var owner = owner(config);
         var discovery = config.cluster().discovery();
         if (discovery == null) {
             return owner.isEmpty() ? withClusterOfPeers(config) : config;
         }
         var identity = new MemberIdentity(config, discovery);
-        return owner.isPresent() ? identity.restarted(owner.get()) : identity.firstStart();
+        return owner.isPresent() ? identity.restarted(owner.get()) : identity.firstStart(bootstrap);
     }
 
     /// The configuration of a member that is restored from a snapshot. Calls no other member.
@@ -138,14 +151,17 @@ public final class MemberIdentity {
         }
     }
 
-    private ServerConfig firstStart() throws StartException {
+    private ServerConfig firstStart(Bootstrap bootstrap) throws StartException {
         var applicant = applicant(config);
         if (applicant != null) {
             if (applicant.expectedVoters() == 0) {
                 var _ = others(applicant.joinAddresses(), applicant.address()::equals);
             }
             Preflight.checkBeforeJoining(config);
-            return discovered(config, PeerCalls.discover(config, applicant));
+            var result = PeerCalls.discover(config, applicant);
+            return result.initialMembers().isEmpty()
+                    ? restarted(config, result.identity())
+                    : bootstrap.run(result);
         }
         var listing = listing();
         if (listing != null && listing.hasTls() && config.security().peers() == null) {

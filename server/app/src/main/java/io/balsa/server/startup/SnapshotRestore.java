@@ -143,22 +143,12 @@ public final class SnapshotRestore {
     /// @param config for the sizes of the files
     public void create(Path target, InitialMember member, ServerConfig config)
             throws StartException, IOException {
-        create(target, member, config, _ -> {});
-    }
-
-    /// Like [#create(Path, InitialMember, ServerConfig)], with a last step that must succeed too.
-    public void create(
-            Path target, InitialMember member, ServerConfig config, DataDirectory.Content last)
-            throws StartException, IOException {
         try {
             DataDirectory.create(
                     target,
                     member.cluster,
                     member.id,
-                    directory -> {
-                        writeTo(directory, member, config);
-                        last.writeTo(directory);
-                    });
+                    directory -> writeTo(directory, member, config));
         } catch (DirectoryNotEmptyException occupied) {
             throw new StartException(
                     "%s is not empty: choose a new directory with node.data_dir".formatted(target),

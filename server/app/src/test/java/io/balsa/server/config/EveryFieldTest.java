@@ -192,8 +192,9 @@ class EveryFieldTest {
                         [restore]
                         from = "s3://old"
                         to = "2026-12-20T18:00:00Z"
-                        member = "one"
                         key_file = "old-key"
+                        [cluster]
+                        join_addrs = "127.0.0.1:2380"
                         """);
 
         assertThat(config.backups())
@@ -206,8 +207,7 @@ class EveryFieldTest {
                 .isEqualTo(
                         new ServerConfig.Restore(
                                 new BackupLocation("s3://old", Path.of("old-key")),
-                                new RestoreTarget.Time(Instant.parse("2026-12-20T18:00:00Z")),
-                                "one"));
+                                new RestoreTarget.Time(Instant.parse("2026-12-20T18:00:00Z"))));
         assertThat(parse("").backups()).isNull();
     }
 

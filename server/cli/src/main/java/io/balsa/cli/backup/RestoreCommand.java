@@ -104,7 +104,7 @@ public final class RestoreCommand implements Callable<Integer> {
                         ? RevisionBump.at(Instant.now())
                         : new RevisionBump(startRevision);
         try {
-            return new BackupRestore(config, progress).restore(store, wanted, bump);
+            return BackupRestore.into(config, progress).restore(store, wanted, bump);
         } catch (StartException failure) {
             throw CommandLineFailure.failed(String.valueOf(failure.getMessage()), failure);
         }

@@ -10,8 +10,10 @@ import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.balsa.cli.CliRunner;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.Server;
+import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.membership.RevisionBump;
+import io.balsa.server.startup.StartException;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 class BackupCommandIT {
@@ -95,23 +98,64 @@ class BackupCommandIT {
     }
 
     @Test
-    void anEmptyMemberRestoresADirectoryOnce() throws Exception {
+    void emptyMembersRestoreADirectoryAndOneThatLosesItsDiskJoinsTheOthers() throws Exception {
         var url = directory.resolve("backups").toString();
         backUp(Map.of("backup.url", url));
+        var all = List.of(settings("a"), settings("b"), settings("c"));
+        var addresses = all.stream().map(each -> each.get("node.listen_addr")).toList();
+        for (var settings : all) {
+            settings.put("cluster.join_addrs", String.join(",", addresses));
+            settings.put("cluster.expected_voters", "3");
+            settings.putAll(Map.of("restore.from", url, "restore.to", "2"));
+        }
+
+        var starts = all.stream().map(this::startInBackground).toList();
+        var members = starts.stream().map(CompletableFuture::join).map(cluster::keep).toList();
+        var third = TestCluster.endpoint(members.getLast());
+        TestCluster.await(
+                () -> members.getLast().state().committed().membership().voters().size() == 3);
+        assertThat(run("get", "a", "-e", third)).contains("first");
+        run("put", "a", "third", "-e", third);
+
+        members.getFirst().close();
+        all.getFirst().put("node.data_dir", directory.resolve("empty").toString());
+        var replaced = start(all.getFirst());
+        replaced.ready().join();
+        assertThat(run("get", "a", "-e", TestCluster.endpoint(replaced))).contains("third");
+    }
+
+    @Test
+    void aSingleMemberRestoresASnapshotAfterAnInterruptedAttempt() throws Exception {
+        var old = TestCluster.endpoint(cluster.alone(Map.of()));
+        var file = directory.resolve("snapshot.db").toString();
+        run("put", "a", "first", "-e", old);
+        run("snapshot", "save", file, "-e", old);
         var settings = settings("one");
-        settings.putAll(Map.of("restore.from", url, "restore.to", "2"));
+        settings.put("restore.from", file);
+        assertThatThrownBy(() -> start(settings)).hasMessageContaining("requires --join");
+        settings.put("cluster.join_addrs", settings.get("node.listen_addr"));
+        settings.put("cluster.expected_voters", "1");
+        Files.createDirectories(directory.resolve("one/balsa-unfinished"));
+        Files.createDirectories(directory.resolve("one/revisions"));
 
         var restored = start(settings);
         assertThat(run("get", "a", "-e", TestCluster.endpoint(restored))).contains("first");
-        run("put", "a", "third", "-e", TestCluster.endpoint(restored));
+        run("put", "a", "second", "-e", TestCluster.endpoint(restored));
         restored.close();
-        var restarted = start(settings);
-        assertThat(run("get", "a", "-e", TestCluster.endpoint(restarted))).contains("third");
-        restarted.close();
 
-        settings.put("node.data_dir", directory.resolve("empty").toString());
-        assertThatThrownBy(() -> start(settings))
-                .hasMessageContaining("was restored from this backup before");
+        assertThat(run("get", "a", "-e", TestCluster.endpoint(start(settings)))).contains("second");
+    }
+
+    private CompletableFuture<Server> startInBackground(Map<String, String> settings) {
+        var started = new CompletableFuture<Server>();
+        Thread.startVirtualThread(() -> {
+            try {
+                started.complete(Server.start(ConfigReader.withoutFile(settings)));
+            } catch (ConfigException | StartException | RuntimeException failure) {
+                started.completeExceptionally(failure);
+            }
+        });
+        return started;
     }
 
     @Test

@@ -219,11 +219,33 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /// Deletes what an interrupted [#create] has left, if anything.
+    ///
+    /// @throws IOException when it is in use
+    public static void deleteUnfinished(Path root) throws IOException {
+        if (!isUnfinished(root)) {
+            return;
+        }
+        try (var _ = lock(root)) {
+            if (isUnfinished(root)) {
+                for (var file : content(root)) {
+                    if (!file.endsWith(UNFINISHED)) {
+                        FileDisk.deleteDirectory(file);
+                    }
+                }
+                FileDisk.sync(root);
+                FileDisk.deleteDirectory(root.resolve(UNFINISHED));
+            }
+        }
+    }
+
     /// Files next to an unfinished directory were moved out of it.
+    private static boolean isUnfinished(Path path) {
+        return Files.isDirectory(path.resolve(UNFINISHED)) && !Files.exists(path.resolve(FORMAT));
+    }
+
     private static void checkCanCreate(Path path) throws IOException {
-        var wasInterrupted =
-                Files.isDirectory(path.resolve(UNFINISHED)) && !Files.exists(path.resolve(FORMAT));
-        if (!wasInterrupted && !content(path).isEmpty()) {
+        if (!isUnfinished(path) && !content(path).isEmpty()) {
             throw new DirectoryNotEmptyException(path.toString());
         }
     }

@@ -1,9 +1,11 @@
 package io.balsa.server.startup.restore;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.balsa.kv.store.StoreContent;
 import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.transport.Identity;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.config.ServerConfig.Restore;
 import io.balsa.server.process.BackupStores;
@@ -11,6 +13,7 @@ import io.balsa.server.service.backup.archive.BackupReader;
 import io.balsa.server.service.backup.archive.ObjectStore;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.ClusterId;
@@ -18,13 +21,14 @@ import io.balsa.server.startup.MemberIdentity;
 import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.server.startup.SnapshotRestore.InitialMember;
 import io.balsa.server.startup.StartException;
-import io.balsa.server.startup.directory.ObsoleteData;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.File;
 import java.io.IOException;
-import java.net.URLEncoder;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,10 +42,8 @@ public final class BackupRestore {
     private static final Logger LOG = LoggerFactory.getLogger(BackupRestore.class);
     private static final long LOG_INTERVAL_NANOS = SECONDS.toNanos(10);
 
-    /// Has an empty object for each cluster name that [#atFirstStart] has restored.
-    private static final String MARKERS = "restored/";
-
     private final ServerConfig config;
+    private final InitialMember member;
     private final Progress progress;
 
     /// The state that was restored.
@@ -49,20 +51,29 @@ public final class BackupRestore {
     /// @param problems the damaged objects that were not needed after all
     public record Result(long revision, Instant time, List<String> problems) {}
 
-    /// @throws StartException if the configuration is that of one of several initial members
-    public BackupRestore(ServerConfig config, Progress progress) throws StartException {
-        this.config = hasJoinAddresses(config) ? config : MemberIdentity.asInitialMember(config);
+    private BackupRestore(ServerConfig config, Identity first, Progress progress) {
+        this.config = config;
         this.progress = progress;
-        if (!this.config.cluster().peers().isEmpty()) {
+        var voters = new TreeMap<>(Map.of(first.member(), config.node().advertised().toString()));
+        this.member = new InitialMember(first.cluster(), first.member(), voters);
+    }
+
+    /// Prepares a restore into the data directory of a member that is not running.
+    ///
+    /// @throws StartException if the configuration is that of one of several initial members
+    public static BackupRestore into(ServerConfig configured, Progress progress)
+            throws StartException {
+        var hasJoinAddresses = configured.applicant("") != null;
+        var config = hasJoinAddresses ? configured : MemberIdentity.asInitialMember(configured);
+        if (!config.cluster().peers().isEmpty()) {
             throw new StartException(
                     "a backup is restored into one member, which the others join with --join:"
                             + " remove the list of initial members from the configuration",
                     null);
         }
-    }
-
-    private static boolean hasJoinAddresses(ServerConfig config) {
-        return config.applicant("") != null;
+        var named = ClusterId.of(config);
+        var cluster = config.cluster().id() == null ? ClusterId.unique(named) : named;
+        return new BackupRestore(config, new Identity(cluster, config.node().id()), progress);
     }
 
     /// Creates the data directory atomically.
@@ -72,89 +83,83 @@ public final class BackupRestore {
     /// @throws IOException if the backup cannot be read, or the directory cannot be written
     public Result restore(ObjectStore source, RestoreTarget target, RevisionBump bump)
             throws StartException, IOException {
-        return restore(source, target, bump, _ -> {});
-    }
-
-    private Result restore(
-            ObjectStore source, RestoreTarget target, RevisionBump bump, DataDirectory.Content last)
-            throws StartException, IOException {
         var reader = BackupReader.open(source);
         var spans = reader.spans();
         SnapshotRestore.check(bump, spans.isEmpty() ? 0 : spans.getLast().last().revision());
-        var options = new SnapshotRestore.Options(bump, Duration.ZERO, Checksum.REQUIRED);
-        var member = firstMember();
         return reader.read(
                 target,
                 progress,
                 point -> {
-                    new SnapshotRestore(point, options, progress)
-                            .create(config.node().dataDirectory(), member, config, last);
+                    create(point, bump);
                     return new Result(point.revision(), point.time(), reader.problems());
                 });
     }
 
-    private InitialMember firstMember() {
-        var id = config.node().id();
-        var configured = ClusterId.of(config);
-        return new InitialMember(
-                config.cluster().id() == null ? ClusterId.unique(configured) : configured,
-                id,
-                new TreeMap<>(Map.of(id, config.node().advertised().toString())));
+    private void create(StoreContent content, RevisionBump bump)
+            throws StartException, IOException {
+        var options = new SnapshotRestore.Options(bump, Duration.ZERO, Checksum.REQUIRED);
+        new SnapshotRestore(content, options, progress)
+                .create(config.node().dataDirectory(), member, config);
     }
 
-    /// Restores what the section `restore` names, if this member has no data. That happens once for
-    /// each cluster name. Otherwise, a member that loses its disk later would create a second
-    /// cluster, with stale data, instead of joining the first. The marker is written just before
-    /// the data directory is complete, so no member ever runs without it.
-    public static void atFirstStart(ServerConfig config) throws StartException {
+    /// Like [MemberIdentity#resolve(ServerConfig)], but a member that would found an empty cluster
+    /// restores what the section `restore` names instead. It founds one only if all its join
+    /// addresses respond and none has data. So a member that has lost its disk joins the others, or
+    /// waits for them, and never restores a second cluster.
+    public static ServerConfig resolveOrRestore(ServerConfig config) throws StartException {
         var wanted = config.restore();
-        if (wanted == null
-                || !(wanted.member().isEmpty() || wanted.member().equals(config.name()))) {
-            return;
+        if (wanted == null) {
+            return MemberIdentity.resolve(config);
         }
         try {
-            var directory = config.node().dataDirectory();
-            ObsoleteData.finishDiscarding(directory);
-            if (DataDirectory.ownerOf(directory).isEmpty()) {
-                restoreOnce(config, wanted);
-            }
+            DataDirectory.deleteUnfinished(config.node().dataDirectory());
         } catch (IOException failure) {
-            throw new StartException(
-                    "cannot restore %s: %s".formatted(wanted.from().url(), failure.getMessage()),
-                    failure);
+            throw cannotRestore(wanted, failure);
         }
+        return MemberIdentity.resolve(
+                config,
+                founding -> {
+                    var first = founding.identity();
+                    new BackupRestore(config, first, loggedProgress()).restore(wanted);
+                    return MemberIdentity.restarted(config, first);
+                });
     }
 
-    private static void restoreOnce(ServerConfig config, Restore wanted)
-            throws StartException, IOException {
-        var marker = URLEncoder.encode(config.cluster().name(), UTF_8) + ".cluster";
-        try (var source = BackupStores.open(wanted.from())) {
-            if (source.list(MARKERS).contains(marker)) {
-                skip(config);
+    private void restore(Restore wanted) throws StartException {
+        var url = wanted.from().url();
+        LOG.info("restoring {} from {}", wanted.target(), url);
+        var bump = RevisionBump.at(Instant.now());
+        try {
+            if (new File(url).isFile()) {
+                restoreSnapshot(Path.of(url), wanted.target(), bump);
                 return;
             }
-            LOG.info("restoring {} from {}", wanted.target(), wanted.from().url());
-            var result =
-                    new BackupRestore(config, loggedProgress())
-                            .restore(
-                                    source,
-                                    wanted.target(),
-                                    RevisionBump.at(Instant.now()),
-                                    _ -> source.put(MARKERS + marker, new byte[0]));
-            result.problems().forEach(problem -> LOG.warn("in the backup, {}", problem));
-            LOG.info("restored revision {}, of {}", result.revision(), result.time());
+            try (var source = BackupStores.open(wanted.from())) {
+                var result = restore(source, wanted.target(), bump);
+                result.problems().forEach(problem -> LOG.warn("in the backup, {}", problem));
+                LOG.info("restored revision {}, of {}", result.revision(), result.time());
+            }
+        } catch (IOException failure) {
+            throw cannotRestore(wanted, failure);
         }
     }
 
-    private static void skip(ServerConfig config) throws StartException {
-        var message =
-                ("the cluster %s was restored from this backup before. To restore again, set"
-                                + " another cluster.name, or run 'balsa restore'")
-                        .formatted(config.cluster().name());
-        if (!hasJoinAddresses(config)) {
-            throw new StartException(message, null);
+    private void restoreSnapshot(Path file, RestoreTarget target, RevisionBump bump)
+            throws StartException, IOException {
+        if (!(target instanceof RestoreTarget.Latest)) {
+            throw new IOException("it is a snapshot, which has only one state: remove restore.to");
         }
-        LOG.info("joining instead of restoring: {}", message);
+        try (var snapshot =
+                SnapshotFile.open(FileDisk.openReadOnly(file), progress, Checksum.REQUIRED)) {
+            create(snapshot, bump);
+            LOG.info("restored revision {}", snapshot.revision());
+        }
+    }
+
+    private static StartException cannotRestore(Restore wanted, IOException failure) {
+        var why = failure instanceof FileSystemException ? failure : failure.getMessage();
+        return new StartException(
+                "cannot restore %s: %s".formatted(wanted.from().url(), why), failure);
     }
 
     private static Progress loggedProgress() {
