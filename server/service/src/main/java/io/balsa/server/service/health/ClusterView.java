@@ -14,6 +14,8 @@ import io.balsa.server.service.health.PeerReports.Known;
 import io.balsa.wire.v1.ClusterHealth;
 import io.balsa.wire.v1.ClusterHealth.Member.State;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -63,7 +65,7 @@ record ClusterView(
 
     private ClusterHealth.Member member(MemberId id) {
         var known = requireNonNull(reports.get(id));
-        var follower = state.followers().get(id);
+        var follower = progressOf(id);
         var contactNanos = follower == null ? reportAge(id, known) : follower.contactAgeNanos();
         var member =
                 ClusterHealth.Member.newBuilder()
@@ -89,6 +91,17 @@ record ClusterView(
             member.setLagEntries(Math.max(0, state.commitIndex() - reached));
         }
         return member.build();
+    }
+
+    /// Null unless this member leads and has heard from that one in its term. Until then, a new
+    /// leader goes by the reports, as the followers do.
+    private @Nullable FollowerStatus progressOf(MemberId id) {
+        var follower = state.followers().get(id);
+        var isUnheard =
+                follower == null
+                        || (follower.contactAgeNanos() == Long.MAX_VALUE
+                                && follower.progress().phase() != Phase.ISOLATED);
+        return isUnheard ? null : follower;
     }
 
     /// The leader's heartbeats show that it is up before its first report arrives.

@@ -74,6 +74,24 @@ class ClusterHealthTest {
     }
 
     @Test
+    void aNewLeaderCallsNoMemberUnreachableThatItHasNotAskedYet() {
+        var servers = members.three();
+        members.advance(Duration.ofSeconds(3));
+        var next = servers.getLast();
+
+        var _ =
+                servers.getFirst()
+                        .running()
+                        .member()
+                        .node()
+                        .membership()
+                        .transferLeadership(next.id());
+        members.await(() -> next.id().equals(next.state().leader()));
+
+        assertThat(summary(health(next))).isEqualTo("HEALTHY 1");
+    }
+
+    @Test
     void aSingleMemberIsHealthyAndToleratesNoFailure() {
         assertThat(summary(healthAfter(20, members.alone()))).isEqualTo("HEALTHY 0");
     }
