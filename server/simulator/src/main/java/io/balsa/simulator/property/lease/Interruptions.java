@@ -19,9 +19,9 @@ import java.util.Map;
 public final class Interruptions {
     private static final long SAMPLE_NANOS = MILLISECONDS.toNanos(50);
 
-    /// Shorter silences are part of normal operation.
+    /// Shorter silences are part of normal operation. A member may see one end a poll later.
     private static final long SILENCE_NANOS_MIN =
-            MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MIN - 10);
+            MILLISECONDS.toNanos(ClusterSettings.ELECTION_MILLIS_MIN - 10) - SAMPLE_NANOS;
 
     /// A member polls at other instants than this class samples.
     private static final long MARGIN_NANOS = MILLISECONDS.toNanos(150);
@@ -91,7 +91,7 @@ public final class Interruptions {
         if (process.control().isPaused() || state.disk() != DiskState.WRITABLE) {
             timeline.wasBlocked = true;
         } else if (state.leader() != null && contactAt > timeline.contactAt) {
-            var gap = contactAt - timeline.contactAt;
+            var gap = world.now() - timeline.contactAt;
             if (timeline.wasBlocked || gap >= SILENCE_NANOS_MIN || state.term() != timeline.term) {
                 timeline.ended.add(new Interruption(world.now(), gap));
             }
