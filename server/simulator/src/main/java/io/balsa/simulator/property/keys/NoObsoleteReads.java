@@ -1,5 +1,8 @@
 package io.balsa.simulator.property.keys;
 
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.core.MemberId;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.network.CallObserver;
@@ -18,8 +21,11 @@ import java.util.Map;
 public final class NoObsoleteReads implements Property {
     private final SimulatedCluster cluster;
 
-    /// The cluster's revision when a member last started without data, by client address.
-    private final Map<String, Long> revisionsAtStart = new HashMap<>();
+    /// The cluster's revision when a member last started without data.
+    private final Map<Replica, Long> revisionsAtStart = new HashMap<>();
+
+    /// A machine that gets an older copy of its data may be an earlier member again.
+    private record Replica(String address, MemberId id) {}
 
     public NoObsoleteReads(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -29,7 +35,8 @@ public final class NoObsoleteReads implements Property {
 
     private void onStart(SimulatedServer member) {
         if (member.state().lastEntry().index() == 0) {
-            revisionsAtStart.put(member.address(), cluster.ledger().revision());
+            revisionsAtStart.put(
+                    new Replica(member.address(), member.id()), cluster.ledger().revision());
         }
     }
 
@@ -46,13 +53,14 @@ public final class NoObsoleteReads implements Property {
     }
 
     private void check(String address, long revision) {
-        var needed = revisionsAtStart.getOrDefault(address, 0L);
+        var member = requireNonNull(cluster.memberAt(address));
+        var needed = revisionsAtStart.getOrDefault(new Replica(address, member.id()), 0L);
         if (revision < needed) {
             cluster.world()
                     .fail(
                             getClass(),
                             "%s started without data at revision %d, and serves revision %d"
-                                    .formatted(cluster.memberAt(address), needed, revision));
+                                    .formatted(member, needed, revision));
         }
     }
 }
