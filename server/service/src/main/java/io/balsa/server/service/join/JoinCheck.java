@@ -82,7 +82,8 @@ record JoinCheck(
         return obstacles;
     }
 
-    /// An initial member's name is unknown until it has published it, so it may be the caller's.
+    /// An initial member's name is unknown until it has published it, and that of a joining one
+    /// until it is reserved. Either may be the caller's.
     private @Nullable Obstacle obstacle(MemberId id, boolean isNew) {
         if (hasName(id) && hasAddress(id)) {
             return new Obstacle("a process without data has its name and its address", true);
@@ -93,7 +94,8 @@ record JoinCheck(
         } else if (hasAddress(id)) {
             return new Obstacle("a process without data has its address", false);
         }
-        return isNew && autopilot.settings().isEnabled() && isUnnamed(id) && membership.isVoter(id)
+        var willVote = membership.isVoter(id) || membership.promotable().contains(id);
+        return isNew && autopilot.settings().isEnabled() && isUnnamed(id) && willVote
                 ? new Obstacle(
                         "it has not published its name, which a joining member may share", false)
                 : null;
