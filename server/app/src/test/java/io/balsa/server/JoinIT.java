@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -88,6 +89,44 @@ class JoinIT {
         rejoined.ready().get();
         assertThat(rejoined.state().membership().voters())
                 .containsExactly(MemberId.of(1), MemberId.of(3));
+    }
+
+    @Test
+    void anOlderCopyOfASoleVoterFollowsItsCluster() throws Exception {
+        var at = FreePorts.choose(3).stream().map(port -> "127.0.0.1:" + port).toList();
+        var data = members.directory();
+        var copy = members.directory();
+        var a = new HashMap<>(Map.of("node.name", "a", "autopilot.stabilization_secs", "0"));
+        a.putAll(Map.of("cluster.join_addrs", at.get(0), "cluster.expected_voters", "1"));
+        a.put("node.data_dir", data.toString());
+        try (var alone = start(at.get(0), a)) {
+            alone.ready().get();
+        }
+        copyTree(data, copy);
+        a.put("cluster.join_addrs", String.join(",", at));
+        try (var grown = start(at.get(0), a)) {
+            start(at.get(1), Map.of("node.name", "b", "cluster.join_addrs", at.get(0)))
+                    .ready()
+                    .get();
+            start(at.get(2), Map.of("node.name", "c", "cluster.join_addrs", at.get(0)))
+                    .ready()
+                    .get();
+            TestMembers.await(() -> grown.state().committed().membership().voters().size() == 3);
+        }
+
+        a.put("node.data_dir", copy.toString());
+        var older = start(at.get(0), a);
+
+        older.ready().get();
+        assertThat(older.state().membership().voters()).hasSize(3);
+    }
+
+    private static void copyTree(Path from, Path to) throws IOException {
+        try (var paths = Files.walk(from)) {
+            for (var path : paths.skip(1).toList()) {
+                Files.copy(path, to.resolve(from.relativize(path)));
+            }
+        }
     }
 
     private static long clusterOf(String directory) throws IOException {

@@ -8,7 +8,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 
+import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.socket.PeerClient;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.ServerConfig;
@@ -18,6 +20,7 @@ import io.balsa.server.service.join.ClusterDiscovery;
 import io.balsa.server.service.join.ClusterJoin;
 import io.balsa.server.service.join.JoinFailure;
 import io.balsa.server.service.join.JoinRequests;
+import io.balsa.server.service.join.OlderCopyCheck;
 import io.balsa.server.service.join.PeerNetwork;
 import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
@@ -101,6 +104,21 @@ record PeerCalls(PeerClient client, UnaryOperator<JoinResponse> filter) implemen
                                         .thenApply(JoinResponse::toByteString));
             }
             return await(discovery.start());
+        }
+    }
+
+    /// Whether a member with join addresses is about to elect itself with an older copy of its
+    /// data.
+    static boolean findsOlderCopy(ServerConfig config, long cluster, MemberStores stores)
+            throws StartException {
+        var self = config.applicant("");
+        var check = OlderCopyCheck.of(new Identity(cluster, config.node().id()), stores);
+        if (self == null || check.isEmpty()) {
+            return false;
+        }
+        try (var parts = new OpenResources()) {
+            var network = new PeerCalls(new PeerPortOpener(config, parts).openClient());
+            return await(check.get().isOlder(network, self));
         }
     }
 

@@ -8,6 +8,7 @@ import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.service.join.OlderCopyCheck;
 import io.balsa.server.startup.directory.ForcedCluster;
 import io.balsa.server.startup.directory.Subdirectories;
 
@@ -51,7 +52,7 @@ public final class StorageOpener {
 
     /// Migrates the log first if its kind differs from the configured one.
     private static MemberStores stores(ServerConfig config, DataDirectory directory, KvStore store)
-            throws IOException {
+            throws IOException, StartException {
         var logs = LogDirectories.configured(directory, config);
         var snapshots = directory.disk(Subdirectories.SNAPSHOTS);
         var isRepairing = config.repairsFromPeers();
@@ -76,6 +77,24 @@ public final class StorageOpener {
             }
             logs.keepOnly(wanted);
         }
+        var stores = MemberStores.open(logs.files(wanted), snapshots, check, isRepairing);
+        if (!isOlderCopy(config, stores)) {
+            return stores;
+        }
+        try (stores) {
+            OlderCopyCheck.recordLoss(stores.log());
+        }
         return MemberStores.open(logs.files(wanted), snapshots, check, isRepairing);
+    }
+
+    /// Closes the stores if it fails.
+    private static boolean isOlderCopy(ServerConfig config, MemberStores stores)
+            throws IOException, StartException {
+        try {
+            return PeerCalls.findsOlderCopy(config, ClusterId.effective(config), stores);
+        } catch (IOException | StartException failure) {
+            stores.close();
+            throw failure;
+        }
     }
 }

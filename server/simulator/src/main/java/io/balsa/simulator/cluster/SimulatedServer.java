@@ -29,8 +29,12 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.join.ClusterDiscovery;
+import io.balsa.server.service.join.JoinRequests;
+import io.balsa.server.service.join.LoneFounderCheck;
 import io.balsa.server.service.join.MembershipWatchdog;
+import io.balsa.server.service.join.OlderCopyCheck;
 import io.balsa.server.service.join.PeerNetwork;
+import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.ShutdownSteps;
 import io.balsa.server.service.membership.ForcedMembership;
@@ -60,6 +64,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -102,6 +107,10 @@ public final class SimulatedServer {
 
     private @Nullable SimulatedDiscovery discovery;
     private @Nullable MembershipWatchdog watchdog;
+
+    /// The process of a sole voter, while it waits for its [OlderCopyCheck].
+    private @Nullable SimulatedProcess checking;
+
     private Supplier<@Nullable ServerMetrics> metrics = () -> null;
     private @Nullable Tracing tracing;
     private Diagnostics diagnostics = Diagnostics.NONE;
@@ -164,7 +173,7 @@ public final class SimulatedServer {
 
     /// Starts the member unless it is running. It stays down if its disk is full or unreadable.
     public void start() {
-        if (incarnation != null || discovery != null || isSwitchedOff) {
+        if (hasProcess() || isSwitchedOff) {
             return;
         }
         if (hasJoinAddresses() && identity == null) {
@@ -203,14 +212,59 @@ public final class SimulatedServer {
 
     private void open() {
         var process = host.boot();
+        startOrFail(
+                process,
+                () -> {
+                    var replica = newStore();
+                    var stores = openStores(replica);
+                    narrate(
+                            stores.repairs().isEmpty()
+                                    ? "starts"
+                                    : "starts and quarantines corrupt data");
+                    if (!stores.repairs().isEmpty()) {
+                        cluster.redundancy().onDataLost();
+                    }
+                    var check =
+                            Optional.ofNullable(identity)
+                                    .flatMap(own -> OlderCopyCheck.of(own, stores));
+                    if (check.isEmpty()) {
+                        run(process, stores, replica);
+                    } else {
+                        runAfter(check.get(), process, stores, replica);
+                    }
+                });
+    }
+
+    private void runAfter(
+            OlderCopyCheck check, SimulatedProcess process, MemberStores stores, KvStore replica) {
+        checking = process;
+        var result = check.isOlder(peerNetwork(), requireNonNull(config.applicant("")));
+        Consumer<Boolean> proceed =
+                isOlder -> {
+                    checking = null;
+                    if (isOlder) {
+                        narrate("finds that it is no longer the only voter");
+                        startOrFail(
+                                process,
+                                () -> {
+                                    OlderCopyCheck.recordLoss(stores.log());
+                                    stores.close();
+                                    run(process, openStores(replica), replica);
+                                });
+                    } else {
+                        startOrFail(process, () -> run(process, stores, replica));
+                    }
+                };
+        var _ = result.thenAcceptAsync(proceed, process);
+    }
+
+    private interface StartupStep {
+        void run() throws IOException;
+    }
+
+    private void startOrFail(SimulatedProcess process, StartupStep step) {
         try {
-            var replica = newStore();
-            var stores = openStores(replica);
-            narrate(stores.repairs().isEmpty() ? "starts" : "starts and quarantines corrupt data");
-            if (!stores.repairs().isEmpty()) {
-                cluster.redundancy().onDataLost();
-            }
-            run(process, stores, replica);
+            step.run();
         } catch (IOException failure) {
             onFailedStart(process, failure);
         } catch (UncheckedIOException failure) {
@@ -296,7 +350,7 @@ public final class SimulatedServer {
                         .toList();
         var started =
                 new Incarnation(
-                        process, member, replica, apis, member.joinRequests(), stores.repairs());
+                        process, member, replica, apis, joinRequests(member), stores.repairs());
         incarnation = started;
         cluster.clientNetwork().listen(address(), process, services);
         member.onListening();
@@ -323,6 +377,11 @@ public final class SimulatedServer {
                 transport.close();
             }
         };
+    }
+
+    private JoinRequests joinRequests(Member member) {
+        var self = config.applicant("");
+        return member.joinRequests(self == null ? null : new LoneFounderCheck(peerNetwork(), self));
     }
 
     private void startWatchdog(Incarnation started) {
@@ -481,6 +540,10 @@ public final class SimulatedServer {
     /// Ends the process like a power failure, which may tear a write.
     public void crash() {
         endDiscovery();
+        if (checking != null) {
+            checking.control().crash();
+            checking = null;
+        }
         if (incarnation != null) {
             narrate("crashes");
             kill();
@@ -620,7 +683,7 @@ public final class SimulatedServer {
 
     /// Whether it is up, or looking for its cluster.
     public boolean hasProcess() {
-        return isUp() || discovery != null;
+        return isUp() || discovery != null || checking != null;
     }
 
     public boolean isUp() {

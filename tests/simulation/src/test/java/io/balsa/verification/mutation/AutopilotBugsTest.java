@@ -30,6 +30,15 @@ class AutopilotBugsTest {
     }
 
     @Test
+    void aLoneFounderLetsItsClusterGrow() throws Exception {
+        assertFound(
+                "a founder that lists only itself admits members",
+                "join/LoneFounderCheck",
+                new Change("self.expectedVoters() != 1", "self.expectedVoters() >= 0"),
+                EveryoneIsServed.class);
+    }
+
+    @Test
     void deadMembersAreRemovedBelowTheMinimum() throws Exception {
         assertFound(
                 "the minimum of voters is one too low",

@@ -22,6 +22,11 @@ public record Applicant(
         joinAddresses = List.copyOf(joinAddresses);
     }
 
+    /// The join addresses without its own. A name among them may still lead to it.
+    List<Address> otherJoinAddresses() {
+        return joinAddresses.stream().filter(each -> !each.equals(address)).toList();
+    }
+
     JoinRequest addition(long cluster) {
         return JoinRequest.newBuilder()
                 .setAction(JoinRequest.Action.ADD)

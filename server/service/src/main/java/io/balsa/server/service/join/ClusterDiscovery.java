@@ -43,6 +43,9 @@ import java.util.stream.Stream;
 /// one identity, and a cluster commits nothing without all its initial members. So at most one of
 /// two clusters with a common member forms, and [MembershipWatchdog] dissolves the other.
 ///
+/// A process that expects one voter and lists only itself has no one to ask, so [LoneFounderCheck]
+/// keeps its cluster from growing.
+///
 /// Nothing is stored before the result, so a crash at any time only repeats the discovery. State is
 /// confined to the scheduler thread.
 public final class ClusterDiscovery {
@@ -115,7 +118,9 @@ public final class ClusterDiscovery {
         var names = new LinkedHashSet<>(self.joinAddresses());
         names.addAll(knownMembers);
         names.remove(self.address());
-        var _ = PeerSurvey.of(network, names, 0).thenAcceptAsync(this::decide, clock);
+        var _ =
+                PeerSurvey.of(network, names, JoinRequest.getDefaultInstance())
+                        .thenAcceptAsync(this::decide, clock);
     }
 
     private void decide(PeerSurvey survey) {

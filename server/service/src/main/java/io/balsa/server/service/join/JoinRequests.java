@@ -11,6 +11,7 @@ import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
+import io.balsa.raft.transport.Identity;
 import io.balsa.server.service.autopilot.Autopilot;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.AddNewMember;
@@ -47,6 +48,7 @@ public final class JoinRequests {
     private final Autopilot autopilot;
     private final Scheduler clock;
     private final Policy policy;
+    private final @Nullable LoneFounderCheck loneFounder;
     private final JoinAudit audit;
     private final Semaphore capacity = new Semaphore(IN_FLIGHT_MAX);
     private final Semaphore adding = new Semaphore(1);
@@ -76,7 +78,14 @@ public final class JoinRequests {
     public record Services(
             ReplicatedStore store, ClusterAdmin admin, Autopilot autopilot, Scheduler clock) {}
 
-    public JoinRequests(long cluster, Services services, Policy policy, JoinAudit audit) {
+    /// @param loneFounder null if the member has no join addresses
+    public JoinRequests(
+            long cluster,
+            Services services,
+            Policy policy,
+            JoinAudit audit,
+            @Nullable LoneFounderCheck loneFounder) {
+        this.loneFounder = loneFounder;
         this.audit = audit;
         this.cluster = cluster;
         this.store = services.store;
@@ -120,7 +129,11 @@ public final class JoinRequests {
     private JoinResponse describe(JoinRequest request) {
         var state = store.state();
         var leader = NotAMember.isRemoved(state) ? null : state.leader();
-        var retired = state.committed().membership().retired();
+        var committed = state.committed();
+        var retired = committed.membership().retired();
+        var hasOtherVoters =
+                committed.membership().voters().stream()
+                        .anyMatch(id -> id.value() != request.getMemberId());
         return list(state.membership()).toBuilder()
                 .setMemberId(state.member().value())
                 .setLeaderId(leader == null ? 0 : leader.value())
@@ -128,6 +141,8 @@ public final class JoinRequests {
                         state.logTrust() == LogTrust.UNPROVEN && state.effective().index() == 1)
                 .setIsCallerRemoved(
                         retired.stream().anyMatch(id -> id.value() == request.getMemberId()))
+                .setHasOutgrownCaller(
+                        hasOtherVoters && committed.index() > request.getMembershipIndex())
                 .build();
     }
 
@@ -142,13 +157,21 @@ public final class JoinRequests {
         if (!adding.tryAcquire()) {
             return failedFuture(retryable("another member is joining"));
         }
-        return add(request, caller)
+        return permitGrowth()
+                .thenCompose(_ -> add(request, caller))
                 .thenApply(id ->
                         JoinResponse.newBuilder()
                                 .setCluster(cluster)
                                 .setMemberId(id.value())
                                 .build())
                 .whenComplete((_, _) -> adding.release());
+    }
+
+    private CompletableFuture<?> permitGrowth() {
+        var state = store.state();
+        return loneFounder == null || state.membership().voters().size() > 1
+                ? completedFuture(true)
+                : loneFounder.permitGrowth(new Identity(cluster, state.member()));
     }
 
     private CompletableFuture<MemberId> add(JoinRequest request, String caller) {

@@ -10,6 +10,7 @@ import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;
@@ -103,8 +104,9 @@ public final class MembershipWatchdog {
             clock.schedule(this::poll, PERIOD_NANOS);
         } else {
             pollsInContact = 0;
+            var request = JoinRequest.newBuilder().setMemberId(state.member().value()).build();
             var _ =
-                    PeerSurvey.of(network, self.joinAddresses(), state.member().value())
+                    PeerSurvey.of(network, self.joinAddresses(), request)
                             .thenComposeAsync(this::decide, clock)
                             .whenCompleteAsync((_, failure) -> onEnd(failure), clock);
         }

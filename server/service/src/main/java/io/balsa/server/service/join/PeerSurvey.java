@@ -25,11 +25,8 @@ import java.util.stream.Stream;
 /// @param problems why there is no response, by address
 record PeerSurvey(List<JoinResponse> responses, SortedMap<String, String> problems) {
     /// Calls all addresses at once, and completes when all calls have ended. Never fails.
-    ///
-    /// @param caller the id of the calling member; 0 if it has none
     static CompletableFuture<PeerSurvey> of(
-            PeerNetwork network, Collection<Address> names, long caller) {
-        var request = JoinRequest.newBuilder().setMemberId(caller).build();
+            PeerNetwork network, Collection<Address> names, JoinRequest request) {
         var lookups = names.stream().map(name -> network.callEach(name, request)).toList();
         return allEnded(lookups)
                 .thenCompose(_ -> {

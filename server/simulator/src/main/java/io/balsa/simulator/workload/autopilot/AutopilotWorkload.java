@@ -223,10 +223,11 @@ public final class AutopilotWorkload implements Workload {
                         .filter(each -> membership.isVoter(each.id()))
                         .toList();
         var names =
-                cluster.members().stream()
-                        .filter(each -> !each.isSwitchedOff())
-                        .map(each -> each.config().name())
-                        .collect(toCollection(TreeSet::new));
+                (fleet.canGrow() ? cluster.members() : fleet.initial())
+                        .stream()
+                                .filter(each -> !each.isSwitchedOff())
+                                .map(each -> each.config().name())
+                                .collect(toCollection(TreeSet::new));
         if (voters.size() != names.size() || voters.size() != membership.members().size()) {
             return List.of(
                     "one voter for each of %s, not %s with %s"

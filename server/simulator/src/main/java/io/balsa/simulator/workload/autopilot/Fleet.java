@@ -17,12 +17,14 @@ import java.util.stream.IntStream;
 /// @param initial as many as are expected
 /// @param spares for scaling up
 /// @param twins at most one, which has the name of an initial machine
+/// @param canGrow false for a single machine that lists only itself, which must reject the spares
 /// @param hidesDown whether DNS omits the machines whose process is down, as on Kubernetes. The
 ///   expected size must then be the true one, so there are no spares
 record Fleet(
         List<SimulatedServer> initial,
         List<SimulatedServer> spares,
         List<SimulatedServer> twins,
+        boolean canGrow,
         boolean hidesDown) {
     private static final int SPARES = 2;
 
@@ -55,7 +57,12 @@ record Fleet(
         if (hidesDown) {
             context.cluster().listInDns(SimulatedServer::hasProcess);
         }
-        return new Fleet(all.subList(0, size), all.subList(size, all.size()), twins, hidesDown);
+        return new Fleet(
+                all.subList(0, size),
+                all.subList(size, all.size()),
+                twins,
+                hasDns || size > 1,
+                hidesDown);
     }
 
     private static Map<String, String> drawShared(WorkloadContext context, boolean hasDns) {

@@ -37,13 +37,16 @@ class AutopilotTest {
                             "2"));
 
     private SimulatedServer add(String name, int priority) {
-        var number = members.cluster().members().size() + 1;
+        return members.add(settings(members.cluster().members().size() + 1, name, priority));
+    }
+
+    private Map<String, String> settings(int number, String name, int priority) {
         var settings = new HashMap<>(shared);
         settings.put("node.name", name);
         settings.put("node.listen_addr", SimulatedCluster.peerAddress(number));
         settings.put("http.listen_addr", SimulatedCluster.clientAddress(number));
         settings.put("raft.priority", Integer.toString(priority));
-        return members.add(settings);
+        return settings;
     }
 
     private List<SimulatedServer> add(int count) {
@@ -128,6 +131,53 @@ class AutopilotTest {
         members.await(() -> follower.state().logTrust() != LogTrust.PROVEN);
         awaitVoters(4);
         assertThat(follower.id()).isEqualTo(id);
+    }
+
+    @Test
+    void anOlderCopyOfASoleVoterDoesNotLeadBesideItsCluster() {
+        shared.put("cluster.expected_voters", "1");
+        var founder = start(add(1)).getFirst();
+        var copy = founder.copyData();
+        start(add(2));
+
+        founder.crash();
+        copy.run();
+        founder.start();
+
+        members.await(founder::isUp);
+        assertThat(founder.state().logTrust()).isEqualTo(LogTrust.REPAIRING);
+        awaitVoters(3);
+        assertThat(founder.id()).isEqualTo(MemberId.of(1));
+    }
+
+    @Test
+    void aSoleVoterStartsWhileItsJoinAddressesAreDown() {
+        shared.put("cluster.expected_voters", "1");
+        var founder = start(add(1)).getFirst();
+        add(2);
+
+        founder.crash();
+        founder.start();
+
+        awaitVoters(1);
+    }
+
+    @Test
+    void aClusterDoesNotGrowWhileItsFounderWouldFoundAnother() {
+        shared.put("cluster.expected_voters", "1");
+        shared.put("cluster.join_addrs", SimulatedCluster.peerAddress(1));
+        var founder = start(add(1)).getFirst();
+        var newcomer = add(1).getFirst();
+        newcomer.start();
+        members.advance(A_WHILE);
+        assertThat(newcomer.identity()).isNull();
+
+        founder.crash();
+        shared.put("cluster.expected_voters", "2");
+        founder.configure(settings(1, founder.config().name(), 100));
+        founder.start();
+
+        awaitVoters(2);
     }
 
     @Test
