@@ -5,6 +5,7 @@ import static io.balsa.raft.core.Check.check;
 import io.balsa.raft.core.EntrySizes;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// The payload size of every entry in the log. It takes four bytes for each, in chunks, so that a
@@ -12,6 +13,9 @@ import java.util.List;
 public final class EntrySizeTable implements EntrySizes {
     private static final int CHUNK_SHIFT = 12;
     private static final int CHUNK_ENTRIES = 1 << CHUNK_SHIFT;
+
+    /// The first chunk doubles from this size, because a process may have thousands of short logs.
+    private static final int FIRST_CHUNK_ENTRIES = 8;
 
     private final List<int[]> chunks = new ArrayList<>();
     private long origin;
@@ -36,9 +40,15 @@ public final class EntrySizeTable implements EntrySizes {
     public void append(int payloadBytes) {
         var place = nextIndex - origin;
         if ((place >> CHUNK_SHIFT) == chunks.size()) {
-            chunks.add(new int[CHUNK_ENTRIES]);
+            chunks.add(new int[chunks.isEmpty() ? FIRST_CHUNK_ENTRIES : CHUNK_ENTRIES]);
         }
-        chunks.get((int) (place >> CHUNK_SHIFT))[(int) place & (CHUNK_ENTRIES - 1)] = payloadBytes;
+        var chunk = chunks.getLast();
+        var offset = (int) place & (CHUNK_ENTRIES - 1);
+        if (offset == chunk.length) {
+            chunk = Arrays.copyOf(chunk, 2 * offset);
+            chunks.set(chunks.size() - 1, chunk);
+        }
+        chunk[offset] = payloadBytes;
         nextIndex++;
     }
 
