@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.CorruptLogException;
@@ -356,6 +357,30 @@ public final class DataDirectory implements AutoCloseable {
                             .formatted(name, root));
         }
         return FileDisk.open(root.resolve(name));
+    }
+
+    /// A disk on a subdirectory that is created with its first file, for the snapshots of one of
+    /// many groups. Use only one at a time for each name.
+    ///
+    /// @param name may have a parent, such as `snapshots/17`
+    public synchronized Disk lazyDisk(String name) throws IOException {
+        var directory = root.resolve(name);
+        FileDisk.createDirectory(parentOf(directory));
+        return new LazyDisk(directory);
+    }
+
+    /// Deletes the subdirectory of a [#lazyDisk] that is no longer used, if it exists. Durable when
+    /// this returns. After a crash before that, some of its files may remain.
+    public void deleteDisk(String name) throws IOException {
+        var directory = root.resolve(name);
+        if (Files.exists(directory)) {
+            FileDisk.deleteDirectory(directory);
+            FileDisk.sync(parentOf(directory));
+        }
+    }
+
+    private static Path parentOf(Path subdirectory) {
+        return requireNonNull(subdirectory.getParent(), "a subdirectory has a parent");
     }
 
     /// The path of a subdirectory that the caller creates and manages.

@@ -36,6 +36,22 @@ class DataDirectoryTest {
     }
 
     @Test
+    void aLazyDiskHasADirectoryFromItsFirstFileUntilItIsDeleted() throws IOException {
+        try (var directory = DataDirectory.open(path, CLUSTER, MEMBER)) {
+            var disk = directory.lazyDisk("snapshots/17");
+            disk.delete("draft");
+            assertThat(disk.list()).isEmpty();
+            assertThat(path.resolve("snapshots/17")).doesNotExist();
+
+            disk.grow("draft").close();
+            assertThat(directory.lazyDisk("snapshots/17").list()).containsExactly("draft");
+
+            directory.deleteDisk("snapshots/17");
+            assertThat(path.resolve("snapshots")).isEmptyDirectory();
+        }
+    }
+
+    @Test
     void aDiscardedDirectoryKeepsOtherFilesAndTakesANewOwner() throws IOException {
         openAndClose();
         Files.createDirectories(path.resolve("log").resolve("segment"));
