@@ -78,6 +78,7 @@ nav:
       - docs/internals/testing.md
       - docs/internals/simulation.md
       - docs/internals/log-format.md
+      - docs/internals/shared-log.md
       - docs/internals/snapshot-format.md
       - docs/internals/storage-engine.md
       - docs/internals/peer-tcp.md

@@ -8,6 +8,7 @@ module io.balsa.raft.log {
     exports io.balsa.raft.log.snapshot;
     exports io.balsa.raft.log.disk;
     exports io.balsa.raft.log.segment;
+    exports io.balsa.raft.log.shared;
     exports io.balsa.raft.log.snapshot.file;
     exports io.balsa.raft.log.repair;
 }

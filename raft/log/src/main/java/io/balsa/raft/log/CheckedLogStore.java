@@ -27,7 +27,8 @@ public final class CheckedLogStore implements LogStore {
     private volatile boolean isClosed;
     private Ballot ballot;
     private @Nullable LogWrite rejected;
-    private @Nullable Throwable failure;
+    private boolean isWriting;
+    private volatile @Nullable Throwable failure;
 
     /// Checks `store` from now on. Nothing may have been written to it since it was opened.
     public CheckedLogStore(LogStore store) {
@@ -75,15 +76,28 @@ public final class CheckedLogStore implements LogStore {
     public void write(LogWrite write) throws IOException {
         writer.enter();
         try {
-            checkOpen();
-            checkNotFailed();
-            checkRetry(write);
-            checkBallot(write);
-            checkEntries(write);
-            performWrite(write);
+            begin(write);
+            try {
+                store.write(write);
+            } catch (IOException | RuntimeException | Error failed) {
+                end(write, failed);
+                throw failed;
+            }
+            end(write, null);
         } finally {
             writer.leave();
         }
+    }
+
+    @Override
+    public void submit(LogWrite write, Completion done) {
+        begin(write);
+        store.submit(
+                write,
+                failed -> {
+                    end(write, failed);
+                    done.onComplete(failed);
+                });
     }
 
     private void checkNotFailed() {
@@ -143,25 +157,29 @@ public final class CheckedLogStore implements LogStore {
     }
 
     /// Readers see a truncation before the write, and new entries after it.
-    private void performWrite(LogWrite write) throws IOException {
-        var after = extent.after(write);
-        if (after.losses() > extent.losses()) {
-            var kept = new LogWrite(null, write.reset(), write.keepThrough(), List.of());
-            extent = extent.after(kept);
-        }
-        try {
-            store.write(write);
-        } catch (DiskFullException full) {
+    private synchronized void begin(LogWrite write) {
+        checkOpen();
+        checkNotFailed();
+        check(!isWriting, "a write begins after the previous one", () -> summary(write));
+        checkRetry(write);
+        checkBallot(write);
+        checkEntries(write);
+        extent = extent.begun(write);
+        isWriting = true;
+    }
+
+    private synchronized void end(LogWrite write, @Nullable Throwable failed) {
+        isWriting = false;
+        if (failed instanceof DiskFullException) {
             rejected = write;
-            throw full;
-        } catch (IOException | RuntimeException | Error failed) {
+        } else if (failed != null) {
             failure = failed;
-            throw failed;
-        }
-        rejected = null;
-        extent = after;
-        if (write.ballot() != null) {
-            ballot = write.ballot();
+        } else {
+            rejected = null;
+            extent = extent.with(write.entries());
+            if (write.ballot() != null) {
+                ballot = write.ballot();
+            }
         }
     }
 
@@ -180,23 +198,26 @@ public final class CheckedLogStore implements LogStore {
     public void purge(EntryId through) throws IOException {
         writer.enter();
         try {
-            checkOpen();
-            checkNotFailed();
-            var before = extent;
-            if (through.index() > before.base().index()) {
-                check(
-                        before.has(through.index())
-                                && before.termAt(through.index()) == through.term(),
-                        "a purge names an entry of the log",
-                        () -> "%s in %s".formatted(through, before));
-                extent = before.purgedThrough(through);
-            }
+            beginPurge(through);
             store.purge(through);
         } catch (IOException | Error failed) {
             failure = failed;
             throw failed;
         } finally {
             writer.leave();
+        }
+    }
+
+    private synchronized void beginPurge(EntryId through) {
+        checkOpen();
+        checkNotFailed();
+        var before = extent;
+        if (through.index() > before.base().index()) {
+            check(
+                    before.has(through.index()) && before.termAt(through.index()) == through.term(),
+                    "a purge names an entry of the log",
+                    () -> "%s in %s".formatted(through, before));
+            extent = before.purgedThrough(through);
         }
     }
 
@@ -291,26 +312,25 @@ public final class CheckedLogStore implements LogStore {
             return base.term();
         }
 
-        LogExtent after(LogWrite write) {
-            var begun = begun(write);
-            if (write.entries().isEmpty()) {
-                return begun;
+        LogExtent with(List<Entry> entries) {
+            if (entries.isEmpty()) {
+                return this;
             }
-            var last = write.entries().getLast().id();
-            if (last.term() == begun.termAt(begun.lastIndex) && !begun.termStarts.isEmpty()) {
-                return new LogExtent(begun.base, begun.termStarts, last.index(), begun.losses);
+            var last = entries.getLast().id();
+            if (last.term() == termAt(lastIndex) && !termStarts.isEmpty()) {
+                return new LogExtent(base, termStarts, last.index(), losses);
             }
-            var starts = new ArrayList<>(begun.termStarts);
-            for (var entry : write.entries()) {
+            var starts = new ArrayList<>(termStarts);
+            for (var entry : entries) {
                 if (starts.isEmpty() || entry.id().term() > starts.getLast().term()) {
                     starts.add(entry.id());
                 }
             }
-            return new LogExtent(begun.base, List.copyOf(starts), last.index(), begun.losses);
+            return new LogExtent(base, List.copyOf(starts), last.index(), losses);
         }
 
         /// The extent before the entries of the write are added.
-        private LogExtent begun(LogWrite write) {
+        LogExtent begun(LogWrite write) {
             if (write.reset() != null) {
                 return new LogExtent(write.reset(), List.of(), write.keepThrough(), losses + 1);
             }

@@ -2,6 +2,8 @@ package io.balsa.raft.log;
 
 import io.balsa.raft.core.EntryId;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.util.List;
 
@@ -36,6 +38,28 @@ public interface LogStore extends AutoCloseable {
     ///   other. Purging and reading still work
     /// @throws IOException when the disk failed; the store accepts no more writes
     void write(LogWrite write) throws IOException;
+
+    /// Receives the result of a change.
+    @FunctionalInterface
+    interface Completion {
+        /// Must not block or throw.
+        ///
+        /// @param failure what [LogStore#write] would have thrown; null if the change is durable
+        void onComplete(@Nullable IOException failure);
+    }
+
+    /// Like [#write], but a store that batches the writes of several groups returns at once, and
+    /// calls `done` on another thread. The next write may be submitted once `done` is called. A
+    /// purge need not wait for that.
+    default void submit(LogWrite write, Completion done) {
+        IOException failure = null;
+        try {
+            write(write);
+        } catch (IOException failed) {
+            failure = failed;
+        }
+        done.onComplete(failure);
+    }
 
     /// Allows the store to delete the entries up to `through`, inclusive. The store may keep some
     /// of them, and the deletion need not be durable when this returns. So after a restart, the log

@@ -42,7 +42,8 @@ final class CorruptLogEnd {
         return Ballot.UNKNOWN;
     }
 
-    private static Segment open(DiskFile file) throws IOException {
+    /// The segment in `file`, whatever its position in the log.
+    static Segment open(DiskFile file) throws IOException {
         var header = SegmentHeader.read(file);
         if (header.bytes() != file.size()) {
             throw LogFormat.corruption(file.name(), file.size(), "the file is truncated");

@@ -40,6 +40,11 @@ final class SegmentChain implements AutoCloseable {
         return segments.getLast();
     }
 
+    /// The segments before the one that is being written.
+    List<Segment> sealed() {
+        return segments.subList(0, segments.size() - 1);
+    }
+
     /// Chooses as much of `content` as fits into the next frame, rolling to a new segment if
     /// necessary. That is all of it, or as many entries as fit into a segment.
     FrameContent reserve(FrameContent content, EntryId lastEntry) throws IOException {

@@ -282,6 +282,29 @@ public final class SegmentedLog implements LogStore {
         }
     }
 
+    /// The size of the full segments, which a purge can delete. Only the writer may call this.
+    public long sealedBytes() {
+        var bytes = 0L;
+        for (var segment : segments.sealed()) {
+            bytes += segment.bytes();
+        }
+        return bytes;
+    }
+
+    /// The index through which a purge deletes at least one entry and `bytes` of full segments, or
+    /// else all of them. Only the writer may call this.
+    public long lastIndexToFree(long bytes) {
+        var freed = 0L;
+        for (var segment : segments.sealed()) {
+            var before = index.firstIndexFrom(segment) - 1;
+            if (freed >= bytes && before > terms.base().index()) {
+                return before;
+            }
+            freed += segment.bytes();
+        }
+        return index.firstIndexFrom(segments.last()) - 1;
+    }
+
     /// Deletes the segments without entries after `lastIndex`, after the new beginning of the log
     /// is durable. The log then begins after the last entry before the remaining segments, since
     /// segments are deleted as a whole.

@@ -46,13 +46,14 @@ final class LogWorkload {
     /// Writes or purges at random.
     void change(LogStore store) throws IOException {
         if (random.nextInt(5) == 0) {
-            purge(store, expected.anyIndex(random));
+            purgeAny(store);
         } else {
             write(store, nextWrite());
         }
     }
 
-    private void purge(LogStore store, long through) throws IOException {
+    void purgeAny(LogStore store) throws IOException {
+        var through = expected.anyIndex(random);
         possible = List.of(expected, expected.afterPurge(through));
         store.purge(expected.idAt(through));
         settle(possible.getLast());
@@ -62,6 +63,18 @@ final class LogWorkload {
         possible = expected.possibleAfter(write, sizes.atomicBytes());
         store.write(write);
         settle(expected.after(write));
+    }
+
+    void submit(LogStore store, LogWrite write, LogStore.Completion done) {
+        possible = expected.possibleAfter(write, sizes.atomicBytes());
+        store.submit(
+                write,
+                failure -> {
+                    if (failure == null) {
+                        settle(expected.after(write));
+                    }
+                    done.onComplete(failure);
+                });
     }
 
     private void settle(ExpectedLog now) {

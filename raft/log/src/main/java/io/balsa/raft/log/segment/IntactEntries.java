@@ -1,0 +1,78 @@
+package io.balsa.raft.log.segment;
+
+import io.balsa.raft.log.CorruptLogException;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.DiskFile;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/// Reads what is intact in a corrupt log, in the order in which it was written. Changes nothing.
+public final class IntactEntries {
+    private final Visitor visitor;
+
+    /// The segment before the current one, if it was read up to its seal.
+    private @Nullable Segment sealed;
+
+    /// Receives the entries, including those that were truncated later.
+    public interface Visitor {
+        void onPayload(ByteBuffer payload);
+
+        /// Entries may be missing here. After the last call, the log is complete up to its end.
+        void onGap();
+    }
+
+    private IntactEntries(Visitor visitor) {
+        this.visitor = visitor;
+    }
+
+    /// Visits all segments on `disk`.
+    public static void scan(Disk disk, Visitor visitor) throws IOException {
+        var entries = new IntactEntries(visitor);
+        for (var name : SegmentReport.files(disk)) {
+            try (var file = disk.open(name)) {
+                entries.scan(file);
+            } catch (CorruptLogException _) {
+                entries.sealed = null;
+                visitor.onGap();
+            }
+        }
+        if (entries.sealed != null) {
+            visitor.onGap(); // The last segment is missing.
+        }
+    }
+
+    private void scan(DiskFile file) throws IOException {
+        var segment = CorruptLogEnd.open(file);
+        if (sealed == null || sealed.chain() != segment.header().previous()) {
+            visitor.onGap();
+        }
+        var scan = new SegmentScan(segment);
+        for (var frame = nextFrame(scan); frame != null; frame = nextFrame(scan)) {
+            var offset = frame.entriesOffset();
+            for (var record : frame.entries()) {
+                visitor.onPayload(scan.payload(record, offset));
+                offset += record.recordBytes();
+            }
+        }
+        sealed = scan.ending() == SegmentScan.Ending.SEALED ? segment : null;
+        if (scan.ending() == SegmentScan.Ending.TORN) {
+            visitor.onGap();
+        }
+    }
+
+    private @Nullable Frame nextFrame(SegmentScan scan) throws IOException {
+        while (true) {
+            try {
+                return scan.next();
+            } catch (CorruptLogException _) {
+                visitor.onGap();
+                if (scan.skipCorruption() == null) {
+                    return null;
+                }
+            }
+        }
+    }
+}

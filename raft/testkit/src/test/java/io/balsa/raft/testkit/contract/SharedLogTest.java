@@ -1,0 +1,283 @@
+package io.balsa.raft.testkit.contract;
+
+import static io.balsa.raft.testkit.contract.ExampleEntries.commandsOfSize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.raft.core.Ballot;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.LogSlice;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.log.CorruptLogException;
+import io.balsa.raft.log.DiskFullException;
+import io.balsa.raft.log.Entry;
+import io.balsa.raft.log.LogStore;
+import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.shared.SharedLog;
+import io.balsa.raft.testkit.world.PowerFailure;
+import io.balsa.raft.testkit.world.SimulatedDisk;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+class SharedLogTest {
+    private static final int SEGMENT_BYTES = 16_384;
+    private static final Ballot VOTE = new Ballot(3, MemberId.of(2));
+
+    private final SimulatedDisk disk = new SimulatedDisk(new SplittableRandom(1));
+    private final List<Optional<IOException>> results = new ArrayList<>();
+    private SharedLog shared = SharedLog.open(disk, SEGMENT_BYTES, false);
+    private boolean hasWork;
+
+    SharedLogTest() throws IOException {}
+
+    private void restart(boolean isRepairing) throws IOException {
+        disk.cutPower();
+        disk.powerOn();
+        shared = SharedLog.open(disk, SEGMENT_BYTES, isRepairing);
+    }
+
+    private LogStore.Completion noteResult() {
+        return failure -> results.add(Optional.ofNullable(failure));
+    }
+
+    private void flushAll() {
+        shared.onWork(() -> hasWork = true);
+        do {
+            hasWork = false;
+            shared.flush();
+        } while (hasWork);
+    }
+
+    /// Appends entries of 1,000 bytes to a closed group, one write each.
+    private List<Entry> append(long group, int count) throws IOException {
+        try (var store = shared.open(group)) {
+            var entries = commandsOfSize(1_000, store.recovery().log().lastIndex() + 1, count);
+            for (var entry : entries) {
+                store.write(new LogWrite(VOTE, entry.id().index() - 1, List.of(entry)));
+            }
+            return entries;
+        }
+    }
+
+    private void assertHolds(long group, List<Entry> entries) throws IOException {
+        try (var store = shared.open(group)) {
+            assertThat(store.recovery().ballot()).isEqualTo(VOTE);
+            assertThat(store.read(1, Long.MAX_VALUE, Long.MAX_VALUE)).isEqualTo(entries);
+        }
+    }
+
+    private Ballot ballotOf(long group) throws IOException {
+        try (var store = shared.open(group)) {
+            return store.recovery().ballot();
+        }
+    }
+
+    @Test
+    void writesTheBallotsAndEntriesOfAllGroupsWithOneFsync() throws IOException {
+        shared.close();
+        shared = SharedLog.open(disk.directory("large"), 4 << 20, false);
+        var writesBefore = disk.writes();
+
+        for (var group = 1; group <= 10_000; group++) {
+            shared.open(group).submit(new LogWrite(VOTE, 0, commandsOfSize(8, 1, 1)), noteResult());
+        }
+        assertThat(results).isEmpty();
+        shared.flush();
+
+        assertThat(disk.writes() - writesBefore).isEqualTo(1);
+        assertThat(results).hasSize(10_000).containsOnly(Optional.empty());
+    }
+
+    @Test
+    void listsTheGroupsThatHaveWrittenAndAreNotDeleted() throws IOException {
+        append(5, 1);
+        append(-2, 1);
+        append(9, 3);
+        shared.open(4).close();
+        shared.delete(9, noteResult());
+        assertThatThrownBy(() -> shared.open(9)).hasMessage("the log of group 9 is in use");
+        shared.flush();
+
+        restart(false);
+
+        assertThat(results).containsExactly(Optional.empty());
+        assertThat(shared.groups()).containsExactly(-2L, 5L);
+        assertThat(ballotOf(9)).isEqualTo(Ballot.NONE);
+        var recent = append(9, 1);
+        restart(false);
+        assertHolds(9, recent);
+    }
+
+    @Test
+    void cancelsAQueuedWriteWhenItsGroupIsClosed() throws IOException {
+        var store = shared.open(1);
+        store.submit(new LogWrite(VOTE, 0, List.of()), noteResult());
+        store.close();
+
+        shared.flush();
+
+        assertThat(results).singleElement().matches(Optional::isPresent);
+        assertThat(shared.groups()).isEmpty();
+    }
+
+    @Test
+    void aQuietGroupPinsNoSegment() throws IOException {
+        var quiet = append(1, 3);
+        try (var voter = shared.open(3);
+                var busy = shared.open(2)) {
+            voter.write(new LogWrite(VOTE, 0, List.of()));
+            for (var entry : commandsOfSize(1_000, 1, 2_000)) {
+                busy.write(new LogWrite(null, entry.id().index() - 1, List.of(entry)));
+                busy.purge(entry.id());
+                assertThat(disk.usedBytes()).isLessThan(8L * SEGMENT_BYTES);
+            }
+        }
+
+        restart(false);
+
+        assertHolds(1, quiet);
+        assertHolds(3, List.of());
+    }
+
+    @Test
+    void rewritesNothingWhileMostEntriesAreLive() throws IOException {
+        append(1, 100);
+        flushAll();
+
+        assertThat(disk.list()).contains("0000000001.log");
+    }
+
+    @Test
+    void freesAFullDiskWhoseOldestSegmentsAreLive() throws IOException {
+        var quiet = append(1, 100);
+        var last = append(2, 60).getLast().id();
+        disk.limitCapacity(disk.usedBytes());
+        try (var store = shared.open(2)) {
+            var write = new LogWrite(null, 60, commandsOfSize(7_000, 61, 3));
+            assertThatThrownBy(() -> store.write(write)).isInstanceOf(DiskFullException.class);
+
+            store.purge(last);
+            flushAll();
+
+            store.write(write);
+        }
+        restart(false);
+        assertHolds(1, quiet);
+    }
+
+    @Test
+    void deletesAGroupOnAFullDiskAndReusesItsSpace() throws IOException {
+        var kept = new ArrayList<>(append(1, 20));
+        disk.limitCapacity(disk.usedBytes() + 5L * SEGMENT_BYTES);
+        assertThatThrownBy(() -> append(2, 1_000)).isInstanceOf(DiskFullException.class);
+        try (var store = shared.open(3)) {
+            assertThatThrownBy(() -> fillWithBallots(store)).isInstanceOf(DiskFullException.class);
+        }
+
+        shared.delete(2, noteResult());
+        flushAll();
+
+        assertThat(results).containsExactly(Optional.empty());
+        kept.addAll(append(1, 30));
+        assertHolds(1, kept);
+    }
+
+    private static void fillWithBallots(LogStore store) throws IOException {
+        for (var term = 1; term < 200; term++) {
+            store.write(new LogWrite(new Ballot(term, null), 0, List.of()));
+        }
+    }
+
+    @Test
+    void keepsAnUnusableGroupClosedUntilItIsDeleted() throws IOException {
+        append(1, 1);
+        var other = append(2, 1);
+        try (var store = shared.open(1)) {
+            store.markUnusable("it has diverged");
+        }
+
+        restart(true);
+
+        assertThatThrownBy(() -> shared.open(1)).hasMessageContaining("it has diverged");
+        assertThatThrownBy(shared.files(1)::replace).isInstanceOf(CorruptLogException.class);
+        assertHolds(2, other);
+        shared.delete(1, noteResult());
+        shared.flush();
+        assertThat(ballotOf(1)).isEqualTo(Ballot.NONE);
+    }
+
+    @Test
+    void repairsOneGroupWhoseSnapshotIsMissing() throws IOException {
+        var other = append(2, 2);
+        try (var store = shared.open(1)) {
+            store.write(new LogWrite(VOTE, new EntryId(1, 50), 50, commandsOfSize(10, 51, 2)));
+        }
+
+        MemberStores.open(shared.files(1), disk.directory("snapshots"), true).close();
+        restart(false);
+
+        try (var store = shared.open(1)) {
+            assertThat(store.recovery().log()).isEqualTo(LogSlice.EMPTY);
+            assertThat(store.recovery().ballot())
+                    .isEqualTo(VOTE.withCorruption(new EntryId(1, 52)));
+        }
+        assertHolds(2, other);
+    }
+
+    @Test
+    void salvagesWhatIsKnownOfEachGroupWhereverThePowerFailsDuringTheRepair() throws IOException {
+        append(1, 1);
+        append(2, 30);
+        disk.flipBit("0000000001.log", 8 * 5_000);
+        assertThatThrownBy(() -> restart(false)).isInstanceOf(CorruptLogException.class);
+        var restoreCorruptDisk = disk.copy();
+
+        var isDone = false;
+        for (var operations = 0; !isDone; operations++) {
+            disk.cutPower();
+            restoreCorruptDisk.run();
+            isDone = repairsWithin(operations);
+            restart(true);
+
+            assertThat(shared.groups()).containsExactly(1L, 2L);
+            assertThat(ballotOf(1)).isEqualTo(VOTE.withCorruption(Ballot.UNKNOWN));
+            assertThat(ballotOf(2)).isEqualTo(VOTE.withCorruption(new EntryId(1, 30)));
+            assertThat(disk.list()).contains("0000000001.log.damaged");
+        }
+        assertThat(ballotOf(3)).isEqualTo(Ballot.NONE);
+        append(1, 1);
+        append(2, 1);
+        restart(true);
+        assertThat(disk.list()).noneMatch(name -> name.endsWith(".damaged"));
+    }
+
+    private boolean repairsWithin(int operations) throws IOException {
+        disk.powerOn();
+        disk.losePowerAfter(operations);
+        try {
+            assertThat(SharedLog.open(disk, SEGMENT_BYTES, true).repairs()).isNotEmpty();
+            disk.cancelPowerFailure();
+            return true;
+        } catch (PowerFailure _) {
+            return false;
+        }
+    }
+
+    @Test
+    void doesNotTrustTheEndOfALogWhoseLastSegmentIsMissing() throws IOException {
+        append(1, 20);
+        disk.delete("0000000002.log");
+
+        restart(true);
+
+        assertThat(ballotOf(1).lost()).isEqualTo(Ballot.UNKNOWN);
+    }
+}
