@@ -54,7 +54,7 @@ public final class DiskSpace {
         }
     }
 
-    private long reserveBytes() {
+    long reserveBytes() {
         return Math.min(RESERVED_FILES * files.fileBytes(), capacityBytes / RESERVE_DIVISOR);
     }
 

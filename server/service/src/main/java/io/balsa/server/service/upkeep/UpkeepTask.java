@@ -44,6 +44,7 @@ public final class UpkeepTask implements AutoCloseable {
     private final Scheduler clock;
     private final DiskSpace space;
     private final CleaningSchedule cleaning;
+    private final LogTrimming trimming;
     private final ScrubSchedule scrubbing;
     private final Repair repair;
     private final Lane lane;
@@ -72,6 +73,7 @@ public final class UpkeepTask implements AutoCloseable {
         this.space = new DiskSpace(files);
         this.cleaning =
                 new CleaningSchedule(files, space, parts.trigger, parts.compactions, syncAt);
+        this.trimming = new LogTrimming(space, parts.trigger);
         this.scrubbing = new ScrubSchedule(files, scrubIntervalNanos, syncAt);
         this.repair = new Repair(files, parts.store, parts.trigger, syncAt);
         this.lane = runtime.lane("upkeep", this::run);
@@ -92,6 +94,7 @@ public final class UpkeepTask implements AutoCloseable {
             var now = clock.nanoTime();
             var statistics = files.statistics();
             space.measure(statistics);
+            trimming.advance(statistics);
             sync(statistics, now);
             var isBusy = statistics.bytes() != lastBytes;
             isBusy |= repair.advance(statistics, now);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -69,6 +70,30 @@ class SpaceQuotaTest {
         client.compact(client.deleteAll());
         members.await(() -> !server.running().member().store().isFull());
         put(client, 10, VALUE);
+    }
+
+    /// Between snapshots, the log takes three times the reserve.
+    @Test
+    void aMemberThatMissedTheLastPutsDoesNotProlongTheAlarm() {
+        var settings = new HashMap<>(SMALL_FILES);
+        settings.putAll(
+                Map.of("snapshot.bytes_max", "786432", "raft.log_retention_bytes", "131072"));
+        var servers = members.three(settings);
+        var leader = members.leader(servers);
+        var follower = members.followers(servers).getFirst();
+        var client = new StoreClient(members, leader);
+        servers.forEach(each -> each.disk().limitCapacity(4 << 20));
+        members.advance(Duration.ofSeconds(2));
+        follower.crash();
+        assertThatThrownBy(() -> put(client, 600, VALUE)).hasMessage(FULL);
+        follower.start();
+        members.advance(Duration.ofSeconds(10));
+
+        client.compact(client.deleteAll());
+
+        members.advance(Duration.ofSeconds(20));
+        put(client, 10, VALUE);
+        assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().appliedIndex());
     }
 
     @Test
