@@ -48,6 +48,13 @@ class BackupSimulationTest {
                 .allMatch(situation -> coverage.of(situation) > 0);
     }
 
+    /// With this seed, a leader fails after an object whose name has the time of a later revision.
+    @Test
+    @Tag("nightly")
+    void aNewLeaderDoesNotUnderstateTheAge() {
+        assertThat(ServerSimulation.run(Plan.ofBackup(274_709_166_066L)).violation()).isNull();
+    }
+
     @Test
     @Tag("nightly")
     void aSeedAlwaysGivesTheSameRun() {

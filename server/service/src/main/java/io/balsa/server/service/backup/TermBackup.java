@@ -1,7 +1,5 @@
 package io.balsa.server.service.backup;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.balsa.kv.store.files.Pin;
 import io.balsa.server.service.backup.BackupReadView.State;
 import io.balsa.server.service.backup.archive.ObjectName;
@@ -83,11 +81,6 @@ final class TermBackup {
         this.changes =
                 new ChangeUploader(
                         timeline, leader, parts.replica().changes(), parts.objectBytes(), revision);
-        if (last != null) {
-            var age = Duration.between(last.time(), parts.runtime().wallClock().instant());
-            this.uploadedNanos = inspectionDueNanos - Math.max(0, NANOSECONDS.convert(age));
-            updateRestorable();
-        }
     }
 
     private static boolean reaches(
@@ -97,6 +90,8 @@ final class TermBackup {
         return wanted == null || end.compareTo(wanted) >= 0;
     }
 
+    /// Null until this term has caught up. The names of its predecessor's objects do not tell how
+    /// far behind they are: their time may be that of a much later revision.
     synchronized @Nullable Restorable restorable() {
         return restorable;
     }
