@@ -49,8 +49,7 @@ class MigrateCommandIT {
                 "put leased 1 --lease " + lease);
         on(old, "put a 2", "del gone", "compact 6", "put b 3", "txn --put a 4 --delete b");
         addUser("root", "secret");
-        addUser("ann", "word");
-        on(old, "user grant-role root root");
+        on(old, "user add ann:word", "user grant-role root root");
         on(
                 old,
                 "role add some",

@@ -90,7 +90,7 @@ public record EtcdAuth(StoreRequests requests, ResponseHeaders headers, Login lo
             Status.INVALID_ARGUMENT.withDescription("etcdserver: permission not given");
     private static final Status BAD_HASH =
             Status.INVALID_ARGUMENT.withDescription(
-                    "balsa: hashedPassword is not a bcrypt hash in Base64");
+                    "balsa: hashedPassword is not a bcrypt or Argon2id hash in Base64");
 
     public BindableService bind(Pipeline pipeline) {
         return new GrpcService(pipeline, AuthGrpc.getServiceDescriptor(), EtcdErrors::exception)

@@ -68,7 +68,9 @@ public final class Passwords {
     /// A hash records its parameters: variant, version, memory in KiB, iterations, parallelism,
     /// salt and hash. So the [Cost] can change.
     private static final Pattern HASH =
-            Pattern.compile("\\$argon2id\\$v=19\\$m=(\\d+),t=(\\d+),p=1\\$([^$]+)\\$([^$]+)");
+            Pattern.compile(
+                    "\\$argon2id\\$v=19\\$m=([1-9]\\d{0,8}),t=([1-9]\\d{0,8}),p=1"
+                            + "\\$([+/A-Za-z0-9]{22})\\$([+/A-Za-z0-9]{43})");
 
     private final RandomGenerator random;
     private final Cost cost;
@@ -121,9 +123,14 @@ public final class Passwords {
         };
     }
 
-    /// Whether `text` looks like a bcrypt hash, as etcd creates them.
+    /// Whether `text` is a hash as etcd or Balsa creates them. An Argon2 hash must not exceed the
+    /// default cost, because every login would take that much memory.
     public static boolean isHash(String text) {
-        return text.matches("\\$2[aby]\\$\\d\\d\\$[./A-Za-z0-9]{53}");
+        var parts = HASH.matcher(text);
+        return parts.matches()
+                ? Integer.parseInt(parts.group(1)) <= Cost.DEFAULT.memoryKib
+                        && Integer.parseInt(parts.group(2)) <= Cost.DEFAULT.iterations
+                : text.matches("\\$2[aby]\\$\\d\\d\\$[./A-Za-z0-9]{53}");
     }
 
     /// The hash of a new password.

@@ -38,7 +38,10 @@ class PasswordsTest {
         assertThat(passwords.check(here, "root", "secret", others).join()).isTrue();
         assertThat(passwords.check(here, "root", "Secret", others).join()).isFalse();
         assertThat(Passwords.isHash(others)).isTrue();
-        assertThat(Passwords.isHash(hash)).isFalse();
+        assertThat(Passwords.isHash(hash)).isTrue();
+        assertThat(Passwords.isHash(hash.replaceFirst("m=\\d+", "m=999999"))).isFalse();
+        assertThat(Passwords.isHash(hash.replaceFirst("t=\\d+", "t=3"))).isFalse();
+        assertThat(Passwords.isHash(hash + "A")).isFalse();
     }
 
     /// etcd's Go client logs in again for every watch and every keep-alive stream.
