@@ -3,6 +3,7 @@ package io.balsa.kv.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.command.Command.BumpRevision;
 import io.balsa.kv.store.command.Command.LeaseCopy;
 import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.lease.Lease;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 
 class ReplayTest {
     private LoggedStore copy = new LoggedStore();
@@ -129,6 +131,96 @@ class ReplayTest {
 
         assertThat(copy.store.lease(7)).isEqualTo(new Lease(7, 1_000, 60_000, 1));
         assertThat(copy.store.lease(8)).isNull();
+    }
+
+    @Test
+    void leavesRoomForTheRevisionsOfARestore() {
+        assertThat(apply(new Replay(1, BumpRevision.REVISION_MAX, true, List.of(), List.of())))
+                .isEqualTo(new Rejected(1, Problem.INVALID_REPLAY));
+    }
+
+    /// Nearly valid requests with extreme numbers, between other commands.
+    @Test
+    void whateverItAcceptsCanBeReadCleanedAndRestored() throws Exception {
+        var accepted = 0;
+        for (var seed = 0; seed < 20; seed++) {
+            var random = new SplittableRandom(seed);
+            var commands = new RandomCommands(seed);
+            copy = new LoggedStore();
+            for (var i = 0; i < 100; i++) {
+                copy.apply(commands.encoded());
+                if (apply(hostile(random)) instanceof TxnResult result && result.succeeded()) {
+                    accepted++;
+                }
+                if (random.nextInt(10) == 0) {
+                    assertIsIntact();
+                }
+            }
+        }
+        assertThat(accepted).isGreaterThan(200);
+    }
+
+    private void assertIsIntact() throws Exception {
+        copy.checkpointAndClean();
+        var installed = new LoggedStore();
+        Snapshots.install(copy.store, installed.store);
+        var restored = new LoggedStore();
+        restored.store.restore(copy.store.content());
+        var all = RangeQuery.of(KeyRange.ALL);
+
+        assertThat(installed.store.digest()).isEqualTo(copy.store.digest());
+        assertThat(installed.store.read(all)).isEqualTo(copy.store.read(all));
+        assertThat(restored.store.read(all)).isEqualTo(copy.store.read(all));
+        assertThat(restored.store.keyValueHash()).isEqualTo(copy.store.keyValueHash());
+    }
+
+    private Replay hostile(SplittableRandom random) {
+        var after = copy.store.revision();
+        var isCompacted = random.nextInt(3) == 0;
+        var revision = after + 1;
+        var changes = new ArrayList<KeyValue>();
+        for (var left = random.nextInt(4); left > 0; left--) {
+            revision += random.nextInt(isCompacted ? 3 : 2) * Math.min(changes.size(), 1);
+            var key = "k" + random.nextInt(isCompacted ? 1_000 : 6);
+            var old = copy.get(key);
+            changes.add(
+                    new KeyValue(
+                            Bytes.of(key),
+                            Bytes.of("v".repeat(random.nextInt(300))),
+                            distort(old == null ? revision : old.createRevision(), random),
+                            distort(revision, random),
+                            distort(
+                                    old == null ? 1 : (old.version() + 1) * random.nextInt(2),
+                                    random),
+                            distort(0, random),
+                            (int) distort(changes.size(), random)));
+        }
+        var lease =
+                new LeaseCopy(
+                        random.nextInt(-1, 3),
+                        distort(1_000L * random.nextInt(2), random),
+                        distort(0, random));
+        return new Replay(
+                after,
+                distort(changes.isEmpty() ? after : revision, random),
+                isCompacted,
+                random.nextBoolean() ? List.of(lease) : List.of(),
+                changes);
+    }
+
+    private static long distort(long number, SplittableRandom random) {
+        long[] others = {
+            number - 1,
+            number + 1,
+            0,
+            1,
+            -1,
+            Integer.MAX_VALUE,
+            1L << 40,
+            Long.MAX_VALUE,
+            Long.MIN_VALUE
+        };
+        return random.nextInt(8) == 0 ? others[random.nextInt(others.length)] : number;
     }
 
     private static KeyValue created(String key, long revision, long lease) {

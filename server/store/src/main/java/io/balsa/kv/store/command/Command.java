@@ -51,6 +51,9 @@ public sealed interface Command {
             List<LeaseCopy> leases,
             List<KeyValue> changes)
             implements Command {
+        /// Far below [BumpRevision#REVISION_MAX], so that a restore can still continue above it.
+        public static final long REVISION_MAX = 1L << 53;
+
         /// etcd's maximum TTL.
         public static final long MILLIS_MAX = 9_000_000_000_000L;
 

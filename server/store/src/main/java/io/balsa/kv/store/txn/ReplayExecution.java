@@ -1,6 +1,5 @@
 package io.balsa.kv.store.txn;
 
-import io.balsa.kv.store.command.Command.BumpRevision;
 import io.balsa.kv.store.command.Command.Replay;
 import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.Bytes;
@@ -47,7 +46,7 @@ public record ReplayExecution(MvccStore store, Replay command) {
     }
 
     private boolean hasValidRevisions() {
-        if (command.through() > BumpRevision.REVISION_MAX) {
+        if (command.through() > Replay.REVISION_MAX) {
             return false;
         }
         var last = command.after();

@@ -29,6 +29,8 @@ import io.balsa.wire.etcd.LeaseGrantRequest;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseRevokeRequest;
 import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.v1.KVServiceGrpc;
+import io.balsa.wire.v1.ReplayRequest;
 import io.grpc.ManagedChannel;
 
 import org.junit.jupiter.api.Test;
@@ -144,6 +146,24 @@ class ContinuousBackupTest {
         assertRestores(new Latest(), after);
         assertThatThrownBy(() -> restore(new Revision(large)))
                 .hasMessageContainingAll("were never uploaded", "before it is revision " + before);
+    }
+
+    @Test
+    void offersNoRevisionThatAMigrationHasSkipped() throws IOException {
+        var server = members.alone(BACKUP);
+        advanceSeconds(1);
+        var replay = ReplayRequest.newBuilder().setAfter(1).setThrough(9).setCompacted(true);
+        replay.addChangesBuilder()
+                .setKey(copyFromUtf8("k"))
+                .setCreateRevision(4)
+                .setModRevision(9)
+                .setVersion(2);
+        var _ = KVServiceGrpc.newBlockingStub(channel(server)).replay(replay.build());
+        advanceSeconds(6);
+
+        assertThat(restore(new Latest()).revision()).isEqualTo(9);
+        assertThatThrownBy(() -> restore(new Revision(5)))
+                .hasMessageContaining("after revision 1 and before 9 were never uploaded");
     }
 
     @Test
