@@ -26,6 +26,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,8 @@ public final class ImportCommand implements Callable<Integer> {
             }
             writer.flush();
             return report(writer.written());
+        } catch (NoSuchFileException missing) {
+            throw CommandLineFailure.failed(file + " does not exist", missing);
         } catch (IOException failure) {
             throw CommandLineFailure.failed("cannot read %s: %s".formatted(file, failure), failure);
         }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -61,12 +62,22 @@ record PastKeys(long revision, Iterator<KeyValue> keyValues) {
                     case PointInTime.Revision(var revision) -> new RestoreTarget.Revision(revision);
                     case PointInTime.Time(var time) -> new RestoreTarget.Time(time);
                 };
-        return backup.use(
-                "read",
-                err,
-                (store, progress) ->
-                        BackupReader.open(store)
-                                .read(target, progress, state -> of(state, prefix)));
+        var found =
+                backup.use(
+                        "read",
+                        err,
+                        (store, progress) ->
+                                BackupReader.open(store)
+                                        .read(
+                                                target,
+                                                progress,
+                                                state ->
+                                                        Map.entry(
+                                                                state.time(), of(state, prefix))));
+        // A backup that has stopped ends long before the requested time.
+        err.printf(
+                "from the backup: revision %d, of %s%n", found.getValue().revision, found.getKey());
+        return found.getValue();
     }
 
     private static PastKeys of(RestorePoint state, Bytes prefix) throws IOException {
