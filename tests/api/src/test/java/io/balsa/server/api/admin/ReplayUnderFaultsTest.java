@@ -139,7 +139,7 @@ class ReplayUnderFaultsTest {
         }
     }
 
-    /// It strikes while the next request is under way.
+    /// It strikes while the next request is in flight.
     private void scheduleFault() {
         var victim = servers.get(random.nextInt(servers.size()));
         var kind = random.nextInt(8);
