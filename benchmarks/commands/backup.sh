@@ -4,10 +4,10 @@
 # several uploads. Then one member is filled with values of 10,000 bytes and killed, and its backup is restored.
 
 option url '' 'an empty destination, such as s3://BUCKET/PATH; by default, a directory next to the data'
-option rounds 5 'rounds of the throughput measurement'
+option rounds 5 'rounds of the throughput measurement; 0 skips it'
 option seconds 20 'length of a round, per cluster'
 option warmup 40 'seconds of puts per cluster before the first round'
-option mib 10240 'size of the store that is restored'
+option mib 10240 'size of the store that is restored; 0 skips the restore'
 
 # destination NAME: a subdirectory of the destination.
 destination() {
@@ -16,24 +16,34 @@ destination() {
   printf '%s' "$path/$1${url:${#path}}"
 }
 
+# revision PORT
+revision() { http --data '{"key":"YQ=="}' "http://127.0.0.1:$1/v3/kv/range" | sed -E 's/.*"revision":"([0-9]+)".*/\1/'; }
+
+# The CPU time in milliseconds and the revision of each cluster.
+counters() {
+  echo "$(cpu_millis "${members[@]:0:size}") $(revision "$port") $(cpu_millis "${members[@]:size}") $(revision "$second_port")"
+}
+
+# An upload may fall into the other cluster's turn. So the CPU time, which does not depend on that, is compared too.
 measure_throughput() {
-  local cluster targets=
-  echo 'During warm-up, with 64 clients'
-  for cluster in without= "with=backup.url=$(destination throughput)"; do
-    start_cluster "$port" "$cluster"
-    await_ready "$(endpoints "$port")"
-    targets+=${targets:+,}${cluster%%=*}=$(endpoints "$port")
-    cost "${cluster%%=*}" "${members[*]: -3}" put --duration "${opt[warmup]}s" --endpoints "$(endpoints "$port")"
-    port=$((port + 2 * size))
-  done
-  bench put --interleave "$targets" --rounds "${opt[rounds]}" --clients 64 --duration "${opt[seconds]}s" --warmup 200ms \
-    --warmup-rounds 1 --no-fill
+  local before clusters
+  clusters=without=$(endpoints "$port"),with=$(endpoints "$second_port")
+  start_balsa "$port"
+  start_balsa "$second_port" "backup.url=$(destination throughput)"
+  await_ready "$(endpoints "$port"),$(endpoints "$second_port")"
+  bench put --clients 64 --warmup 0s --duration "${opt[warmup]}s" --endpoints "$(endpoints "$second_port")" >/dev/null
+  bench put --clients 64 --warmup 0s --duration "${opt[warmup]}s" --endpoints "$(endpoints "$port")" >/dev/null
+  before=$(counters)
+  bench put --interleave "$clusters" --rounds "${opt[rounds]}" --clients 64 --duration "${opt[seconds]}s" --warmup 200ms \
+    --warmup-rounds 0 --no-fill
+  echo "$before $(counters)" | awk '{ without = 1000 * ($5 - $1) / ($6 - $2); with = 1000 * ($7 - $3) / ($8 - $4)
+    printf "CPU time per put: %d µs without a backup, %d µs with one (%+.1f %%)\n", without, with, 100 * (with / without - 1) }'
   stop_clusters
 }
 
 # has_backup_of REVISION
 has_backup_of() {
-  curl --silent --noproxy '*' "http://127.0.0.1:$port/metrics" |
+  http "http://127.0.0.1:$port/metrics" |
     awk -v wanted="$1" '/^backup_revision/ && $2 != "NaN" && $2 + 0 >= wanted { found = 1 } END { exit !found }'
 }
 
@@ -62,6 +72,7 @@ measure_restore() {
 main() {
   build_balsa
   "$balsa" --version
-  measure_throughput
-  measure_restore
+  [ "${opt[rounds]}" = 0 ] || measure_throughput
+  [ "${opt[mib]}" = 0 ] || measure_restore
+  machine
 }
