@@ -7,15 +7,15 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /// The name of a cluster, and the id derived from it that members compare.
-record ClusterName(String name) {
-    ClusterName {
+public record ClusterName(String name) {
+    public ClusterName {
         if (!UTF_8.newEncoder().canEncode(name)) {
             throw new IllegalArgumentException(
                     "the cluster name is not valid Unicode: it has an unpaired surrogate");
         }
     }
 
-    long id() {
+    public long id() {
         try {
             var digest = MessageDigest.getInstance("SHA-256").digest(name.getBytes(UTF_8));
             return ByteBuffer.wrap(digest).getLong();

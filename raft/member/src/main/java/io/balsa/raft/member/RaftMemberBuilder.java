@@ -28,7 +28,6 @@ import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.SharedSecret;
 import io.balsa.raft.transport.TransportOptions;
 import io.balsa.raft.transport.socket.SocketTransport;
-import io.balsa.raft.transport.tcp.TcpProtocol;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +35,6 @@ import org.slf4j.LoggerFactory;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -314,25 +312,8 @@ public final class RaftMemberBuilder<R> {
     private SocketTransport openTransport(MemberId self) throws IOException {
         var options = secret == null ? transportOptions : transportOptions.with(secret);
         var listen = address(self, null);
-        if (!options.authenticatesPeers() && !isLocal(listen)) {
-            LOG.warn(
-                    "INSECURE: peer traffic is unauthenticated, so"
-                            + " anyone who can reach {} can impersonate a member and change all"
-                            + " data. Configure mutual TLS or a shared secret on all members, or"
-                            + " listen on 127.0.0.1",
-                    listen);
-        }
-        return SocketTransport.open(
-                new TcpProtocol(),
-                new Identity(cluster.id(), self),
-                listen,
-                contacts.or(initialMembers).addresses(),
-                options);
-    }
-
-    private static boolean isLocal(PeerAddress listen) {
-        var address = new InetSocketAddress(listen.host(), listen.port()).getAddress();
-        return address != null && address.isLoopbackAddress();
+        return TcpTransport.open(
+                new Identity(cluster.id(), self), listen, contacts.or(initialMembers), options);
     }
 
     /// The address to listen on, with `port` if that is already known.
