@@ -6,6 +6,7 @@ module io.balsa.raft.node {
     requires org.slf4j;
 
     exports io.balsa.raft.node;
+    exports io.balsa.raft.node.hosting;
     exports io.balsa.raft.node.metrics;
     exports io.balsa.raft.node.runtime;
 }

@@ -37,6 +37,7 @@ public sealed interface PeerMessage {
             case SnapshotChunk chunk -> chunk.contentBytes();
             case FileChunk chunk -> chunk.content.remaining();
             case Application message -> message.content.remaining();
+            case Routed routed -> routed.message.bytes();
             case ProposalAccepted _,
                     ProposalRejected _,
                     ChangeRequest _,
@@ -45,6 +46,8 @@ public sealed interface PeerMessage {
                     FileAck _,
                     FileRequest _,
                     FilesUnavailable _,
+                    Quiesce _,
+                    Wake _,
                     AppliedDigest _ ->
                     0;
         };
@@ -174,6 +177,23 @@ public sealed interface PeerMessage {
             return content.duplicate();
         }
     }
+
+    /// A message between two members of `group`, on the link that all groups of two hosts share.
+    record Routed(GroupId group, MemberId from, MemberId to, PeerMessage message)
+            implements PeerMessage {
+        public Routed {
+            if (message instanceof Routed) {
+                throw new IllegalArgumentException("a message is routed only once");
+            }
+        }
+    }
+
+    /// The leader of `term` stops sending heartbeats, because its group is idle. Its log is
+    /// committed, and ends at `lastIndex`. Only members with a host send this.
+    record Quiesce(long term, long lastIndex) implements PeerMessage {}
+
+    /// Ends the receiver's quiescence: a follower needs heartbeats, or a leader has stopped.
+    record Wake() implements PeerMessage {}
 
     /// A message of a transfer of a snapshot or of files. These bypass the event loop.
     sealed interface Transfer extends PeerMessage {}

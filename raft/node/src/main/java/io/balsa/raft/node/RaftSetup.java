@@ -9,10 +9,12 @@ import io.balsa.raft.log.CheckedLogStore;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 import java.util.random.RandomGenerator;
 
@@ -43,13 +45,26 @@ public record RaftSetup<R>(
     ///   which keeps its whole log
     /// @param transport shared by all groups in the process
     /// @param random for election timeouts, and for numbers that must not repeat after a restart
+    /// @param hosting null unless the member is one of many on a `RaftHost`
     public record Environment(
             NodeRuntime runtime,
             LogStore store,
             @Nullable SnapshotStore snapshots,
             Transport transport,
             RandomGenerator random,
-            Observer observer) {
+            Observer observer,
+            @Nullable Hosting hosting) {
+        /// An environment without a host.
+        public Environment(
+                NodeRuntime runtime,
+                LogStore store,
+                @Nullable SnapshotStore snapshots,
+                Transport transport,
+                RandomGenerator random,
+                Observer observer) {
+            this(runtime, store, snapshots, transport, random, observer, null);
+        }
+
         /// An environment without snapshots.
         public Environment(
                 NodeRuntime runtime,
@@ -61,7 +76,7 @@ public record RaftSetup<R>(
         }
 
         private Environment on(NodeRuntime runtime) {
-            return new Environment(runtime, store, snapshots, transport, random, observer);
+            return new Environment(runtime, store, snapshots, transport, random, observer, hosting);
         }
 
         private Environment checked() {
@@ -71,7 +86,13 @@ public record RaftSetup<R>(
                     snapshots == null ? null : new CheckedSnapshotStore(snapshots),
                     transport,
                     random,
-                    observer);
+                    observer,
+                    hosting);
+        }
+
+        /// The logger for events that an operator should see. On a host, it names the group.
+        public Logger logger(Logger standalone) {
+            return hosting == null ? standalone : hosting.logger();
         }
     }
 
@@ -140,7 +161,8 @@ public record RaftSetup<R>(
                         environment.snapshots,
                         transport,
                         environment.random,
-                        environment.observer);
+                        environment.observer,
+                        environment.hosting);
         return with(nodeLimits, options, snapshots, changed, machine);
     }
 
@@ -157,6 +179,11 @@ public record RaftSetup<R>(
                 snapshots,
                 environment.checked(),
                 new CheckedStateMachine<>(machine));
+    }
+
+    /// Returns a copy with a different environment.
+    public RaftSetup<R> withEnvironment(Environment environment) {
+        return with(nodeLimits, options, snapshots, environment, machine);
     }
 
     /// Returns a copy with a different runtime.

@@ -252,6 +252,11 @@ public final class Applier<R> {
         queue.forEach(work -> expireReads(work, now));
     }
 
+    /// Whether reads are queued on their callers' executors.
+    boolean hasDirectReads() {
+        return !direct.isEmpty();
+    }
+
     /// Fails the expired reads that are queued on their callers' executors.
     void expireDirectReads(long now) {
         direct.expire(now);

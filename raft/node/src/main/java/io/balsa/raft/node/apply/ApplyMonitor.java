@@ -66,6 +66,11 @@ public final class ApplyMonitor {
         }
     }
 
+    /// Whether there is nothing to monitor until the lane gets more work.
+    public boolean isIdle() {
+        return work == null && !applier.hasDirectReads();
+    }
+
     /// The time of the next check.
     public long deadline() {
         return pollAt;

@@ -67,6 +67,10 @@ final class DirectReads {
         open.removeIf(batch -> batch.queries.stream().allMatch(Read::isDone));
     }
 
+    boolean isEmpty() {
+        return open.isEmpty();
+    }
+
     void failAll(RaftException reason) {
         open.forEach(batch -> batch.queries.forEach(query -> query.fail(reason)));
         open.clear();

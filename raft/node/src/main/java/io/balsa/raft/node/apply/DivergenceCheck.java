@@ -4,6 +4,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.node.DivergedException;
 import io.balsa.raft.node.PeerMessage.AppliedDigest;
+import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.monitor.CounterRecorder;
@@ -18,8 +19,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.LinkedBlockingQueue;
 
 /// Detects members whose applied entries or states differ. Members exchange digests of what they
 /// have applied. A member that disagrees with a majority stops itself; no other member can stop it.
@@ -31,11 +32,14 @@ public final class DivergenceCheck {
     static final long IDLE_NANOS = 200_000_000;
 
     /// The interval between further comparisons while idle: a message may have been lost, or a
-    /// member may have started.
+    /// member may have started. There are none on a host, whose idle groups are silent.
     static final long REPEAT_NANOS = 10_000_000_000L;
 
     /// How many of its own digests a member keeps, for members that are behind.
     private static final int KEPT_DIGESTS_MAX = 1_024;
+
+    /// The same on a host, where thousands of groups keep them.
+    private static final int KEPT_DIGESTS_ON_HOST_MAX = 16;
 
     /// How many received digests may be queued. Further ones are dropped.
     private static final int WAITING_DIGESTS_MAX = 1_024;
@@ -48,10 +52,12 @@ public final class DivergenceCheck {
     private record Checkpoint(AppliedDigest own, SortedMap<MemberId, AppliedDigest> others) {}
 
     private final MemberId self;
+    private final boolean isHosted;
+    private final Logger log;
     private final Transport.Link link;
     private final Applier<?> applier;
     private final CounterRecorder counterRecorder;
-    private final Queue<Arrived> arrived = new ArrayBlockingQueue<>(WAITING_DIGESTS_MAX);
+    private final Queue<Arrived> arrived = new LinkedBlockingQueue<>(WAITING_DIGESTS_MAX);
     private final TreeMap<Long, Checkpoint> checkpoints = new TreeMap<>();
     private final NavigableSet<MemberId> divergedFrom = new ConcurrentSkipListSet<>();
     private long seenIndex;
@@ -59,11 +65,13 @@ public final class DivergenceCheck {
     private volatile boolean isClosed;
 
     public DivergenceCheck(
-            MemberId self,
+            RaftSetup<?> setup,
             Transport.Link link,
             Applier<?> applier,
             CounterRecorder counterRecorder) {
-        this.self = self;
+        self = setup.member();
+        isHosted = setup.environment().hosting() != null;
+        log = setup.environment().logger(LOG);
         this.link = link;
         this.applier = applier;
         this.counterRecorder = counterRecorder;
@@ -97,7 +105,7 @@ public final class DivergenceCheck {
             deadline = now + IDLE_NANOS;
         } else if (now >= deadline) {
             broadcast(applier.digest());
-            deadline = now + REPEAT_NANOS;
+            deadline = isHosted ? Long.MAX_VALUE : now + REPEAT_NANOS;
         }
         return deadline;
     }
@@ -106,7 +114,7 @@ public final class DivergenceCheck {
         var known = checkpoints.get(own.lastIndex());
         if (known == null || !known.own().equals(own)) {
             checkpoints.put(own.lastIndex(), new Checkpoint(own, new TreeMap<>()));
-            if (checkpoints.size() > KEPT_DIGESTS_MAX) {
+            if (checkpoints.size() > (isHosted ? KEPT_DIGESTS_ON_HOST_MAX : KEPT_DIGESTS_MAX)) {
                 checkpoints.pollFirstEntry();
             }
         }
@@ -142,7 +150,7 @@ public final class DivergenceCheck {
                             .formatted(differences(checkpoint)));
         }
         if (isNew) {
-            LOG.error(
+            log.error(
                     "members {} and {} have diverged: {}. The one that disagrees with"
                             + " a majority stops automatically. If neither stops, replace one"
                             + " of them: see \"Members have diverged\" in the operations guide",

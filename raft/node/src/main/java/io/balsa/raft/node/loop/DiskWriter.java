@@ -27,6 +27,10 @@ import java.util.function.Consumer;
 
 /// The disk lane. It writes all queued jobs in one batch (group commit), then sends the messages
 /// that depend on them.
+///
+/// A log of its own completes a write on this lane. A log that many groups share completes it
+/// later, on the thread that syncs for all of them; the lane then never blocks. Either way, one
+/// batch at a time is in progress.
 final class DiskWriter {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWriter.class);
 
@@ -39,13 +43,19 @@ final class DiskWriter {
     private final Queue<Job> jobs = new ConcurrentLinkedQueue<>();
     private final Lane lane;
     private final LogStore store;
+    private final Logger log;
     private final Transport.Link link;
     private final Inbox<?> inbox;
     private final NodeMetrics metrics;
     private final Consumer<Throwable> onFailure;
     private final AtomicReference<@Nullable EntryId> purge = new AtomicReference<>();
-    private @Nullable Batch blocked;
-    private boolean hasFailed;
+    private volatile @Nullable Batch blocked;
+    private volatile boolean hasFailed;
+
+    /// Whether the store has ever completed a write after [LogStore#submit] had returned.
+    private volatile boolean isAsynchronous;
+
+    private volatile long retryAt;
     private volatile boolean isFull;
 
     /// The last job added (only by the event loop), and the last one completed.
@@ -74,6 +84,7 @@ final class DiskWriter {
             Consumer<Throwable> onFailure) {
         lane = environment.runtime().lane("disk", this::run);
         store = environment.store();
+        log = environment.logger(LOG);
         this.link = link;
         this.inbox = inbox;
         this.metrics = metrics;
@@ -118,12 +129,15 @@ final class DiskWriter {
     /// One run of the lane: writes all queued jobs, in as few batches as the limit allows.
     void run() {
         purge();
-        if (blocked != null) {
-            var again = blocked;
+        if (current != null) {
+            return; // Its completion wakes the lane.
+        }
+        var again = blocked;
+        if (again != null && (!isAsynchronous || metrics.now() >= retryAt)) {
             blocked = null;
             execute(again);
         }
-        while (!hasFailed && blocked == null && !jobs.isEmpty()) {
+        while (current == null && !hasFailed && blocked == null && !jobs.isEmpty()) {
             var batch = new Batch();
             while (batch.bytes < BATCH_BYTES_MAX) {
                 var job = jobs.peek();
@@ -139,7 +153,7 @@ final class DiskWriter {
             execute(batch);
         }
         if (isFull) {
-            lane.wakeAt(metrics.now() + FULL_RETRY_NANOS);
+            lane.wakeAt(current == null ? retryAt : Long.MAX_VALUE);
             inbox.wake();
         }
     }
@@ -162,23 +176,59 @@ final class DiskWriter {
         try {
             store.purge(through);
         } catch (IOException | RuntimeException | Error e) {
-            hasFailed = true;
-            onFailure.accept(e);
+            fail(e);
         }
     }
 
     private void execute(Batch batch) {
         try {
-            write(batch);
-            batch.then.forEach(this::send);
-            done = batch.sequence;
-            inbox.put(new Inbox.Item.Persisted<>(batch.sequence));
-        } catch (DiskFullException e) {
-            retryLater(batch, e);
-        } catch (IOException | RuntimeException | Error e) {
-            hasFailed = true; // Never retry a failed fsync: it may falsely succeed.
-            onFailure.accept(e);
+            if (!batch.hasWrite) {
+                complete(batch);
+                return;
+            }
+            var begun = metrics.now();
+            current = batch;
+            store.submit(batch.write(), failure -> onWritten(batch, begun, failure));
+            if (current != null) {
+                isAsynchronous = true;
+            }
+        } catch (RuntimeException | Error e) {
+            fail(e);
         }
+    }
+
+    private void onWritten(Batch batch, long begun, @Nullable IOException failure) {
+        try {
+            switch (failure) {
+                case null -> {
+                    metrics.onWritten(batch.entries, begun);
+                    complete(batch);
+                }
+                case DiskFullException full -> retryLater(batch, full);
+                default -> fail(failure); // Never retry a failed fsync: it may falsely succeed.
+            }
+        } catch (RuntimeException | Error e) {
+            fail(e);
+        }
+        current = null;
+        if (isAsynchronous && (isFull || !jobs.isEmpty())) {
+            lane.wake();
+        }
+    }
+
+    private void complete(Batch batch) {
+        if (isFull) {
+            isFull = false;
+            log.info("disk space is available again; resuming writes");
+        }
+        batch.then.forEach(this::send);
+        done = batch.sequence;
+        inbox.put(new Inbox.Item.Persisted<>(batch.sequence));
+    }
+
+    private void fail(Throwable reason) {
+        hasFailed = true;
+        onFailure.accept(reason);
     }
 
     /// Messages that waited for the disk have no entries, so any thread can send them.
@@ -186,26 +236,13 @@ final class DiskWriter {
         link.send(send.to(), PeerMessage.Protocol.withoutEntries(send.message()));
     }
 
-    private void write(Batch batch) throws IOException {
-        if (batch.hasWrite) {
-            var begun = metrics.now();
-            current = batch;
-            store.write(batch.write());
-            current = null;
-            metrics.onWritten(batch.entries, begun);
-        }
-        if (isFull) {
-            isFull = false;
-            LOG.info("disk space is available again; resuming writes");
-        }
-    }
-
     /// Nothing was written, so the same write can be retried.
     private void retryLater(Batch batch, DiskFullException reason) {
+        retryAt = metrics.now() + FULL_RETRY_NANOS;
         blocked = batch;
         if (!isFull) {
             isFull = true;
-            LOG.error("writes are suspended until disk space is freed: {}", reason.getMessage());
+            log.error("writes are suspended until disk space is freed: {}", reason.getMessage());
         }
     }
 

@@ -16,8 +16,10 @@ import java.util.List;
 /// others may still need. Entries are evicted as early as possible, because the garbage collector
 /// copies everything that survives. Runs on the event loop only.
 final class EntryCache {
+    private static final int SLOTS_MIN = 16;
+
     private final long bytesMax;
-    private Entry[] ring = new Entry[1024];
+    private Entry[] ring = new Entry[SLOTS_MIN];
     private long firstIndex;
     private long nextIndex;
     private long bytes;
@@ -74,6 +76,19 @@ final class EntryCache {
             bytes -= bytesOf(take(firstIndex));
             firstIndex++;
         }
+    }
+
+    /// Evicts all entries up to `neededAfter`, and frees the memory of a cache that is then empty.
+    void shrink(long neededAfter) {
+        trim(neededAfter, neededAfter);
+        if (firstIndex == nextIndex) {
+            latest = List.of();
+            ring = ring.length == SLOTS_MIN ? ring : new Entry[SLOTS_MIN];
+        }
+    }
+
+    long bytes() {
+        return bytes;
     }
 
     boolean has(long index) {

@@ -15,6 +15,7 @@ import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.apply.Applier;
+import io.balsa.raft.node.hosting.MemoryBudget;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +41,8 @@ final class EntryPayloads {
 
     /// The last entry that was passed to the state machine.
     private long dispatchedIndex;
+
+    private long chargedBytes;
 
     /// @param link the link to other members
     /// @param entryCacheBytesMax the size of the entry cache
@@ -191,5 +194,19 @@ final class EntryPayloads {
         stagedSingly.clear();
         stagedRuns.clear();
         cache.trim(settledThrough, dispatchedIndex);
+    }
+
+    /// Evicts all entries that can be read from disk instead.
+    void shrinkCache() {
+        cache.shrink(dispatchedIndex);
+    }
+
+    /// Charges the cache to a host's budget, and shrinks it if that is exhausted.
+    void charge(MemoryBudget.Account memory) {
+        if (memory.isExhausted()) {
+            shrinkCache();
+        }
+        memory.add(cache.bytes() - chargedBytes);
+        chargedBytes = cache.bytes();
     }
 }

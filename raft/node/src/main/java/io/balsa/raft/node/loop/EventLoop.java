@@ -18,12 +18,14 @@ import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.ApplyMonitor;
 import io.balsa.raft.node.apply.FutureCompleter;
+import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.monitor.OperatorLog;
 import io.balsa.raft.node.monitor.StageTimer;
 import io.balsa.raft.node.read.PendingReads;
 import io.balsa.raft.node.read.StatePublisher;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +64,8 @@ import java.util.List;
 final class EventLoop<R> {
     private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
 
+    private static final Logger OPERATOR_LOG = LoggerFactory.getLogger("io.balsa.raft");
+
     /// The maximum number of items per iteration, which bounds the latency of the first effects.
     /// Followers' responses also wait for whole iterations: if those were long, a busy leader would
     /// see them too late and step down.
@@ -90,6 +94,16 @@ final class EventLoop<R> {
     private final OperatorLog operatorLog;
     private EntryId addressesEntry = EntryId.NONE;
     private boolean hasLeft;
+
+    // Both are null for a member without a host.
+    private final @Nullable Hosting host;
+    private final @Nullable Quiescence quiescence;
+
+    /// Membership changes that wait until a leader that was quiescent has heard from its followers.
+    private final List<Inbox.Item<R>> deferred = new ArrayList<>();
+
+    /// Whether the loop wakes up on its own to check the apply lane.
+    private volatile boolean monitorsApplier = true;
 
     /// The first term that this member has led since it started. A forwarded request of an earlier
     /// term may be a second copy of one that it executed before it restarted. A rejection would
@@ -127,11 +141,15 @@ final class EventLoop<R> {
                 new ForwardedChanges(setup.timing(), raft, link, changes, proposals.lastNumber());
         timeouts = new RequestTimeouts(replies);
         statePublisher = new StatePublisher(setup, raft, lanes.applier(), lanes::transfer, replies);
-        operatorLog = new OperatorLog(setup.member(), setup.timing());
+        var logger = setup.environment().logger(OPERATOR_LOG);
+        operatorLog = new OperatorLog(setup.member(), setup.timing(), logger);
         timer = new CoreTimer(setup.timing());
-        applyMonitor = new ApplyMonitor(setup.member(), lanes.applier());
+        applyMonitor = new ApplyMonitor(setup.member(), lanes.applier(), logger);
         diskMonitor =
-                new DiskMonitor(setup.member(), lanes.writer(), setup.timing().electionMinNanos());
+                new DiskMonitor(
+                        setup.member(), lanes.writer(), setup.timing().electionMinNanos(), logger);
+        host = setup.environment().hosting();
+        quiescence = host == null ? null : new Quiescence(setup, host, raft, link, inbox::wake);
     }
 
     /// Whether a small batch of proposals is waiting for more; the loop then wakes up shortly on
@@ -152,6 +170,9 @@ final class EventLoop<R> {
                 setup.environment()
                         .runtime()
                         .now(); // Must follow the drain: docs/internals/lease-reads.md.
+        if (quiescence != null) {
+            beginHostedIteration(quiescence);
+        }
         taken.forEach(this::take);
         taken.clear();
         pollDisk();
@@ -166,7 +187,7 @@ final class EventLoop<R> {
         log.endIteration(settledThrough());
         expireRequests();
         updateAddresses();
-        statePublisher.publish(now, operatorLog);
+        publish();
         if (metrics.observesIterations()) {
             metrics.onIteration(
                     statePublisher.state(), new StageTimer.Batch(offeredAt, gatheredAt), now);
@@ -180,6 +201,44 @@ final class EventLoop<R> {
         return deadline();
     }
 
+    private void beginHostedIteration(Quiescence quiescence) {
+        quiescence.pollLiveness(now, this::step);
+        taken.addAll(deferred);
+        deferred.clear();
+    }
+
+    private void publish() {
+        if (host == null || quiescence == null) {
+            statePublisher.publish(now, operatorLog);
+            return;
+        }
+        if (quiescence.endIteration(now, this::isIdle)) {
+            statePublisher.refreshFollowers();
+            log.shrinkCache();
+        }
+        log.charge(host.memory());
+        timeouts.dropCompleted();
+        statePublisher.publish(now, operatorLog);
+        host.onIteration(statePublisher.published(), quiescence.isQuiescent());
+        monitorsApplier = false; // Before the monitor polls, so that it misses no local read.
+    }
+
+    private boolean isIdle() {
+        return proposals.isEmpty()
+                && reads.isEmpty()
+                && changes.isEmpty()
+                && deferred.isEmpty()
+                && lanes.writer().isIdle();
+    }
+
+    /// A read has bypassed the loop, which must still enforce its timeout. Can be called on any
+    /// thread.
+    void onLocalRead() {
+        if (!monitorsApplier) {
+            inbox.wake();
+        }
+    }
+
     private void pollDisk() {
         var disk = diskMonitor.poll(now);
         if (disk != raft.disk()) {
@@ -190,7 +249,7 @@ final class EventLoop<R> {
     /// Runs after the messages, which may show that peers are alive, and before the requests, which
     /// a leader that steps down must not accept.
     private void pollTimer() {
-        var due = timer.poll(raft.deadline(), now);
+        var due = quiescence == null ? timer.poll(raft.deadline(), now) : quiescence.pollTimer(now);
         if (due != null) {
             step(due);
         }
@@ -198,12 +257,23 @@ final class EventLoop<R> {
 
     private long deadline() {
         var own = Math.min(statePublisher.deadline(), link.deadline());
-        var watched = Math.min(applyMonitor.deadline(), diskMonitor.deadline());
+        var watched = Math.min(applyMonitorDeadline(), diskMonitor.deadline());
         var others = Math.min(own, watched);
         var responses = Math.min(timeouts.deadline(), forwardedChanges.deadline());
         var requests = Math.min(proposals.deadline(), responses);
-        var core = timer.deadline(raft.deadline(), now);
+        var core =
+                quiescence == null
+                        ? timer.deadline(raft.deadline(), now)
+                        : quiescence.deadline(now);
         return Math.min(core, Math.min(others, requests));
+    }
+
+    private long applyMonitorDeadline() {
+        if (host == null) {
+            return applyMonitor.deadline();
+        }
+        monitorsApplier = !applyMonitor.isIdle();
+        return monitorsApplier ? applyMonitor.deadline() : Long.MAX_VALUE;
     }
 
     /// Fails requests that have timed out or can no longer complete.
@@ -246,12 +316,36 @@ final class EventLoop<R> {
     // ---- Events for the core ----
 
     private void step(Event event) {
+        if (quiescence != null && !quiescence.admits(event, now)) {
+            return;
+        }
         raft.step(now, event);
         metrics.onEvent(event);
         setup.environment().observer().onEvent(event);
     }
 
     private void take(Inbox.Item<R> item) {
+        if (quiescence == null || !isHeldBack(item, quiescence)) {
+            dispatch(item);
+        }
+    }
+
+    /// Whether a member with a host has deferred or dropped `item`.
+    private boolean isHeldBack(Inbox.Item<R> item, Quiescence quiescence) {
+        if (item instanceof Inbox.Item.ChangeGroup
+                || item instanceof Inbox.Item.Receive<R>(_, PeerMessage.ChangeRequest _, _)) {
+            quiescence.wake(now);
+            return quiescence.isWaking(now) && deferred.add(item);
+        }
+        // More entries would only queue for the disk. The leader resends them.
+        return item instanceof Inbox.Item.Receive<R>(_, PeerMessage.Protocol _, var bytes)
+                && bytes > 0
+                && host != null
+                && host.memory().isExhausted()
+                && !lanes.writer().isIdle();
+    }
+
+    private void dispatch(Inbox.Item<R> item) {
         switch (item) {
             case Inbox.Item.Propose<R>(var caller) -> {
                 proposals.propose(caller);
@@ -336,7 +430,16 @@ final class EventLoop<R> {
             case PeerMessage.ChangeResponse response ->
                     forwardedChanges.onResponse(from, response, now);
             case PeerMessage.Transfer _, PeerMessage.AppliedDigest _ -> {} // Routed to other lanes.
-            case PeerMessage.Application _ -> {}
+            case PeerMessage.Quiesce _, PeerMessage.Wake _ -> onQuiescenceMessage(from, message);
+            case PeerMessage.Application _, PeerMessage.Routed _ -> {}
+        }
+    }
+
+    private void onQuiescenceMessage(MemberId from, PeerMessage message) {
+        if (quiescence != null && message instanceof PeerMessage.Quiesce request) {
+            quiescence.onQuiesce(from, request);
+        } else if (quiescence != null) {
+            quiescence.wake(now);
         }
     }
 
@@ -398,5 +501,9 @@ final class EventLoop<R> {
         changes.failAll(maybeApplied);
         forwardedChanges.failAll(maybeApplied);
         statePublisher.failAll(notApplied);
+        deferred.forEach(inbox::put); // The inbox is closed, and fails them.
+        if (quiescence != null) {
+            quiescence.close();
+        }
     }
 }

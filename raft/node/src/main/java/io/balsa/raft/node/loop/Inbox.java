@@ -8,6 +8,7 @@ import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.apply.PendingRequest;
+import io.balsa.raft.node.hosting.MemoryBudget;
 import io.balsa.raft.node.metrics.EntryStage;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.read.StateWaits;
@@ -93,6 +94,7 @@ public final class Inbox<R> {
     private final NodeMetrics metrics;
     private final BooleanSupplier suppressesWakeUps;
     private final Runnable wake;
+    private final MemoryBudget.@Nullable Account memory;
     private boolean isCutShort;
 
     /// Set when the member stops.
@@ -101,11 +103,14 @@ public final class Inbox<R> {
     /// @param suppressesWakeUps whether a batch is being collected, so that a single proposal need
     ///   not wake the loop
     /// @param wake wakes the event loop
+    /// @param memory the member's account with its host; null if it has none
     Inbox(
             NodeLimits limits,
             NodeMetrics metrics,
             BooleanSupplier suppressesWakeUps,
-            Runnable wake) {
+            Runnable wake,
+            MemoryBudget.@Nullable Account memory) {
+        this.memory = memory;
         this.metrics = metrics;
         this.suppressesWakeUps = suppressesWakeUps;
         this.wake = wake;
@@ -133,8 +138,14 @@ public final class Inbox<R> {
 
     /// Adds a proposal, a read or another request, or returns the limit that it exceeds.
     public QueueBudget.@Nullable Limit offer(Item<R> request) {
-        var limit = requests.add(itemCount(request), bytes(request));
+        var bytes = bytes(request);
+        if (memory != null && bytes > 0 && memory.isExhausted()) {
+            return new QueueBudget.Limit(
+                    "bytes of commands on this host", "memoryBytesMax", memory.bytesMax());
+        }
+        var limit = requests.add(itemCount(request), bytes);
         if (limit == null) {
+            charge(bytes);
             requestItems.add(timed(request));
             if (!(request instanceof Item.Propose<R>) || !suppressesWakeUps.getAsBoolean()) {
                 wake.run();
@@ -142,6 +153,12 @@ public final class Inbox<R> {
             failIfClosed();
         }
         return limit;
+    }
+
+    private void charge(long bytes) {
+        if (memory != null) {
+            memory.add(bytes);
+        }
     }
 
     private Item<R> timed(Item<R> request) {
@@ -222,6 +239,7 @@ public final class Inbox<R> {
                 messages.remove(1, bytes);
             } else if (itemCount(item) > 0) {
                 requests.remove(itemCount(item), bytes(item));
+                charge(-bytes(item));
             }
             consumer.accept(item);
         }

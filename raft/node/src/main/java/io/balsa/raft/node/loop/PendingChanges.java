@@ -34,6 +34,10 @@ final class PendingChanges {
         this.raft = raft;
     }
 
+    boolean isEmpty() {
+        return changes.isEmpty();
+    }
+
     void createGroup(Inbox.Item.CreateGroup<?> item, Consumer<Event> step) {
         var rejection = raft.bootstrapRejection(item.first());
         if (rejection == null) {

@@ -44,6 +44,12 @@ final class PendingProposals<R> {
     /// The size of the deduplication window for each member's proposals.
     private static final int REMEMBERED_MAX = 16_384;
 
+    /// The same on a host, where thousands of groups have such windows.
+    private static final int REMEMBERED_ON_HOST_MAX = 256;
+
+    /// A member's ids begin at random with each start, so ids this close are of the same process.
+    private static final long SAME_PROCESS_DISTANCE = 1L << 32;
+
     /// How long commands wait for a new leader after the connection to theirs has failed, in
     /// maximum election timeouts.
     private static final int FAILOVER_TIMEOUT_ELECTIONS = 2;
@@ -75,6 +81,9 @@ final class PendingProposals<R> {
 
     /// The ids of each sender's latest proposals; empty once they are forgotten after its removal.
     private final Map<MemberId, Set<Long>> seen = new TreeMap<>();
+
+    /// The last id of each sender that has left the window.
+    private final Map<MemberId, Long> forgotten = new TreeMap<>();
 
     private final Map<Long, Forwarded<R>> forwarded = new LinkedHashMap<>();
     private long lastProposal;
@@ -134,6 +143,11 @@ final class PendingProposals<R> {
     /// Whether proposals are about to become entries.
     boolean isGathering() {
         return batcher.isOn();
+    }
+
+    /// Whether no command waits for the core or for the leader.
+    boolean isEmpty() {
+        return gatheredCommands == 0 && forwarded.isEmpty();
     }
 
     /// Prepares an iteration, before the loop drains new proposals.
@@ -202,22 +216,31 @@ final class PendingProposals<R> {
 
     private boolean mayBeDuplicate(MemberId sender, long proposal) {
         var known = seen.get(sender);
-        return known != null && (known.isEmpty() || known.contains(proposal));
+        return known != null
+                && (known.isEmpty() || known.contains(proposal) || isForgotten(sender, proposal));
+    }
+
+    private boolean isForgotten(MemberId sender, long proposal) {
+        var last = forgotten.get(sender);
+        return last != null && proposal <= last && last - proposal < SAME_PROCESS_DISTANCE;
     }
 
     /// A duplicated message must be appended only once. Only each member's latest proposals are
-    /// remembered, because an older duplicate has an earlier term and is rejected for that reason.
+    /// remembered; an older one is dropped, because it may be a duplicate.
     private boolean isNew(MemberId sender, long proposal) {
         if (seen.getOrDefault(sender, Set.of()).isEmpty()) {
             seen.replaceAll((member, ids) -> raft.membership().isMember(member) ? ids : Set.of());
             seen.put(sender, new LinkedHashSet<>());
         }
         var known = requireNonNull(seen.get(sender));
-        if (!known.add(proposal)) {
+        if (isForgotten(sender, proposal) || !known.add(proposal)) {
             return false;
         }
-        if (known.size() > REMEMBERED_MAX) {
-            known.remove(known.iterator().next());
+        var isHosted = setup.environment().hosting() != null;
+        if (known.size() > (isHosted ? REMEMBERED_ON_HOST_MAX : REMEMBERED_MAX)) {
+            var oldest = known.iterator().next();
+            known.remove(oldest);
+            forgotten.put(sender, oldest);
         }
         return true;
     }
@@ -279,13 +302,18 @@ final class PendingProposals<R> {
                 core);
     }
 
-    /// Rejects new commands if the state machine is far behind or this member was removed.
+    /// Rejects new commands if the state machine is far behind, the host is short of memory, or
+    /// this member was removed.
     private void submit(Event.Proposed proposed, Consumer<Event> core) {
         var limit = setup.nodeLimits().unappliedBytesMax();
+        var host = setup.environment().hosting();
         if (EventLoop.isRemoved(raft)) {
             onRemoved(proposed.proposal());
         } else if (unapplied.bytes(applier.appliedIndex()) > limit) {
             onReject(proposed.proposal(), new Rejection.TooManyUnapplied(limit));
+        } else if (host != null && host.memory().isExhausted()) {
+            var budget = host.memory().bytesMax();
+            onReject(proposed.proposal(), new Rejection.TooManyUncommittedBytes(budget));
         } else {
             core.accept(proposed);
         }

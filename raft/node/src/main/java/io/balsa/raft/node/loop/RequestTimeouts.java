@@ -51,6 +51,13 @@ final class RequestTimeouts {
         }
     }
 
+    /// Forgets completed requests as far as that is cheap, so that they cause no wake-ups.
+    void dropCompleted() {
+        while (!requests.isEmpty() && requests.peek().isDone()) {
+            requests.remove();
+        }
+    }
+
     /// Fails all pending requests.
     void failAll(RaftException reason) {
         requests.removeIf(PendingRequest::isDone);

@@ -70,15 +70,16 @@ public final class RunningMember<R> {
                         setup.timing(),
                         environment.runtime()::now,
                         environment.observer());
-        inbox = new Inbox<>(setup.nodeLimits(), metrics, this::isGathering, this::wakeLoop);
+        var host = environment.hosting();
+        var memory = host == null ? null : host.memory();
+        inbox = new Inbox<>(setup.nodeLimits(), metrics, this::isGathering, this::wakeLoop, memory);
         var restoredState = RestoredState.of(setup);
         var link =
                 metrics.counting(
                         environment.transport().join(setup.group(), new MessageReceiver()));
         var snapshots = snapshots(restoredState);
         var applier = new Applier<>(setup, restoredState.state(), snapshots, this::fail);
-        var divergence =
-                new DivergenceCheck(setup.member(), link, applier, metrics.counterRecorder());
+        var divergence = new DivergenceCheck(setup, link, applier, metrics.counterRecorder());
         var writer = new DiskWriter(environment, link, inbox, metrics, this::fail);
         var reader = new LogReader(environment, link, this::fail);
         var apply = new SnapshotLanes.ApplyLane(applier::considerSnapshot, applier::appliedIndex);
@@ -113,6 +114,10 @@ public final class RunningMember<R> {
             runningMember.lanes.snapshots().begin();
         }
         runningMember.isListening = true;
+        var host = setup.environment().hosting();
+        if (host != null) {
+            host.attach(runningMember::wakeLoop);
+        }
         return runningMember;
     }
 
@@ -204,6 +209,9 @@ public final class RunningMember<R> {
         if (lanes.applier().hasWork()) {
             lanes.applier().wake();
         }
+        if (setup.environment().hosting() != null) {
+            loop.onLocalRead();
+        }
         if (isStopping.get()) {
             query.fail(stopped(false));
         }
@@ -264,10 +272,11 @@ public final class RunningMember<R> {
     }
 
     private void logEnd(Throwable reason) {
+        var log = setup.environment().logger(LOG);
         if (reason instanceof DivergedException) {
-            LOG.error("member {} is stopping: {}", setup.member(), reason.getMessage());
+            log.error("member {} is stopping: {}", setup.member(), reason.getMessage());
         } else {
-            LOG.error(
+            log.error(
                     "member {} is stopping: {}. Its data is unchanged: fix the cause,"
                             + " then restart it",
                     setup.member(),

@@ -1,6 +1,7 @@
 package io.balsa.raft.node.metrics;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// An immutable histogram of durations. Values are accurate to one part in sixteen.
@@ -111,19 +112,25 @@ public final class Histogram {
     /// Records measurements on one lane. Any thread may read them, under the same lock, which is
     /// rarely contended.
     public static final class Recorder {
-        private final long[] counts = new long[BUCKETS];
+        /// Grows to the highest bucket in use, since most recorders of a host are never used.
+        private long[] counts = new long[0];
+
         private long totalNanos;
         private long maxNanos;
 
         /// Records `times` measurements of `nanos` each.
         public synchronized void record(long nanos, long times) {
-            counts[Math.min(BUCKETS - 1, bucketOf(nanos))] += times;
+            var bucket = Math.min(BUCKETS - 1, bucketOf(nanos));
+            if (bucket >= counts.length) {
+                counts = Arrays.copyOf(counts, bucket + 1);
+            }
+            counts[bucket] += times;
             totalNanos += Math.max(0, nanos) * times;
             maxNanos = Math.max(maxNanos, nanos);
         }
 
         public synchronized Histogram histogram() {
-            return new Histogram(counts.clone(), totalNanos, maxNanos);
+            return new Histogram(Arrays.copyOf(counts, BUCKETS), totalNanos, maxNanos);
         }
     }
 }

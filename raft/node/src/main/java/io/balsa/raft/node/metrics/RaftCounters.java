@@ -3,8 +3,11 @@ package io.balsa.raft.node.metrics;
 import static java.util.Collections.unmodifiableMap;
 import static java.util.Collections.unmodifiableSortedMap;
 
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// The counters of a member since its start.
 ///
@@ -15,6 +18,17 @@ public record RaftCounters(Map<RaftCounter, Long> counts, SortedMap<String, Long
     public RaftCounters {
         counts = unmodifiableMap(counts);
         rejections = unmodifiableSortedMap(rejections);
+    }
+
+    /// The counters of several members together.
+    public static RaftCounters sum(List<RaftCounters> members) {
+        var counts = new EnumMap<RaftCounter, Long>(RaftCounter.class);
+        var rejections = new TreeMap<String, Long>();
+        for (var member : members) {
+            member.counts.forEach((counter, count) -> counts.merge(counter, count, Long::sum));
+            member.rejections.forEach((limit, count) -> rejections.merge(limit, count, Long::sum));
+        }
+        return new RaftCounters(counts, rejections);
     }
 
     public long of(RaftCounter counter) {

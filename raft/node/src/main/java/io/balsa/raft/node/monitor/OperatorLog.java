@@ -41,7 +41,7 @@ public final class OperatorLog {
         this(self, timing, LOG);
     }
 
-    OperatorLog(MemberId self, Timing timing, Logger log) {
+    public OperatorLog(MemberId self, Timing timing, Logger log) {
         this.self = self;
         this.timeoutNanos = timing.electionMinNanos();
         this.log = log;

@@ -63,6 +63,11 @@ public final class PendingReads {
         }
     }
 
+    /// Whether no read waits for the core.
+    public boolean isEmpty() {
+        return submitted.isEmpty();
+    }
+
     public void onReadAt(long read, long index) {
         var queries = submitted.remove(read);
         if (queries != null) {

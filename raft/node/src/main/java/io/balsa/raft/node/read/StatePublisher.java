@@ -163,6 +163,16 @@ public final class StatePublisher {
                 snapshot);
     }
 
+    /// Makes the next [#publish] update the status of the followers.
+    public void refreshFollowers() {
+        followersNotedAt = NEVER;
+    }
+
+    /// The state as it was last published.
+    public RaftState published() {
+        return state;
+    }
+
     /// The time of the next check.
     public long deadline() {
         return waits.deadline();

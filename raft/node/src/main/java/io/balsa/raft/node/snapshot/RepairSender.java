@@ -5,6 +5,7 @@ import io.balsa.raft.node.PeerMessage.FileAck;
 import io.balsa.raft.node.PeerMessage.FileChunk;
 import io.balsa.raft.node.PeerMessage.FilesUnavailable;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.hosting.RateLimiter;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -49,7 +49,7 @@ public final class SnapshotLanes {
                         builder.store(),
                         index -> apply.appliedIndex().getAsLong() >= index && !builder.isStoring(),
                         setup.snapshots().transfer());
-        traffic = new SnapshotTransferLane(source, link, report, runtime, observer);
+        traffic = new SnapshotTransferLane(source, link, report, setup.environment());
     }
 
     private @Nullable BackgroundMerge merge(RaftSetup<?> setup) {

@@ -11,6 +11,8 @@ import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.hosting.Permits;
+import io.balsa.raft.node.hosting.RateLimiter;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.metrics.TransferStep;
 
@@ -56,6 +58,7 @@ final class SnapshotSender {
     private final Set<MemberId> withCorruptDeltas = new HashSet<>();
 
     private final RateLimiter rateLimiter;
+    private Permits.Permit permit = new Permits(1).permit(() -> {});
     private volatile Map<MemberId, SnapshotTransfer> progress = Map.of();
 
     SnapshotSender(
@@ -71,6 +74,11 @@ final class SnapshotSender {
         this.observer = observer;
         store = source.store();
         limits = source.limits();
+    }
+
+    /// Sends snapshots only while it holds `permit`, for which the groups of a host compete.
+    void share(Permits.Permit permit) {
+        this.permit = permit;
     }
 
     /// The transfers in progress. Can be called on any thread.
@@ -193,6 +201,9 @@ final class SnapshotSender {
             sendAll(transfer, now);
             deadline = Math.min(deadline, transfer.window().deadline());
         }
+        if (waiting.isEmpty() && usedSlots() == 0) {
+            permit.release();
+        }
         publishProgress();
         return Math.min(deadline, isThrottled() ? rateLimiter.freeAt(now) : Long.MAX_VALUE);
     }
@@ -215,11 +226,13 @@ final class SnapshotSender {
     }
 
     private boolean hasFreeSlot() {
-        var used =
-                active.values().stream()
-                        .filter(transfer -> !transfer.window().isUnresponsive())
-                        .count();
-        return used < limits.transfersMax();
+        return usedSlots() < limits.transfersMax() && permit.tryAcquire();
+    }
+
+    private long usedSlots() {
+        return active.values().stream()
+                .filter(transfer -> !transfer.window().isUnresponsive())
+                .count();
     }
 
     private void beginWaiting() {
@@ -299,5 +312,6 @@ final class SnapshotSender {
     /// Closes all files. Only call this after the lane has stopped.
     void close() {
         List.copyOf(active.values()).forEach(this::end);
+        permit.release();
     }
 }

@@ -11,9 +11,10 @@ import io.balsa.raft.node.PeerMessage.FilesUnavailable;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.PeerMessage.SnapshotChunk;
 import io.balsa.raft.node.RaftException;
+import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 import io.balsa.raft.node.Transport;
-import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.hosting.RateLimiter;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
@@ -53,20 +54,27 @@ public final class SnapshotTransferLane {
             FileSource source,
             Transport.Link link,
             Consumer<Event> report,
-            NodeRuntime runtime,
-            Observer observer) {
+            RaftSetup.Environment environment) {
+        runtime = environment.runtime();
+        lane = runtime.lane("transfer", this::run);
+        var observer = environment.observer();
+        var host = environment.hosting();
         this.source = source;
         var limits = source.limits();
-        var rateLimiter = new RateLimiter(limits.bytesPerSecondMax(), limits.windowBytes());
+        var rateLimiter =
+                host == null
+                        ? new RateLimiter(limits.bytesPerSecondMax(), limits.windowBytes())
+                        : host.transferRate();
         sender = new SnapshotSender(source, link, rateLimiter, report, observer);
+        if (host != null) {
+            sender.share(host.transfers().permit(lane::wake));
+        }
         repairSender = new RepairSender(source, link, rateLimiter);
         files = new FileReceiver(source.files());
         receiver = new SnapshotReceiver(source.store(), files, link, report, observer);
         repair = new FileRepair(files, link, source::isChanging, limits.chunkTimeoutNanos());
-        this.runtime = runtime;
         var chunks = 1 + limits.windowBytes() / limits.chunkBytes();
         waitingBytesMax = WINDOWS_MAX * (limits.windowBytes() + chunks * NodeLimits.ENTRY_BYTES);
-        lane = runtime.lane("transfer", this::run);
     }
 
     public void send(MemberId to, long term) {

@@ -35,7 +35,7 @@ class DiskWriterTest {
             new NodeMetrics(SELF, new Timing(1, 2, 3), () -> 0, Observer.NONE);
     private final List<Said> said = new ArrayList<>();
     private final Inbox<Integer> inbox =
-            new Inbox<>(NodeLimits.DEFAULT, metrics, () -> false, () -> {});
+            new Inbox<>(NodeLimits.DEFAULT, metrics, () -> false, () -> {}, null);
     private final List<Throwable> failures = new ArrayList<>();
     private final DiskWriter writer =
             new DiskWriter(

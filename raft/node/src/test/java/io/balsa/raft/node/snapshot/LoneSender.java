@@ -18,6 +18,7 @@ import io.balsa.raft.node.PeerMessage.SnapshotChunk;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.hosting.RateLimiter;
 import io.balsa.raft.node.metrics.Observer;
 
 import java.io.IOException;

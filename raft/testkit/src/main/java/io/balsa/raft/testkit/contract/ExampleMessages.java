@@ -14,6 +14,7 @@ import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
+import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
 import io.balsa.raft.node.StateDigest;
@@ -140,6 +141,10 @@ public final class ExampleMessages {
                 new PeerMessage.AppliedDigest(1_025, 2_048, -7, new StateDigest(1, -8), false),
                 new PeerMessage.AppliedDigest(8, 7, 0, StateDigest.NONE, true),
                 new PeerMessage.Application(ByteBuffer.wrap(new byte[] {1, -2, 3})),
+                new PeerMessage.Quiesce(6, 1L << 40),
+                new PeerMessage.Wake(),
+                new PeerMessage.Routed(
+                        new GroupId(1L << 40), MemberId.of(1_000_002), MemberId.of(3), deltas()),
                 new PeerMessage.SnapshotAck(6, snapshot(), 1_013, Outcome.RECEIVED, 0),
                 new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.MISSING, 1L << 40),
                 new PeerMessage.SnapshotAck(6, snapshot(), 1L << 40, Outcome.COMPLETE, 70),

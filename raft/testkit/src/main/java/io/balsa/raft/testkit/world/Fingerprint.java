@@ -62,8 +62,11 @@ public final class Fingerprint {
                     PeerMessage.FileRequest _,
                     PeerMessage.FilesUnavailable _,
                     PeerMessage.Application _,
+                    PeerMessage.Quiesce _,
+                    PeerMessage.Wake _,
                     PeerMessage.AppliedDigest _ ->
                     of((Record) message);
+            case PeerMessage.Routed routed -> mix(routed.group().value(), of(routed.message()));
             case PeerMessage.FileAck(var offer, var received, var outcome, var lacking) ->
                     mix(mix(mix(of(offer), received), lacking), outcome.name().hashCode());
             case PeerMessage.SnapshotAck(var term, var id, var received, var outcome, _) ->

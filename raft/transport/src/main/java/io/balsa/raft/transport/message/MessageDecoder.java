@@ -49,7 +49,7 @@ public final class MessageDecoder {
                     continue;
                 }
                 var group = new GroupId(envelope.getGroup());
-                messages.add(new Incoming(group, decoder.message(envelope)));
+                messages.add(new Incoming(group, routed(envelope, decoder.message(envelope))));
             }
         } catch (IllegalArgumentException | BrokenInvariant e) {
             throw new MalformedFrame("invalid message", e);
@@ -61,6 +61,18 @@ public final class MessageDecoder {
     private static boolean isOfLaterVersion(Envelope envelope) {
         return envelope.getMessageCase() == Envelope.MessageCase.MESSAGE_NOT_SET
                 && !envelope.getUnknownFields().asMap().isEmpty();
+    }
+
+    private static PeerMessage routed(Envelope envelope, PeerMessage message) {
+        if (!envelope.hasRoute()) {
+            return message;
+        }
+        var route = envelope.getRoute();
+        return new PeerMessage.Routed(
+                new GroupId(route.getGroup()),
+                MemberId.of(route.getFrom()),
+                MemberId.of(route.getTo()),
+                message);
     }
 
     private PeerMessage message(Envelope envelope) throws MalformedFrame {
@@ -79,6 +91,11 @@ public final class MessageDecoder {
             case FILE_REQUEST -> new PeerMessage.FileRequest();
             case FILES_UNAVAILABLE -> new PeerMessage.FilesUnavailable();
             case APPLIED_DIGEST -> digest(envelope.getAppliedDigest());
+            case QUIESCE ->
+                    new PeerMessage.Quiesce(
+                            term(envelope.getQuiesce().getTerm()),
+                            nonNegative(envelope.getQuiesce().getLastIndex(), "index"));
+            case WAKE -> new PeerMessage.Wake();
             case APPLICATION ->
                     new PeerMessage.Application(envelope.getApplication().asReadOnlyByteBuffer());
             default -> new PeerMessage.Protocol(protocolMessage(envelope), List.of());

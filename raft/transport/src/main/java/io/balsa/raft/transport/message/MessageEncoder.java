@@ -43,7 +43,12 @@ public final class MessageEncoder {
 
     private void add(OutboundMessage outgoing) {
         var envelope = Envelope.newBuilder().setGroup(outgoing.group().value());
-        switch (outgoing.message()) {
+        add(envelope, outgoing.message());
+        frame.addEnvelopes(envelope);
+    }
+
+    private void add(Envelope.Builder envelope, PeerMessage outgoing) {
+        switch (outgoing) {
             case PeerMessage.Protocol(var message, var entries) -> add(envelope, message, entries);
             case PeerMessage.Proposal proposal -> envelope.setProposal(columns(proposal));
             case PeerMessage.ProposalAccepted(var proposal, var first) ->
@@ -60,8 +65,14 @@ public final class MessageEncoder {
             case PeerMessage.AppliedDigest digest -> envelope.setAppliedDigest(wire(digest));
             case PeerMessage.Application own ->
                     envelope.setApplication(ByteString.copyFrom(own.content()));
+            case PeerMessage.Quiesce(var term, var lastIndex) ->
+                    envelope.getQuiesceBuilder().setTerm(term).setLastIndex(lastIndex);
+            case PeerMessage.Wake _ -> envelope.setWake(Wire.Wake.getDefaultInstance());
+            case PeerMessage.Routed(var group, var from, var to, var message) -> {
+                var route = Wire.Route.newBuilder().setGroup(group.value());
+                add(envelope.setRoute(route.setFrom(from.value()).setTo(to.value())), message);
+            }
         }
-        frame.addEnvelopes(envelope);
     }
 
     private void add(Envelope.Builder envelope, PeerMessage.Transfer transfer) {

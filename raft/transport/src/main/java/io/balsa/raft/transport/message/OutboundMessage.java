@@ -32,7 +32,10 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
                     bytes += PAYLOAD_BYTES * proposal.count() + proposal.commandBytes();
             case PeerMessage.Transfer transfer -> bytes += PAYLOAD_BYTES + transfer.bytes();
             case PeerMessage.Application own -> bytes += own.bytes();
+            case PeerMessage.Routed routed -> bytes = of(group, routed.message()).bytes();
             case PeerMessage.ProposalAccepted _,
+                    PeerMessage.Quiesce _,
+                    PeerMessage.Wake _,
                     PeerMessage.ProposalRejected _,
                     PeerMessage.ChangeRequest _,
                     PeerMessage.ChangeResponse _,

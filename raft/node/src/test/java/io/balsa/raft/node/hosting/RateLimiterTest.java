@@ -1,4 +1,4 @@
-package io.balsa.raft.node.snapshot;
+package io.balsa.raft.node.hosting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

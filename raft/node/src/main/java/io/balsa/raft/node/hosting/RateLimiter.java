@@ -1,7 +1,7 @@
-package io.balsa.raft.node.snapshot;
+package io.balsa.raft.node.hosting;
 
-/// A token bucket that limits bytes per second.
-final class RateLimiter {
+/// A token bucket that limits bytes per second. Thread-safe.
+public final class RateLimiter {
     private static final double SECOND = 1e9;
 
     private final double bytesPerNano;
@@ -10,7 +10,7 @@ final class RateLimiter {
     private long countedAt;
     private boolean hasBegun;
 
-    RateLimiter(long bytesPerSecond, long capacity) {
+    public RateLimiter(long bytesPerSecond, long capacity) {
         this.bytesPerNano = bytesPerSecond / SECOND;
         this.capacity = capacity;
         tokens = capacity;
@@ -18,21 +18,21 @@ final class RateLimiter {
 
     /// Whether something can be sent now. Its size is deducted afterwards, and may overdraw the
     /// bucket.
-    boolean isFree(long now) {
+    public synchronized boolean isFree(long now) {
         if (hasBegun) {
-            tokens = Math.min(capacity, tokens + (now - countedAt) * bytesPerNano);
+            tokens = Math.min(capacity, tokens + Math.max(0, now - countedAt) * bytesPerNano);
         }
+        countedAt = hasBegun ? Math.max(countedAt, now) : now;
         hasBegun = true;
-        countedAt = now;
         return tokens > 0;
     }
 
-    void take(long bytes) {
+    public synchronized void take(long bytes) {
         tokens -= bytes;
     }
 
     /// When something can be sent.
-    long freeAt(long now) {
+    public synchronized long freeAt(long now) {
         return isFree(now) ? now : now + (long) Math.ceil(-tokens / bytesPerNano) + 1;
     }
 }

@@ -1,0 +1,50 @@
+package io.balsa.raft.node.hosting;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.node.RaftState;
+
+import org.slf4j.Logger;
+
+/// A member's connection to its host, a process that runs many groups. A member with a host becomes
+/// quiescent when its group is idle, and draws on budgets that all groups share.
+public interface Hosting {
+    /// Called once, when the member has started.
+    ///
+    /// @param wakeLoop wakes its event loop. The host calls it after [#liveness] has changed
+    void attach(Runnable wakeLoop);
+
+    /// Which hosts are live now. Returns the same instance until that changes.
+    Liveness liveness();
+
+    /// Limits how many groups at a time hold an election or contact a host that has returned.
+    Permits elections();
+
+    /// Limits how many groups at a time send snapshots.
+    Permits transfers();
+
+    /// Limits the rate of the snapshots and files that all groups send.
+    RateLimiter transferRate();
+
+    /// This member's account in the host's memory budget.
+    MemoryBudget.Account memory();
+
+    /// A logger that names this member's group.
+    Logger logger();
+
+    /// Called at the end of each iteration of the event loop. Must not block.
+    void onIteration(RaftState state, boolean isQuiescent);
+
+    /// Which hosts were live at one point in time. It may be wrong: safety does not depend on it.
+    interface Liveness {
+        /// The session of a host that is not live.
+        long DOWN = 0;
+
+        /// A number that changes whenever the host of `member` restarts or becomes live again, or
+        /// [#DOWN].
+        long session(MemberId member);
+
+        default boolean isLive(MemberId member) {
+            return session(member) != DOWN;
+        }
+    }
+}
