@@ -29,6 +29,7 @@
     <module>raft/transport-http</module>
     <module>raft/micrometer</module>
     <module>raft/member</module>
+    <module>raft/host</module>
     <module>server/store</module>
     <module>server/api</module>
     <module>server/service</module>
@@ -193,6 +194,11 @@
       <dependency>
         <groupId>io.balsa</groupId>
         <artifactId>balsa-raft-member</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.balsa</groupId>
+        <artifactId>balsa-raft-host</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -84,6 +84,7 @@ nav:
       - docs/internals/peer-tcp.md
       - docs/internals/peer-http.md
       - docs/internals/lease-reads.md
+      - docs/internals/quiescence.md
       - docs/internals/divergence.md
       - docs/internals/regressions.md
       - docs/internals/performance.md

@@ -94,6 +94,16 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                             List.of("raft/core", "raft/log", "raft/node", "raft/transport"),
                             with("org.slf4j..")),
                     module(
+                            "raft/host",
+                            "io.balsa.raft.host..",
+                            List.of(
+                                    "raft/core",
+                                    "raft/log",
+                                    "raft/node",
+                                    "raft/transport",
+                                    "raft/member"),
+                            with("org.slf4j..")),
+                    module(
                             "raft/testkit",
                             "io.balsa.raft.testkit..",
                             List.of("raft/core", "raft/log", "raft/node"),

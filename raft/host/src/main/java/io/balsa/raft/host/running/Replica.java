@@ -1,0 +1,266 @@
+package io.balsa.raft.host.running;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.MembershipStatus;
+import io.balsa.raft.core.Role;
+import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.node.GroupId;
+import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.hosting.Hosting;
+import io.balsa.raft.node.hosting.MemoryBudget;
+import io.balsa.raft.node.hosting.Permits;
+import io.balsa.raft.node.hosting.RateLimiter;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.runtime.Lane;
+import io.balsa.raft.node.runtime.NodeRuntime;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.MDC;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/// One member on a host, from its start to its stop. It gives the member its share of the host's
+/// threads, link and budgets.
+public final class Replica<R> implements Hosting {
+    private final GroupId group;
+    private final MemberId member;
+    private final Shared shared;
+    private final Consumer<Replica<R>> onRemoved;
+    private final MemoryBudget.Account memory;
+    private final Logger logger;
+    private final GroupLink link = new GroupLink();
+
+    private volatile @Nullable RaftNode<R> node;
+    private volatile Runnable wakeLoop = () -> {};
+    private volatile @Nullable RaftState state;
+    private volatile boolean isQuiescent;
+
+    // On the event loop, and after it has stopped.
+    private boolean isLeader;
+    private boolean isRemoved;
+
+    /// When the balancer may next transfer this group's leadership. Only it uses this.
+    private long transferableAt = Long.MIN_VALUE;
+
+    /// @param onRemoved called once, on the event loop, if the member is removed from its group
+    Replica(GroupId group, MemberId member, Shared shared, Consumer<Replica<R>> onRemoved) {
+        this.group = group;
+        this.member = member;
+        this.shared = shared;
+        this.onRemoved = onRemoved;
+        memory = shared.memory().openAccount();
+        logger = new GroupLogger(group);
+    }
+
+    RaftSetup.Environment environment(MemberStores stores, RandomGenerator random) {
+        return new RaftSetup.Environment(
+                new GroupRuntime(),
+                stores.log(),
+                stores.snapshots(),
+                new GroupTransport(),
+                random,
+                Observer.NONE,
+                this);
+    }
+
+    void start(RaftSetup<R> setup) {
+        node = RaftNode.start(setup);
+    }
+
+    /// Returns what the member held. Call it after the member has stopped.
+    void onStopped() {
+        memory.close();
+        setLeader(false);
+    }
+
+    GroupId group() {
+        return group;
+    }
+
+    MemberId member() {
+        return member;
+    }
+
+    public RaftNode<R> node() {
+        return requireNonNull(node, "only a replica that has started is visible");
+    }
+
+    /// Its state after the latest iteration. Cheaper than [RaftNode#state].
+    RaftState state() {
+        var latest = state;
+        return latest == null ? node().state() : latest;
+    }
+
+    boolean isQuiescent() {
+        return isQuiescent;
+    }
+
+    void wakeLoop() {
+        wakeLoop.run();
+    }
+
+    /// Returns false if this was already attempted within the last `intervalNanos`.
+    boolean beginTransfer(long now, long intervalNanos) {
+        if (now < transferableAt) {
+            return false;
+        }
+        transferableAt = now + intervalNanos;
+        return true;
+    }
+
+    // ---- From the link ----
+
+    void receive(MemberId from, PeerMessage message) {
+        var receiver = link.receiver;
+        if (receiver != null) {
+            receiver.onMessage(from, message);
+        }
+    }
+
+    /// A quiescent member has nothing in flight that could have been lost.
+    void onUnreachable(MemberId host) {
+        var receiver = link.receiver;
+        if (receiver != null && !isQuiescent) {
+            for (var peer : link.peers) {
+                if (ReplicaIds.hostOf(peer).equals(host)) {
+                    receiver.onUnreachable(peer);
+                }
+            }
+        }
+    }
+
+    // ---- For the member ----
+
+    @Override
+    public void attach(Runnable wakeLoop) {
+        this.wakeLoop = wakeLoop;
+    }
+
+    @Override
+    public Liveness liveness() {
+        return shared.peers().liveness();
+    }
+
+    @Override
+    public Permits elections() {
+        return shared.elections();
+    }
+
+    @Override
+    public Permits transfers() {
+        return shared.transfers();
+    }
+
+    @Override
+    public RateLimiter transferRate() {
+        return shared.transferRate();
+    }
+
+    @Override
+    public MemoryBudget.Account memory() {
+        return memory;
+    }
+
+    @Override
+    public Logger logger() {
+        return logger;
+    }
+
+    @Override
+    public void onIteration(RaftState state, boolean isQuiescent) {
+        this.state = state;
+        this.isQuiescent = isQuiescent;
+        setLeader(state.role() instanceof Role.Leader);
+        if (!isRemoved && !isLeader && state.membershipStatus() == MembershipStatus.REMOVED) {
+            isRemoved = true;
+            onRemoved.accept(this);
+        }
+    }
+
+    private void setLeader(boolean isLeader) {
+        if (isLeader != this.isLeader) {
+            this.isLeader = isLeader;
+            shared.leaders().addAndGet(isLeader ? 1 : -1);
+        }
+    }
+
+    private final class GroupRuntime implements NodeRuntime {
+        @Override
+        public long now() {
+            return shared.runtime().now();
+        }
+
+        /// The disk lane only queues writes for the shared log. Log events on the other lanes,
+        /// including the state machine's, have the group in their [MDC].
+        @Override
+        public Lane lane(String name, Runnable task) {
+            return name.equals("disk")
+                    ? nonBlockingLane(name, task)
+                    : shared.runtime().lane(name, () -> runForGroup(task));
+        }
+
+        private void runForGroup(Runnable task) {
+            try (var _ = MDC.putCloseable("group", Long.toString(group.value()))) {
+                task.run();
+            }
+        }
+
+        @Override
+        public Lane nonBlockingLane(String name, Runnable task) {
+            return shared.runtime().nonBlockingLane(name, task);
+        }
+
+        @Override
+        public void callBack(Runnable completion) {
+            shared.runtime().callBack(completion);
+        }
+    }
+
+    private final class GroupTransport implements Transport {
+        @Override
+        public Link join(GroupId joining, Receiver receiver) {
+            link.receiver = receiver;
+            return link;
+        }
+
+        @Override
+        public void close() {
+            link.close();
+        }
+    }
+
+    private final class GroupLink implements Transport.Link {
+        private volatile Transport.@Nullable Receiver receiver;
+        private volatile List<MemberId> peers = List.of();
+
+        @Override
+        public void members(SortedMap<MemberId, String> addresses) {
+            peers = List.copyOf(addresses.keySet());
+            addresses.forEach(shared.peers()::learn);
+        }
+
+        /// An earlier replica on this host no longer exists.
+        @Override
+        public void send(MemberId to, PeerMessage message) {
+            var host = ReplicaIds.hostOf(to);
+            if (receiver != null && !host.equals(ReplicaIds.hostOf(member))) {
+                shared.link().send(host, new PeerMessage.Routed(group, member, to, message));
+            }
+        }
+
+        @Override
+        public void close() {
+            receiver = null;
+        }
+    }
+}

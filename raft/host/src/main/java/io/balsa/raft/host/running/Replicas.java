@@ -1,0 +1,399 @@
+package io.balsa.raft.host.running;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Message;
+import io.balsa.raft.host.HostSetup;
+import io.balsa.raft.host.RaftHost;
+import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.shared.SharedLog;
+import io.balsa.raft.node.GroupId;
+import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.RaftException;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.node.metrics.RaftCounters;
+import io.balsa.raft.node.runtime.OpenResources;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/// The replicas of a host: finds, creates, stops and deletes them, and delivers their messages.
+///
+/// **What exists.** There is no catalog. A replica exists on disk if the shared log has its group,
+/// and [Tombstones] has the rest. A replica that has written nothing is forgotten in a restart, and
+/// created again on demand. Like any empty member it is unproven, so it counts towards no quorum
+/// until a leader has caught it up.
+///
+/// **Threads.** Replicas are added and removed on the [ControlLane] only. Any thread may look them
+/// up.
+///
+/// **Crashes.** A deletion begins with its tombstone, and is repeated after a crash until the
+/// tombstone says that it has finished. Only then can the next replica of the group start.
+public final class Replicas<R> {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftHost.class);
+
+    private final HostSetup<R> setup;
+    private final Shared shared;
+    private final SharedLog log;
+    private final Tombstones tombstones;
+    private final ControlLane control;
+    private final SplittableRandom random;
+    private final Map<GroupId, Running<R>> running = new ConcurrentHashMap<>();
+    private final Set<GroupId> stopped = ConcurrentHashMap.newKeySet();
+
+    /// The groups whose replica is about to be created on demand.
+    private final Set<GroupId> demanded = ConcurrentHashMap.newKeySet();
+
+    /// The counters of the replicas that have stopped. Guarded by this object's lock.
+    private RaftCounters retiredCounters = RaftCounters.sum(List.of());
+
+    private record Running<R>(Replica<R> replica, StateMachine<R> machine) {}
+
+    Replicas(HostSetup<R> setup, Shared shared, SharedLog log) throws IOException {
+        this.setup = setup;
+        this.shared = shared;
+        this.log = log;
+        random = setup.environment().random().split();
+        tombstones = new Tombstones(setup.id(), setup.environment().disk().directory("deleted"));
+        control = new ControlLane(shared.runtime());
+    }
+
+    /// Starts the replicas on disk. Call it before anything else.
+    void recover() {
+        for (var id : log.groups()) {
+            var group = new GroupId(id);
+            if (!tombstones.isUnfinished(group)) {
+                try {
+                    open(group);
+                } catch (IOException | RuntimeException e) {
+                    LOG.error("group {}: cannot start its replica: {}", id, e.getMessage(), e);
+                }
+            }
+        }
+        for (var group : tombstones.unfinished()) {
+            inBackground(group, "delete its replica", () -> finishDeletion(group));
+        }
+    }
+
+    // ---- On any thread ----
+
+    /// Null if the group has no running replica here.
+    public @Nullable Replica<R> running(GroupId group) {
+        var found = running.get(group);
+        return found == null ? null : found.replica();
+    }
+
+    List<Replica<R>> running() {
+        return running.values().stream().map(Running::replica).toList();
+    }
+
+    int stoppedCount() {
+        return stopped.size();
+    }
+
+    public List<GroupId> groups() {
+        return Stream.concat(running.keySet().stream(), stopped.stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(GroupId::value))
+                .toList();
+    }
+
+    public synchronized RaftCounters counters() {
+        var all = new ArrayList<>(List.of(retiredCounters));
+        running().forEach(replica -> all.add(replica.node().counters()));
+        return RaftCounters.sum(all);
+    }
+
+    /// Delivers a message, or creates the replica that it is for.
+    void receive(PeerMessage.Routed routed) {
+        var group = routed.group();
+        var replica = running(group);
+        if (replica != null && replica.member().equals(routed.to())) {
+            replica.receive(routed.from(), routed.message());
+        } else if (isDemand(routed)
+                && demanded.size() < setup.options().groupsMax()
+                && demanded.add(group)) {
+            inBackground(group, "create its replica", () -> createOnDemand(routed));
+        }
+    }
+
+    /// A leader calls a member that was added; a candidate calls the voters of a new group.
+    private boolean isDemand(PeerMessage.Routed routed) {
+        return routed.message() instanceof PeerMessage.Protocol(var message, _)
+                && (message instanceof Message.AppendEntries
+                        || message instanceof Message.Heartbeat
+                        || message instanceof Message.RequestPreVote)
+                && routed.to().compareTo(tombstones.memberOf(routed.group())) >= 0
+                && !stopped.contains(routed.group())
+                && (running.containsKey(routed.group()) || hasRoom());
+    }
+
+    private boolean hasRoom() {
+        return running.size() + stopped.size() < setup.options().groupsMax();
+    }
+
+    /// The running replica of a new or existing group.
+    CompletableFuture<Replica<R>> create(GroupId group) {
+        return control.submit(
+                group,
+                () -> {
+                    if (!exists(group) && !tombstones.memberOf(group).equals(setup.id())) {
+                        throw new IllegalStateException(
+                                ("the replica of group %d on host %s was deleted: move one here,"
+                                                + " or create a group with a new id")
+                                        .formatted(group.value(), setup.id()));
+                    }
+                    return completedFuture(ensureRunning(group));
+                });
+    }
+
+    public CompletableFuture<RaftNode<R>> start(GroupId group) {
+        return control.submit(
+                group,
+                () -> {
+                    if (!exists(group)) {
+                        throw new IllegalArgumentException(
+                                "host %s has no replica of group %d: create it first"
+                                        .formatted(setup.id(), group.value()));
+                    }
+                    return completedFuture(ensureRunning(group).node());
+                });
+    }
+
+    public CompletableFuture<Void> stop(GroupId group) {
+        return control.submit(group, () -> shutDown(group));
+    }
+
+    public CompletableFuture<Void> delete(GroupId group) {
+        return control.submit(
+                group,
+                () ->
+                        exists(group)
+                                ? erase(group, tombstones.memberOf(group))
+                                : finishDeletion(group));
+    }
+
+    private void onRemoved(Replica<R> replica) {
+        var group = replica.group();
+        inBackground(
+                group,
+                "delete its removed replica",
+                () ->
+                        replica.member().equals(tombstones.memberOf(group))
+                                ? erase(group, replica.member())
+                                : completedFuture(null));
+    }
+
+    private void inBackground(GroupId group, String what, ControlLane.Step<Void> operation) {
+        var _ =
+                control.submit(group, operation)
+                        .whenComplete((_, failure) -> {
+                            var cause =
+                                    failure instanceof CompletionException
+                                            ? failure.getCause()
+                                            : failure;
+                            if (cause != null && !(cause instanceof RaftException.Stopped)) {
+                                LOG.error("group {}: cannot {}", group.value(), what, cause);
+                            }
+                        });
+    }
+
+    // ---- On the control lane ----
+
+    private boolean exists(GroupId group) {
+        return running.containsKey(group) || stopped.contains(group);
+    }
+
+    /// A group uses a later id on this host only after it has removed the earlier ones, so their
+    /// data is obsolete.
+    private CompletableFuture<Void> createOnDemand(PeerMessage.Routed routed) throws IOException {
+        var group = routed.group();
+        CompletableFuture<Void> creation;
+        try {
+            if (!isDemand(routed)) {
+                creation = completedFuture(null);
+            } else {
+                var cleared =
+                        routed.to().equals(tombstones.memberOf(group))
+                                ? finishDeletion(group)
+                                : erase(group, ReplicaIds.previous(routed.to()));
+                creation =
+                        control.after(
+                                cleared,
+                                () -> {
+                                    ensureRunning(group).receive(routed.from(), routed.message());
+                                    return completedFuture(null);
+                                });
+            }
+        } catch (IOException | RuntimeException e) {
+            creation = failedFuture(e);
+        }
+        return creation.whenComplete((_, _) -> demanded.remove(group));
+    }
+
+    private Replica<R> ensureRunning(GroupId group) throws IOException {
+        var replica = running(group);
+        if (replica != null && replica.node().termination().isDone()) {
+            onStopped(replica);
+            replica = null;
+        }
+        if (!exists(group) && !hasRoom()) {
+            throw new IllegalStateException(
+                    "host %s has reached its limit of %d groups (groupsMax)"
+                            .formatted(setup.id(), setup.options().groupsMax()));
+        }
+        return replica == null ? open(group) : replica;
+    }
+
+    /// If this fails, the group counts as stopped.
+    private Replica<R> open(GroupId group) throws IOException {
+        stopped.add(group);
+        var replica = new Replica<R>(group, tombstones.memberOf(group), shared, this::onRemoved);
+        try (var parts = new OpenResources()) {
+            var stores = parts.add(openStores(group));
+            var machine = setup.machines().open(group);
+            AutoCloseable closer = () -> setup.machines().close(group, machine);
+            parts.add(closer);
+            var environment = replica.environment(stores, random.split());
+            replica.start(setup.machines().configure(setupOf(replica, environment, machine)));
+            parts.release(stores);
+            parts.release(closer);
+            running.put(group, new Running<>(replica, machine));
+        }
+        stopped.remove(group);
+        replica.wakeLoop(); // In case the liveness has changed meanwhile.
+        var _ =
+                replica.node()
+                        .termination()
+                        .whenComplete((_, _) -> control.execute(() -> onStopped(replica)));
+        return replica;
+    }
+
+    private MemberStores openStores(GroupId group) throws IOException {
+        var snapshots = setup.environment().disk().directory(snapshotDirectory(group));
+        var stores =
+                MemberStores.open(log.files(group.value()), snapshots, setup.hosts().size() > 1);
+        stores.repairs().forEach(repair -> LOG.warn("group {}: {}", group.value(), repair));
+        return stores;
+    }
+
+    private static String snapshotDirectory(GroupId group) {
+        return "snapshots/" + group.value();
+    }
+
+    private RaftSetup<R> setupOf(
+            Replica<R> replica, RaftSetup.Environment environment, StateMachine<R> machine) {
+        var settings = setup.groups();
+        return new RaftSetup<>(
+                replica.member(),
+                replica.group(),
+                settings.timing(),
+                settings.limits(),
+                settings.nodeLimits(),
+                settings.options(),
+                settings.snapshots(),
+                null,
+                environment,
+                machine);
+    }
+
+    private CompletableFuture<Void> shutDown(GroupId group) {
+        var replica = running(group);
+        if (replica == null) {
+            return completedFuture(null);
+        }
+        var timeout = Duration.ofNanos(setup.groups().timing().electionMaxNanos());
+        return control.after(
+                replica.node().shutdown(timeout).exceptionally(_ -> null),
+                () -> {
+                    onStopped(replica);
+                    return completedFuture(null);
+                });
+    }
+
+    /// Idempotent.
+    private void onStopped(Replica<R> replica) {
+        var group = replica.group();
+        var entry = running.get(group);
+        if (entry == null || !entry.replica().equals(replica)) {
+            return;
+        }
+        stopped.add(group);
+        synchronized (this) {
+            running.remove(group);
+            retiredCounters = RaftCounters.sum(List.of(retiredCounters, replica.node().counters()));
+        }
+        replica.onStopped();
+        try {
+            setup.machines().close(group, entry.machine());
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("group {}: cannot close its state machine", group.value(), e);
+        }
+    }
+
+    /// Deletes the group's replica, and retires all ids up to `member`.
+    private CompletableFuture<Void> erase(GroupId group, MemberId member) throws IOException {
+        var marked =
+                control.after(
+                        finishDeletion(group),
+                        () -> {
+                            tombstones.begin(group, member);
+                            return shutDown(group);
+                        });
+        return control.after(marked, () -> finishDeletion(group));
+    }
+
+    private CompletableFuture<Void> finishDeletion(GroupId group) throws IOException {
+        if (!tombstones.isUnfinished(group)) {
+            return completedFuture(null);
+        }
+        stopped.remove(group);
+        setup.machines().delete(group);
+        setup.environment().disk().delete(snapshotDirectory(group));
+        var logDeleted = new CompletableFuture<Void>();
+        log.delete(
+                group.value(),
+                failure -> {
+                    if (failure == null) {
+                        logDeleted.complete(null);
+                    } else {
+                        logDeleted.completeExceptionally(failure);
+                    }
+                });
+        return control.after(
+                logDeleted,
+                () -> {
+                    tombstones.finish(group);
+                    LOG.info("group {}: deleted its replica on host {}", group.value(), setup.id());
+                    return completedFuture(null);
+                });
+    }
+
+    /// Stops all replicas.
+    void close(RaftException.Stopped reason) {
+        control.close(reason);
+        for (var replica : running()) {
+            replica.node().close();
+            replica.node().termination().exceptionally(_ -> null).join();
+            onStopped(replica);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.balsa.raft.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.RaftOptions;
+import io.balsa.raft.core.Timing;
+import io.balsa.raft.node.Applied;
+import io.balsa.raft.node.GroupId;
+import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.node.StateView;
+import io.balsa.raft.testkit.contract.Polling;
+import io.balsa.raft.testkit.network.FreePorts;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/// Hosts with real sockets, disks and threads. `HostSimulationTest` covers faults.
+class RaftHostIT {
+    private static final int GROUPS = 30;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Timing TIMING = new Timing(25_000_000, 250_000_000, 500_000_000);
+    private static final Set<MemberId> FIRST_THREE = Set.of(id(1), id(2), id(3));
+
+    private final Map<Integer, RaftHost<Long>> hosts = new TreeMap<>();
+    private final String addresses = FreePorts.members(4);
+
+    @TempDir Path directory;
+
+    private static final class Counter implements StateMachine<Long> {
+        private long count;
+
+        @Override
+        public Long apply(EntryId id, ByteBuffer command) {
+            return ++count;
+        }
+
+        @Override
+        public StateView view() {
+            var viewed = count;
+            return out -> out.write(ByteBuffer.allocate(Long.BYTES).putLong(viewed).array());
+        }
+
+        @Override
+        public void restore(InputStream in) throws IOException {
+            count = ByteBuffer.wrap(in.readNBytes(Long.BYTES)).getLong();
+        }
+    }
+
+    @AfterEach
+    void closeHosts() {
+        hosts.values().forEach(RaftHost::close);
+    }
+
+    @Test
+    void groupsSurviveTheLossOfAHostAndARestartOfAll() throws Exception {
+        open(1, 2, 3);
+        for (var group = 1; group <= GROUPS; group++) {
+            host(1).create(new GroupId(group), FIRST_THREE).get(30, SECONDS);
+        }
+        Polling.until(
+                "quiescence",
+                () ->
+                        hosts.values().stream()
+                                .allMatch(host -> host.status().quiescent() == GROUPS));
+        assertThat(incrementAll(2)).containsOnly(1L);
+
+        host(1).close();
+        assertThat(incrementAll(3)).allMatch(count -> count >= 2);
+
+        closeHosts();
+        open(1, 2, 3);
+        assertThat(host(1).groups()).hasSize(GROUPS);
+        assertThat(incrementAll(1)).allMatch(count -> count >= 3);
+    }
+
+    @Test
+    void aReplicaMovesAwayAndBackWithItsSnapshot() throws Exception {
+        open(1, 2, 3, 4);
+        var group = new GroupId(7);
+        host(1).create(group, FIRST_THREE).get(30, SECONDS);
+        increment(1, group);
+        for (var host = 1; host <= 3; host++) {
+            var node = host(host).node(group).orElseThrow();
+            node.await().applied(3, TIMEOUT).join();
+            node.trigger().snapshot().join();
+        }
+
+        retry(() -> host(2).move(group, id(3), id(4)));
+        Polling.until(
+                "the deletion",
+                () ->
+                        host(3).groups().isEmpty()
+                                && !Files.exists(directory.resolve("3/snapshots/7")));
+        retry(() -> host(2).move(group, id(1), id(3)));
+
+        assertThat(increment(3, group)).isGreaterThanOrEqualTo(2);
+        var member = host(3).node(group).orElseThrow().state().member();
+        assertThat(member).isEqualTo(id(1_000_003));
+        assertThat(RaftHost.hostOf(member)).isEqualTo(id(3));
+    }
+
+    private void open(int... ids) throws IOException {
+        for (var id : ids) {
+            hosts.put(
+                    id,
+                    RaftHost.<Long>of(_ -> new Counter())
+                            .id(id)
+                            .hosts(addresses)
+                            .timing(TIMING)
+                            .options(RaftOptions.DEFAULT.withRetention(0, 0))
+                            .dataDirectory(directory.resolve(Integer.toString(id)))
+                            .open());
+        }
+    }
+
+    private RaftHost<Long> host(int id) {
+        return requireNonNull(hosts.get(id));
+    }
+
+    private static MemberId id(long value) {
+        return MemberId.of(value);
+    }
+
+    private List<Long> incrementAll(int host) {
+        var counts = new ArrayList<Long>();
+        for (var group : host(host).groups()) {
+            counts.add(increment(host, group));
+        }
+        return counts;
+    }
+
+    private long increment(int host, GroupId group) {
+        Polling.until("the replica", () -> host(host).node(group).isPresent());
+        var node = host(host).node(group).orElseThrow();
+        return retry(() -> node.propose(ByteBuffer.allocate(1)).thenApply(Applied::result));
+    }
+
+    /// Leaders change while hosts start and balance them.
+    private static <T> T retry(Supplier<CompletableFuture<T>> request) {
+        var last = new AtomicReference<>(new CompletableFuture<T>());
+        Polling.until(
+                "success",
+                () -> {
+                    last.set(request.get());
+                    return last.get().handle((_, failure) -> failure == null).join();
+                });
+        return last.get().join();
+    }
+}
