@@ -1,19 +1,16 @@
 package io.balsa.raft.testkit.contract;
 
 import io.balsa.raft.log.LogStore;
-import io.balsa.raft.log.disk.FileDisk;
-
-import org.junit.jupiter.api.io.TempDir;
+import io.balsa.raft.log.disk.MemoryDisk;
 
 import java.io.IOException;
-import java.nio.file.Path;
 
 class SharedLogContractTest extends LogStoreContract {
-    @TempDir private Path directory;
+    private final MemoryDisk disk = new MemoryDisk();
 
     @Override
     protected LogStore open() throws IOException {
-        return GroupAmongOthers.open(FileDisk.open(directory), 32_768);
+        return GroupAmongOthers.open(disk, 32_768);
     }
 
     @Override
