@@ -18,6 +18,10 @@
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
+      <artifactId>balsa-raft-host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-log</artifactId>
     </dependency>
     <dependency>

@@ -61,6 +61,24 @@ build_benchmarks() {
   classpath=$here/target/unchecked/classes:$(<"$here/target/unchecked/classpath")
 }
 
+# build_peer NAME INTERFACE CLASS: downloads a library, compiles its adapters, and adds its class path to `peers`. Each
+# gets its own, ahead of Balsa's, because they need other versions of the same dependencies.
+build_peer() {
+  local to=$here/target/peers/$1 plugin=org.apache.maven.plugins:maven-dependency-plugin:3.9.0
+  if [ ! -d "$to/classes" ]; then
+    mvn -q -B -ntp -f "$here/peers/$1/pom.xml" "$plugin:copy-dependencies" -DoutputDirectory="$to"
+    if [ "$1" = jraft ]; then
+      mvn -q -B -ntp -N -f "$tree/pom.xml" "$plugin:copy" -DoutputDirectory="$to" \
+        -Dartifact=com.alipay.sofa:jraft-core:1.4.1
+    fi
+  fi
+  rm -rf "$to/classes" && mkdir -p "$to/classes/META-INF/services"
+  "$jdk/bin/javac" -nowarn -proc:none -d "$to/classes" -cp "$to/*:$classpath" "$here/peers/$1"/*.java \
+    2> >(grep -v '^Note:' >&2)
+  echo "$3" >"$to/classes/META-INF/services/io.balsa.benchmarks.group.$2"
+  peers+=("path.$1=$to/classes:$to/*:$classpath")
+}
+
 # java_benchmark CLASS ARGUMENT...: runs a class in io.balsa.benchmarks, with a heap of `heap`.
 java_benchmark() {
   "$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow "-Xmx${heap:-512m}" \

@@ -41,8 +41,7 @@ public final class JraftGroup implements Contender {
 
     @Override
     public Group start(Path directory) throws Exception {
-        // It does not support current Logback versions, and would print a stack trace.
-        System.setProperty("sofa.middleware.log.disable", "true");
+        disableItsLogging();
         var peers = new ArrayList<PeerId>();
         for (var number = 0; number < MEMBERS; number++) {
             try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -56,8 +55,19 @@ public final class JraftGroup implements Contender {
         return new Members(services);
     }
 
+    /// It does not support current Logback versions, and would print a stack trace.
+    static void disableItsLogging() {
+        System.setProperty("sofa.middleware.log.disable", "true");
+    }
+
     private static RaftGroupService start(PeerId self, List<PeerId> peers, Path directory)
             throws Exception {
+        var service = new RaftGroupService(GROUP, self, options(peers, directory));
+        service.start();
+        return service;
+    }
+
+    static NodeOptions options(List<PeerId> peers, Path directory) throws Exception {
         Files.createDirectories(directory);
         var options = new NodeOptions();
         options.setElectionTimeoutMs(ELECTION_MILLIS);
@@ -67,9 +77,7 @@ public final class JraftGroup implements Contender {
         options.setLogUri(directory.resolve("log").toString());
         options.setRaftMetaUri(directory.resolve("meta").toString());
         options.getRaftOptions().setSync(true);
-        var service = new RaftGroupService(GROUP, self, options);
-        service.start();
-        return service;
+        return options;
     }
 
     private static final class Machine extends StateMachineAdapter {
@@ -87,7 +95,7 @@ public final class JraftGroup implements Contender {
         }
     }
 
-    private record Done(BiConsumer<Object, Throwable> output) implements Closure {
+    record Done(BiConsumer<Object, Throwable> output) implements Closure {
         @Override
         public void run(Status status) {
             output.accept(null, status.isOk() ? null : new IllegalStateException("" + status));

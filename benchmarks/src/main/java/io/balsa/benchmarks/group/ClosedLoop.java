@@ -21,13 +21,13 @@ final class ClosedLoop {
     private static final long LATENCY_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
     private static final int HEX_DIGITS_BITS = 4;
 
-    private final Contender.Group group;
+    private final Contender.Target group;
     private final int valueBytes;
     private final Histogram nanos = new AtomicHistogram(LATENCY_NANOS_MAX, 2);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
     /// @param valueBytes the size of each value; 0 for empty commands without a key
-    ClosedLoop(Contender.Group group, int valueBytes) {
+    ClosedLoop(Contender.Target group, int valueBytes) {
         this.group = group;
         this.valueBytes = valueBytes;
     }

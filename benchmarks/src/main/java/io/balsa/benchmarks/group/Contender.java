@@ -18,13 +18,16 @@ public interface Contender {
     /// leader.
     Group start(Path directory) throws Exception;
 
-    /// Three running members.
-    interface Group extends AutoCloseable {
+    /// Takes the clients' commands.
+    interface Target {
         /// Proposes a command with a key of 16 bytes and a value to the leader. Calls `done` with
         /// the failure, or with null when the command is committed and applied on the leader. Can
         /// be called from any thread.
         void put(byte[] command, BiConsumer<@Nullable Object, @Nullable Throwable> done);
+    }
 
+    /// Three running members.
+    interface Group extends Target, AutoCloseable {
         /// The number of fsyncs of all members so far; -1 if unknown.
         default long syncs() {
             return -1;

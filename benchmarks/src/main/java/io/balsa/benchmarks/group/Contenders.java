@@ -1,15 +1,16 @@
 package io.balsa.benchmarks.group;
 
+import io.balsa.benchmarks.group.balsa.BalsaHosts;
 import io.balsa.benchmarks.group.balsa.BalsaInMemory;
 import io.balsa.benchmarks.group.balsa.BalsaOverSockets;
 import io.balsa.benchmarks.group.bare.BareInMemory;
 import io.balsa.benchmarks.group.bare.BarePipeline;
 import io.balsa.benchmarks.transport.TransportKind;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import java.util.function.Function;
 
 /// All contenders: those of this module, and other libraries if they are on the class path.
 final class Contenders {
@@ -26,17 +27,25 @@ final class Contenders {
                     new BarePipeline(true),
                     new BareInMemory());
 
+    private static final List<HostContender> OWN_HOSTS =
+            List.of(new BalsaHosts("host"), new BalsaHosts("member"));
+
     static Contender named(String name) {
-        return all().filter(contender -> contender.name().equals(name))
-                .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException(
-                                "unknown contender %s; choose from %s"
-                                        .formatted(name, all().map(Contender::name).toList())));
+        return find(name, Contender::name, OWN, Contender.class);
     }
 
-    private static Stream<Contender> all() {
-        var others = ServiceLoader.load(Contender.class);
-        return Stream.concat(OWN.stream(), StreamSupport.stream(others.spliterator(), false));
+    static HostContender hostNamed(String name) {
+        return find(name, HostContender::name, OWN_HOSTS, HostContender.class);
+    }
+
+    private static <T> T find(String name, Function<T, String> nameOf, List<T> own, Class<T> type) {
+        var all = new ArrayList<>(own);
+        ServiceLoader.load(type).forEach(all::add);
+        var names = all.stream().map(nameOf).toList();
+        if (!names.contains(name)) {
+            throw new IllegalArgumentException(
+                    "unknown contender %s; choose from %s".formatted(name, names));
+        }
+        return all.get(names.indexOf(name));
     }
 }

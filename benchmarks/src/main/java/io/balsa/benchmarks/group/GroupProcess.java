@@ -6,15 +6,13 @@ import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A contender in a separate process: a [Contender] in [GroupMain], or any executable that speaks
-/// the same line protocol.
-record GroupProcess(
-        String name, String setUp, Process process, Writer commands, BufferedReader responses)
+/// A contender in a separate process that responds to lines of input: [GroupMain], [HostMain], or
+/// any executable that speaks the same protocol.
+record GroupProcess(Process process, Writer requests, BufferedReader responses)
         implements AutoCloseable {
     /// Otherwise Logback would report that another module has a configuration as well.
     private static final String QUIET_LOGS =
@@ -22,39 +20,30 @@ record GroupProcess(
 
     private static final int CLOSE_SECONDS_MAX = 10;
 
-    /// Runs a [Contender] on the same JDK as this process.
-    static GroupProcess startJava(String name, Path directory, String javaOptions, String classPath)
-            throws IOException {
+    /// The command that runs a main class on the same JDK as this process.
+    static List<String> java(String javaOptions, String classPath) {
         var command = new ArrayList<String>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
         command.addAll(List.of(javaOptions.split(" ")));
-        command.add(QUIET_LOGS);
-        command.addAll(List.of("-cp", classPath));
-        command.addAll(
-                List.of(GroupMain.class.getName(), name.split("@", -1)[0], directory.toString()));
-        return start(name, command);
+        command.addAll(List.of(QUIET_LOGS, "-cp", classPath));
+        return command;
     }
 
-    /// Returns once the contender has a leader.
-    static GroupProcess start(String name, List<String> command) throws IOException {
+    static GroupProcess launch(List<String> command) throws IOException {
         var process =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        var responses = process.inputReader(UTF_8);
-        var setUp = line(responses);
-        line(responses);
-        return new GroupProcess(name, setUp, process, process.outputWriter(UTF_8), responses);
+        return new GroupProcess(process, process.outputWriter(UTF_8), process.inputReader(UTF_8));
     }
 
-    Measurement take(GroupMain.Turn turn) throws IOException {
-        commands.write(turn.line() + "\n");
-        commands.flush();
-        return Measurement.parse(line(responses));
+    void send(String line) throws IOException {
+        requests.write(line + "\n");
+        requests.flush();
     }
 
     /// Stops the process by closing its standard input.
     @Override
     public void close() throws IOException {
-        commands.close();
+        requests.close();
         try {
             if (!process.waitFor(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
@@ -65,7 +54,7 @@ record GroupProcess(
         }
     }
 
-    private static String line(BufferedReader responses) throws IOException {
+    String receive() throws IOException {
         var line = responses.readLine();
         if (line == null) {
             throw new EOFException("a contender has exited; see its output above");

@@ -1,14 +1,12 @@
 package io.balsa.benchmarks.group;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.benchmarks.group.GroupMain.Turn;
+import io.balsa.raft.log.disk.FileDisk;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,26 +34,26 @@ public final class LibraryComparison {
                     "java", "-Xmx2g --enable-native-access=ALL-UNNAMED");
 
     private static final int WARM_UP_PASSES = 2;
-    private static final String PATH = "path.";
-    private static final String PROGRAM = "program.";
 
-    private final Map<String, String> options;
-    private final List<GroupProcess> contenders = new ArrayList<>();
+    private final Arguments arguments;
+    private final Map<String, GroupProcess> contenders = new LinkedHashMap<>();
 
-    private LibraryComparison(Map<String, String> options) {
-        this.options = options;
+    private LibraryComparison(Arguments arguments) {
+        this.arguments = arguments;
     }
 
     public static void main(String[] words) throws IOException {
-        var comparison = new LibraryComparison(options(words));
-        var data = Files.createTempDirectory(Path.of(comparison.text("directory")), "groups-");
+        var comparison = new LibraryComparison(Arguments.parse(words, DEFAULTS));
+        var data =
+                Files.createTempDirectory(
+                        Path.of(comparison.arguments.text("directory")), "groups-");
         try {
             comparison.run(data);
         } finally {
-            for (var contender : comparison.contenders) {
+            for (var contender : comparison.contenders.values()) {
                 contender.close();
             }
-            delete(data);
+            FileDisk.deleteDirectory(data);
         }
     }
 
@@ -64,23 +62,24 @@ public final class LibraryComparison {
                 "Java %s, %d cores, JVM options %s, values of %s bytes, %s rounds" + " of %s s%n",
                 Runtime.version(),
                 Runtime.getRuntime().availableProcessors(),
-                text("java"),
-                text("value"),
-                text("rounds"),
-                text("seconds"));
-        for (var name : list("contenders")) {
-            var contender = start(name, data);
-            contenders.add(contender);
-            System.out.println("- " + name + ": " + contender.setUp());
+                arguments.text("java"),
+                arguments.text("value"),
+                arguments.text("rounds"),
+                arguments.text("seconds"));
+        for (var name : arguments.list("contenders")) {
+            var contender = GroupProcess.launch(command(name, data));
+            contenders.put(name, contender);
+            System.out.println("- " + name + ": " + contender.receive());
+            contender.receive(); // It has a leader.
         }
-        for (var contender : contenders) {
+        for (var contender : contenders.values()) {
             warmUp(contender);
         }
         System.out.printf(
                 "%n| clients | contender | %s | ratio |%n|%s%n",
                 Measurement.HEADING, "---|".repeat(10));
         var ratios = new ArrayList<String>();
-        for (var clients : list("clients")) {
+        for (var clients : arguments.list("clients")) {
             ratios.add(compare(Integer.parseInt(clients)));
         }
         System.out.printf(
@@ -88,49 +87,45 @@ public final class LibraryComparison {
                 Ratios.HEADING, "---|".repeat(5), String.join("\n", ratios));
     }
 
-    private GroupProcess start(String name, Path data) throws IOException {
-        var program = options.get(PROGRAM + name);
+    private List<String> command(String name, Path data) throws IOException {
+        var program = arguments.values().get(Arguments.PROGRAM + name);
         if (program != null) {
-            return GroupProcess.start(name, List.of(program));
+            return List.of(program);
         }
-        var directory = Files.createDirectory(data.resolve(name));
-        var path = options.getOrDefault(PATH + name, classPath());
-        return GroupProcess.startJava(name, directory, text("java"), path);
+        var command =
+                new ArrayList<>(
+                        GroupProcess.java(arguments.text("java"), arguments.classPath(name)));
+        command.addAll(List.of(GroupMain.class.getName(), name.split("@", -1)[0]));
+        command.add(Files.createDirectory(data.resolve(name)).toString());
+        return command;
     }
 
     /// Runs each load twice, because a change of load triggers recompilation.
     private void warmUp(GroupProcess contender) throws IOException {
-        var loads = list("clients");
-        var nanos = nanos("warmup") / WARM_UP_PASSES / loads.size();
+        var loads = arguments.list("clients");
+        var nanos = arguments.nanos("warmup") / WARM_UP_PASSES / loads.size();
         for (var pass = 0; pass < WARM_UP_PASSES; pass++) {
             for (var clients : loads) {
-                contender.take(new Turn(Integer.parseInt(clients), nanos, valueBytes()));
+                take(contender, Integer.parseInt(clients), nanos);
             }
         }
-    }
-
-    /// The class path of this process. In tests, the system property is a jar that only refers to
-    /// it.
-    private static String classPath() {
-        return System.getProperty(
-                "surefire.test.class.path", System.getProperty("java.class.path"));
     }
 
     /// Prints the results of each contender, and returns the rows of ratios.
     private String compare(int clients) throws IOException {
         var results = new LinkedHashMap<String, List<Measurement>>();
-        for (var round = 0; round < Integer.parseInt(text("rounds")); round++) {
-            for (var contender : contenders) {
-                results.computeIfAbsent(contender.name(), _ -> new ArrayList<>())
-                        .add(contender.take(new Turn(clients, nanos("seconds"), valueBytes())));
+        for (var round = 0; round < arguments.number("rounds"); round++) {
+            for (var contender : contenders.entrySet()) {
+                results.computeIfAbsent(contender.getKey(), _ -> new ArrayList<>())
+                        .add(take(contender.getValue(), clients, arguments.nanos("seconds")));
             }
         }
-        var first = requireNonNull(results.get(contenders.getFirst().name()));
+        var first = results.firstEntry().getValue();
         results.forEach((name, turns) ->
                 System.out.printf(
                         "| %d | %s | %s | %.2f |%n",
                         clients, name, Measurement.row(turns), ratio(turns, first)));
-        return Ratios.rows(clients, list("contenders"), results);
+        return Ratios.rows(clients, arguments.list("contenders"), results);
     }
 
     private static double ratio(List<Measurement> turns, List<Measurement> first) {
@@ -138,42 +133,8 @@ public final class LibraryComparison {
                 / Measurement.median(first, Measurement::putsPerSecond);
     }
 
-    private long nanos(String seconds) {
-        return (long) (Double.parseDouble(text(seconds)) * 1e9);
-    }
-
-    private int valueBytes() {
-        return Integer.parseInt(text("value"));
-    }
-
-    private List<String> list(String name) {
-        return List.of(text(name).split(";", -1));
-    }
-
-    private String text(String name) {
-        return requireNonNull(options.get(name));
-    }
-
-    private static Map<String, String> options(String[] words) {
-        var options = new LinkedHashMap<>(DEFAULTS);
-        for (var word : words) {
-            var nameAndValue = word.split("=", 2);
-            if (nameAndValue[0].startsWith(PATH) || nameAndValue[0].startsWith(PROGRAM)) {
-                options.put(nameAndValue[0], nameAndValue[nameAndValue.length - 1]);
-            } else if (options.replace(nameAndValue[0], nameAndValue[nameAndValue.length - 1])
-                    == null) {
-                throw new IllegalArgumentException(
-                        "unknown option %s; choose from %s".formatted(word, options.keySet()));
-            }
-        }
-        return options;
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (var files = Files.walk(directory)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
+    private Measurement take(GroupProcess contender, int clients, long nanos) throws IOException {
+        contender.send(new Turn(clients, nanos, arguments.number("value")).line());
+        return Measurement.parse(contender.receive());
     }
 }

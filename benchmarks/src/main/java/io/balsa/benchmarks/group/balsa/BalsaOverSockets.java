@@ -51,7 +51,7 @@ public record BalsaOverSockets(String name, TransportKind transportKind, boolean
                 new SocketEnvironment(directory, transports, isChecked), BalsaOverSockets::machine);
     }
 
-    private static StateMachine<Boolean> machine() {
+    static StateMachine<Boolean> machine() {
         var table = new KeyValueTable();
         return (_, command) -> {
             table.put(command);

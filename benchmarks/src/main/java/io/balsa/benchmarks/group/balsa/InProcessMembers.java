@@ -37,7 +37,7 @@ final class InProcessMembers implements Contender.Group {
     private static final Timing TIMING = new Timing(100 * MILLI, 3_000 * MILLI, 6_000 * MILLI);
 
     /// As with the other libraries, commands are not copied.
-    private static final RequestOptions UNCOPIED = RequestOptions.DEFAULT.uncopied();
+    static final RequestOptions UNCOPIED = RequestOptions.DEFAULT.uncopied();
 
     static final String TIMING_TEXT = "100 ms heartbeats, 3 to 6 s election timeout";
 

@@ -1,0 +1,57 @@
+import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.RaftGroupService;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+
+import io.balsa.benchmarks.group.HostContender;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.function.BiConsumer;
+
+/// SOFAJRaft as its own key-value store runs many groups: one RPC server and shared timers, and a
+/// RocksDB log per group with fsync on every write.
+public final class JraftHosts implements HostContender {
+    /// Long enough that no leader changes under load, which would fail the benchmark's writes.
+    private static final int ELECTION_MILLIS = 5_000;
+
+    @Override
+    public String name() {
+        return "jraft";
+    }
+
+    @Override
+    public Host start(Placement placement) throws Exception {
+        JraftGroup.disableItsLogging();
+        var peers = placement.ports().stream().map(port -> new PeerId("127.0.0.1", port)).toList();
+        var self = peers.get(placement.id() - 1);
+        var server = RaftRpcServerFactory.createRaftRpcServer(self.getEndpoint());
+        server.init(null);
+        var replicas = new ArrayList<Replica>();
+        for (var group = 1; group <= placement.groups(); group++) {
+            var options = JraftGroup.options(peers, placement.directory().resolve("" + group));
+            options.setElectionTimeoutMs(ELECTION_MILLIS);
+            options.setSharedTimerPool(true);
+            options.setSharedElectionTimer(true);
+            options.setSharedVoteTimer(true);
+            options.setSharedStepDownTimer(true);
+            options.setSharedSnapshotTimer(true);
+            var service = new RaftGroupService("group-" + group, self, options, server, true);
+            replicas.add(new JraftReplica(service.start(false)));
+        }
+        return () -> replicas;
+    }
+
+    private record JraftReplica(Node node) implements Replica {
+        @Override
+        public boolean isLeader() {
+            return node.isLeader();
+        }
+
+        @Override
+        public void put(byte[] command, BiConsumer<Object, Throwable> done) {
+            node.apply(new Task(ByteBuffer.wrap(command), new JraftGroup.Done(done)));
+        }
+    }
+}
