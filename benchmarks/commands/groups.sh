@@ -11,7 +11,7 @@ option value-bytes 256 'size of a value'
 option rounds 3 'rounds'
 option seconds 3.0 'length of a round, per contender'
 option warmup 30.0 'seconds of warm-up per contender'
-option java-options '-Xms2g -Xmx2g' 'JVM options of each process'
+option java-options -Xmx1g 'JVM options of each process'
 
 main() {
   local peers=()

@@ -16,6 +16,9 @@ public final class JraftHosts implements HostContender {
     /// Long enough that no leader changes under load, which would fail the benchmark's writes.
     private static final int ELECTION_MILLIS = 5_000;
 
+    /// Each group preallocates four queues. With their default size, they would fill the heap.
+    private static final int QUEUE_ENTRIES = 2_048;
+
     @Override
     public String name() {
         return "jraft";
@@ -32,6 +35,7 @@ public final class JraftHosts implements HostContender {
         for (var group = 1; group <= placement.groups(); group++) {
             var options = JraftGroup.options(peers, placement.directory().resolve("" + group));
             options.setElectionTimeoutMs(ELECTION_MILLIS);
+            options.getRaftOptions().setDisruptorBufferSize(QUEUE_ENTRIES);
             options.setSharedTimerPool(true);
             options.setSharedElectionTimer(true);
             options.setSharedVoteTimer(true);

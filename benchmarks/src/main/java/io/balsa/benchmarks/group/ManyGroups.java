@@ -34,7 +34,7 @@ public final class ManyGroups {
                     "warmup", "30",
                     "settle", "10",
                     "directory", "target",
-                    "java", "-Xms2g -Xmx2g --enable-native-access=ALL-UNNAMED");
+                    "java", "-Xmx1g --enable-native-access=ALL-UNNAMED");
 
     private final Arguments arguments;
     private final Path data;
@@ -130,13 +130,14 @@ public final class ManyGroups {
 
     /// The contenders take turns, so that background noise affects all of them.
     private void compareWrites() throws IOException, InterruptedException {
+        System.out.println();
         var results = new LinkedHashMap<HostCluster, List<Throughput>>();
         try {
             for (var contender : arguments.list("contenders")) {
                 var nameAndGroups = contender.split(":", 2);
                 var cluster = cluster(nameAndGroups[0], Integer.parseInt(nameAndGroups[1]));
                 results.put(cluster, new ArrayList<>());
-                cluster.start();
+                time("start of " + contender, cluster::start);
                 cluster.load(turn("warmup"));
             }
             for (var round = 0; round < arguments.number("rounds"); round++) {
