@@ -20,13 +20,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 
 /// An object store in a bucket. It uses only the four calls that every compatible server has, and
@@ -40,12 +36,10 @@ final class S3ObjectStore implements ObjectStore {
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(2);
 
     private static final int PAGE_NAMES_MAX = 1_000;
-    private static final int PREFETCHED_MAX = 8;
 
     private final Location location;
 
     // Guarded by this.
-    private final SequencedMap<String, FutureTask<byte[]>> prefetched = new LinkedHashMap<>();
     private @Nullable S3Client client;
     private boolean isClosed;
 
@@ -66,21 +60,6 @@ final class S3ObjectStore implements ObjectStore {
 
     @Override
     public byte[] get(String name) throws IOException {
-        FutureTask<byte[]> pending;
-        synchronized (this) {
-            pending = prefetched.remove(name);
-        }
-        try {
-            return pending == null ? download(name) : pending.get();
-        } catch (ExecutionException _) {
-            return download(name);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", interrupted);
-        }
-    }
-
-    private byte[] download(String name) throws IOException {
         var content =
                 call(s3 -> {
                     try {
@@ -93,17 +72,6 @@ final class S3ObjectStore implements ObjectStore {
                     }
                 });
         return content.orElseThrow(() -> DamagedObjectException.missing(name));
-    }
-
-    @Override
-    public synchronized void prefetch(String name) {
-        var task = new FutureTask<>(() -> download(name));
-        if (prefetched.putIfAbsent(name, task) == null) {
-            Thread.startVirtualThread(task);
-        }
-        if (prefetched.size() > PREFETCHED_MAX) {
-            prefetched.pollFirstEntry(); // Its reader has given up.
-        }
     }
 
     @Override

@@ -29,7 +29,7 @@ public final class BackupStores {
     ///
     /// @throws IOException if the URL or the key file is unusable; the message says why
     public static ObjectStore open(BackupLocation location) throws IOException {
-        return open(location, Integer.MAX_VALUE);
+        return new PrefetchingObjectStore(open(location, Integer.MAX_VALUE));
     }
 
     /// Like [#open], with only the first key. An uploader must not build on objects that need an

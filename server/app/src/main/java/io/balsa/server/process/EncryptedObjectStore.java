@@ -73,11 +73,6 @@ final class EncryptedObjectStore implements ObjectStore {
     }
 
     @Override
-    public void prefetch(String name) {
-        store.prefetch(name);
-    }
-
-    @Override
     public List<String> list(String directory, String after, int namesMax) throws IOException {
         return store.list(directory, after, namesMax);
     }

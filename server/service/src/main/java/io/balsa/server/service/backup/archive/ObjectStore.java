@@ -18,7 +18,7 @@ public interface ObjectStore extends AutoCloseable {
     /// @throws DamagedObjectException if it does not exist, or cannot be decrypted
     byte[] get(String name) throws IOException;
 
-    /// Announces that [#get] will soon be called, so that a remote store can hide its latency.
+    /// Announces that [#get] will soon be called, so that the store can hide its latency.
     default void prefetch(String name) {}
 
     /// The objects and subdirectories of a directory, sorted, without the directory's own name.
