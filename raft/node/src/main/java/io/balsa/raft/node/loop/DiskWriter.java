@@ -49,6 +49,7 @@ final class DiskWriter {
     private final NodeMetrics metrics;
     private final Consumer<Throwable> onFailure;
     private final AtomicReference<@Nullable EntryId> purge = new AtomicReference<>();
+    private final AtomicReference<@Nullable Throwable> unreported = new AtomicReference<>();
     private volatile @Nullable Batch blocked;
     private volatile boolean hasFailed;
 
@@ -128,6 +129,10 @@ final class DiskWriter {
 
     /// One run of the lane: writes all queued jobs, in as few batches as the limit allows.
     void run() {
+        var reason = unreported.getAndSet(null);
+        if (reason != null) {
+            onFailure.accept(reason);
+        }
         purge();
         if (current != null) {
             return; // Its completion wakes the lane.
@@ -226,9 +231,15 @@ final class DiskWriter {
         inbox.put(new Inbox.Item.Persisted<>(batch.sequence));
     }
 
+    /// Stopping the member blocks, which the thread of a shared log must not.
     private void fail(Throwable reason) {
         hasFailed = true;
-        onFailure.accept(reason);
+        if (isAsynchronous) {
+            unreported.set(reason);
+            lane.wake();
+        } else {
+            onFailure.accept(reason);
+        }
     }
 
     /// Messages that waited for the disk have no entries, so any thread can send them.

@@ -12,19 +12,19 @@ import java.util.random.RandomGenerator;
 
 /// Injects the faults of a scenario at random times, and into leaders more often than into other
 /// members.
-final class FaultInjector {
+public final class FaultInjector {
     private static final int SLOWER_DISK = 100;
     private static final int LONG_OUTAGE_TIMEOUTS = 6;
 
     private final Scenario scenario;
-    private final SimulatedGroup<?> group;
+    private final FaultTarget.Cluster group;
     private final SimulatedTime time;
     private final RandomGenerator random;
     private boolean isEnded;
 
-    FaultInjector(
+    public FaultInjector(
             Scenario scenario,
-            SimulatedGroup<?> group,
+            FaultTarget.Cluster group,
             SimulatedTime time,
             RandomGenerator random) {
         this.scenario = scenario;
@@ -33,12 +33,12 @@ final class FaultInjector {
         this.random = random;
     }
 
-    void begin() {
+    public void begin() {
         scenario.faults().forEach(this::scheduleNext);
     }
 
     /// Injects no new faults, and ends the present ones.
-    void end() {
+    public void end() {
         isEnded = true;
         group.network().heal();
         group.network().setConditions(scenario.healthyNetwork());
@@ -84,7 +84,7 @@ final class FaultInjector {
         }
     }
 
-    private void crash(SimulatedMember<?> member) {
+    private void crash(FaultTarget member) {
         if (random.nextBoolean()) {
             member.crash();
         } else {
@@ -93,7 +93,7 @@ final class FaultInjector {
         later(this::scheduleStart, member);
     }
 
-    private void kill(SimulatedMember<?> member) {
+    private void kill(FaultTarget member) {
         member.crash();
         group.network().resetConnectionsOf(member.id());
         later(this::scheduleStart, member);
@@ -116,29 +116,29 @@ final class FaultInjector {
     }
 
     /// A member may fail again while it recovers.
-    private void scheduleStart(SimulatedMember<?> member) {
+    private void scheduleStart(FaultTarget member) {
         member.crash();
         if (random.nextInt(5) == 0) {
             member.startAndFail(random.nextInt(4));
-            later(SimulatedMember::start, member);
+            later(FaultTarget::start, member);
         } else {
             member.start();
         }
     }
 
-    private void loseDisk(SimulatedMember<?> member) {
-        if (group.canSpareDiskOf(member)) {
+    private void loseDisk(FaultTarget member) {
+        if (group.canSpareDiskOf(member.id())) {
             member.loseDisk();
-            later(SimulatedMember::start, member);
+            later(FaultTarget::start, member);
         }
     }
 
-    private void pause(SimulatedMember<?> member) {
+    private void pause(FaultTarget member) {
         member.pause();
-        later(SimulatedMember::resume, member);
+        later(FaultTarget::resume, member);
     }
 
-    private void slowDisk(SimulatedMember<?> member) {
+    private void slowDisk(FaultTarget member) {
         var processingDelays = scenario.processingDelays();
         member.machine()
                 .setProcessingDelays(
@@ -148,33 +148,33 @@ final class FaultInjector {
         later(slow -> slow.machine().setProcessingDelays(processingDelays), member);
     }
 
-    private void hangDisk(SimulatedMember<?> member) {
+    private void hangDisk(FaultTarget member) {
         member.machine().hangDisk();
         later(hanging -> hanging.machine().unhangDisk(), member);
     }
 
-    private void fillDisk(SimulatedMember<?> member) {
+    private void fillDisk(FaultTarget member) {
         member.machine().disk().limitCapacity(0);
         later(this::freeSpace, member);
     }
 
     /// Starts a member that could not start because its disk was full.
-    private void freeSpace(SimulatedMember<?> member) {
+    private void freeSpace(FaultTarget member) {
         member.machine().disk().limitCapacity(Long.MAX_VALUE);
         member.start();
     }
 
-    private void failReads(SimulatedMember<?> member) {
+    private void failReads(FaultTarget member) {
         member.failReads(random.nextDouble());
         later(this::restoreReads, member);
     }
 
-    private void restoreReads(SimulatedMember<?> member) {
+    private void restoreReads(FaultTarget member) {
         member.restoreReads();
         member.start();
     }
 
-    private void skewClock(SimulatedMember<?> member) {
+    private void skewClock(FaultTarget member) {
         var isSlow = random.nextInt(4) > 0;
         member.machine()
                 .setClockRate(isSlow ? random.nextDouble(0.02, 0.5) : random.nextDouble(2, 5));
@@ -184,7 +184,7 @@ final class FaultInjector {
         later(bad -> bad.machine().setClockRate(1), member, LONG_OUTAGE_TIMEOUTS);
     }
 
-    private void isolate(SimulatedMember<?> member, int timeouts) {
+    private void isolate(FaultTarget member, int timeouts) {
         var others = new ArrayList<>(group.ids());
         others.remove(member.id());
         cut(List.of(member.id()), others);
@@ -229,11 +229,11 @@ final class FaultInjector {
         time.after(outage(drawTimeouts()), group.network()::heal);
     }
 
-    private void later(Consumer<SimulatedMember<?>> end, SimulatedMember<?> of) {
+    private void later(Consumer<FaultTarget> end, FaultTarget of) {
         later(end, of, drawTimeouts());
     }
 
-    private void later(Consumer<SimulatedMember<?>> end, SimulatedMember<?> of, int timeouts) {
+    private void later(Consumer<FaultTarget> end, FaultTarget of, int timeouts) {
         time.after(
                 outage(timeouts),
                 () -> {
@@ -252,7 +252,7 @@ final class FaultInjector {
         return new Delay(0, timeouts * scenario.timing().electionMaxNanos()).draw(random);
     }
 
-    private SimulatedMember<?> victim() {
+    private FaultTarget victim() {
         var leader = random.nextInt(3) > 0 ? group.leader() : null;
         return leader != null
                 ? leader

@@ -21,13 +21,34 @@ record ObservedLogStore(LogStore store, MemberId member, PropertyChecker checker
 
     @Override
     public void write(LogWrite write) throws IOException {
+        onBegun(write);
+        store.write(write);
+        onWritten(write);
+    }
+
+    @Override
+    public void submit(LogWrite write, Completion done) {
+        onBegun(write);
+        store.submit(
+                write,
+                failure -> {
+                    if (failure == null) {
+                        onWritten(write);
+                    }
+                    done.onComplete(failure);
+                });
+    }
+
+    private void onBegun(LogWrite write) {
         if (write.reset() != null) {
             coverage.count("logs reset to a snapshot");
         } else if (write.keepThrough() < checker.groupLogs().of(member).onDisk().lastIndex()) {
             coverage.count("truncations");
         }
         checker.onWriteBegun(member, write);
-        store.write(write);
+    }
+
+    private void onWritten(LogWrite write) {
         checker.onWritten(member, write);
         coverage.count("writes");
     }

@@ -7,7 +7,9 @@ import io.balsa.raft.node.StateDigest;
 import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.StateView;
+import io.balsa.raft.testkit.checker.PropertyChecker;
 import io.balsa.raft.testkit.world.Fingerprint;
+import io.balsa.raft.testkit.world.Trace;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,18 +19,15 @@ import java.nio.ByteBuffer;
 
 /// A member's state machine, observed by the [PropertyChecker].
 record ObservedStateMachine<R>(
-        MemberId member, RegisterStateMachine<R> machine, SimulatedGroup<R> group)
+        MemberId member, RegisterStateMachine<R> machine, Trace trace, PropertyChecker checker)
         implements StateMachine<R> {
     @Override
     public R apply(EntryId id, ByteBuffer command) {
         var fingerprint = Fingerprint.of(command);
-        group.trace()
-                .note(
-                        Fingerprint.mix(fingerprint, member.value()),
-                        () -> member + " applies " + id);
-        group.checker().onApplied(member, id, fingerprint);
+        trace.note(Fingerprint.mix(fingerprint, member.value()), () -> member + " applies " + id);
+        checker.onApplied(member, id, fingerprint);
         var result = machine.apply(id, command);
-        group.checker().onReached(member, id.index(), machine.digest());
+        checker.onReached(member, id.index(), machine.digest());
         return result;
     }
 

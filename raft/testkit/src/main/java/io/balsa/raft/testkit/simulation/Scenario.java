@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 /// @param tasks the mean time between two operator tasks of a kind, in nanoseconds
 /// @param clockDrift the largest deviation of a clock's speed, as a fraction
 /// @param faultyNanos the duration of the first phase, with faults
-record Scenario(
+public record Scenario(
         int members,
         Timing timing,
         Limits limits,
@@ -42,7 +42,7 @@ record Scenario(
     static final long MILLISECOND = 1_000_000;
     static final long SECOND = 1_000 * MILLISECOND;
 
-    static Scenario draw(RandomGenerator random) {
+    public static Scenario draw(RandomGenerator random) {
         var heartbeat = random.nextLong(20, 80) * MILLISECOND;
         var electionMin = heartbeat * random.nextInt(4, 10);
         var timing = new Timing(heartbeat, electionMin, electionMin + electionMin / 2 + heartbeat);

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The members of a simulated group, and the network between them.
-final class SimulatedGroup<R> {
+final class SimulatedGroup<R> implements FaultTarget.Cluster {
     private static final long CLOCK_OFFSET_MAX = 1_000 * Scenario.SECOND;
 
     private final Environment environment;
@@ -91,12 +91,9 @@ final class SimulatedGroup<R> {
     }
 
     /// All members that are not permanently stopped, in the order in which they were added.
-    List<SimulatedMember<R>> members() {
+    @Override
+    public List<SimulatedMember<R>> members() {
         return members;
-    }
-
-    List<MemberId> ids() {
-        return members.stream().map(SimulatedMember::id).toList();
     }
 
     /// The last membership that is known to be committed.
@@ -136,9 +133,10 @@ final class SimulatedGroup<R> {
 
     /// Whether `member` may lose its disk: only if all others have what they acknowledged, and it
     /// is less than a majority of every voter set that may decide.
-    boolean canSpareDiskOf(SimulatedMember<?> member) {
-        return member.isProven()
-                && membership().isVoter(member.id())
+    @Override
+    public boolean canSpareDiskOf(MemberId member) {
+        return !checker().groupLogs().of(member).ballotOnDisk().unproven()
+                && membership().isVoter(member)
                 && isLargeEnough(membership())
                 && members.stream().allMatch(this::holdsWhatItAcknowledged);
     }
@@ -153,7 +151,8 @@ final class SimulatedGroup<R> {
         return membership.voterSets().stream().allMatch(voters -> voters.size() > 2);
     }
 
-    SimulatedNetwork network() {
+    @Override
+    public SimulatedNetwork network() {
         return network;
     }
 
@@ -166,7 +165,8 @@ final class SimulatedGroup<R> {
     }
 
     /// The running member that leads the latest term; null if there is none.
-    @Nullable SimulatedMember<R> leader() {
+    @Override
+    public @Nullable SimulatedMember<R> leader() {
         return members.stream()
                 .filter(member -> member.isUp() && member.state().role() instanceof Role.Leader)
                 .max(Comparator.comparingLong(member -> member.state().term()))
@@ -185,8 +185,8 @@ final class SimulatedGroup<R> {
                         .toList();
     }
 
-    /// Records and counts an event of the group.
-    void note(String what) {
+    @Override
+    public void note(String what) {
         coverage().count(what);
         note(what.hashCode(), what);
     }

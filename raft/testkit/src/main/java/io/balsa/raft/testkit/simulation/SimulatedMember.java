@@ -31,7 +31,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 
 /// One member of a simulated group, through all its restarts.
-final class SimulatedMember<R> {
+final class SimulatedMember<R> implements FaultTarget {
     private static final MemberId BOOTSTRAPPER = MemberId.of(1);
 
     /// In the first frame of a log's first file, after its header.
@@ -75,11 +75,13 @@ final class SimulatedMember<R> {
         bootstraps = id.equals(BOOTSTRAPPER) || random.nextBoolean();
     }
 
-    MemberId id() {
+    @Override
+    public MemberId id() {
         return id;
     }
 
-    SimulatedMachine machine() {
+    @Override
+    public SimulatedMachine machine() {
         return machine;
     }
 
@@ -118,8 +120,8 @@ final class SimulatedMember<R> {
         return true;
     }
 
-    /// Starts the member unless it is running.
-    void start() {
+    @Override
+    public void start() {
         if (incarnation != null || isDecommissioned) {
             return;
         }
@@ -173,7 +175,9 @@ final class SimulatedMember<R> {
     private @Nullable RaftNode<R> begin(
             RaftSetup.Environment world, RegisterStateMachine<R> registers) {
         var initialMembership = bootstraps ? group.initialMembership() : null;
-        var observed = new CheckedStateMachine<>(new ObservedStateMachine<>(id, registers, group));
+        var observed =
+                new CheckedStateMachine<>(
+                        new ObservedStateMachine<>(id, registers, group.trace(), group.checker()));
         var setup = memberSetup.setup(id, initialMembership, world, observed);
         try {
             return RaftNode.start(setup);
@@ -208,15 +212,15 @@ final class SimulatedMember<R> {
         return new Stores(memberSetup.systemUnderTest().stores().open(machine.disk()), snapshots);
     }
 
-    private static List<Entry> entries(LogStore store) throws IOException {
+    static List<Entry> entries(LogStore store) throws IOException {
         var log = store.recovery().log();
         return log.isEmpty()
                 ? List.of()
                 : store.read(log.firstIndex(), log.lastIndex(), Long.MAX_VALUE);
     }
 
-    /// Starts the member unless it is running, and lets it crash after this many disk operations.
-    void startAndFail(int operations) {
+    @Override
+    public void startAndFail(int operations) {
         if (incarnation != null || isDecommissioned) {
             return;
         }
@@ -236,8 +240,8 @@ final class SimulatedMember<R> {
         process.crash();
     }
 
-    /// Crashes the member.
-    void crash() {
+    @Override
+    public void crash() {
         if (incarnation != null) {
             note("crashes");
             var process = incarnation.process();
@@ -248,7 +252,8 @@ final class SimulatedMember<R> {
 
     /// Crashes the member. At its next start it finds an empty disk, or a new log in place of a
     /// corrupt one.
-    void loseDisk() {
+    @Override
+    public void loseDisk() {
         crash();
         if (random.nextBoolean() && replacesCorruptLog()) {
             return;
@@ -344,20 +349,21 @@ final class SimulatedMember<R> {
         group.coverage().add("torn writes", machine.disk().tornWrites());
     }
 
-    /// Crashes the member during one of its next disk operations.
-    void crashInOperation(int number) {
+    @Override
+    public void crashInOperation(int number) {
         if (incarnation != null) {
             machine.disk().losePowerAfter(number, this::crash);
         }
     }
 
-    /// From now on, this share of the member's disk reads fails.
-    void failReads(double share) {
+    @Override
+    public void failReads(double share) {
         hasBadReads = true;
         machine.disk().setReadFaults(new ReadFaults(share, 0));
     }
 
-    void restoreReads() {
+    @Override
+    public void restoreReads() {
         hasBadReads = false;
         machine.disk().setReadFaults(ReadFaults.NONE);
     }
@@ -379,14 +385,16 @@ final class SimulatedMember<R> {
         }
     }
 
-    void pause() {
+    @Override
+    public void pause() {
         if (incarnation != null) {
             note("pauses");
             incarnation.process().pause();
         }
     }
 
-    void resume() {
+    @Override
+    public void resume() {
         if (incarnation != null && incarnation.process().isPaused()) {
             note("resumes");
             incarnation.process().resume();

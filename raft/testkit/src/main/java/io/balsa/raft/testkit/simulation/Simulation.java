@@ -1,35 +1,7 @@
 package io.balsa.raft.testkit.simulation;
 
-import io.balsa.raft.testkit.checker.GroupLogs;
-import io.balsa.raft.testkit.checker.PropertyChecker;
 import io.balsa.raft.testkit.checker.Violation;
-import io.balsa.raft.testkit.history.History;
-import io.balsa.raft.testkit.history.LinearizabilityChecker;
-import io.balsa.raft.testkit.history.Register;
-import io.balsa.raft.testkit.history.Register.Action;
-import io.balsa.raft.testkit.history.Register.Result;
-import io.balsa.raft.testkit.history.Verdict;
-import io.balsa.raft.testkit.property.ChangesAreMadeOnce;
-import io.balsa.raft.testkit.property.CommittedStays;
 import io.balsa.raft.testkit.property.DurabilityOfAcknowledgedWrites;
-import io.balsa.raft.testkit.property.ElectionSafety;
-import io.balsa.raft.testkit.property.EqualStates;
-import io.balsa.raft.testkit.property.JointConsensus;
-import io.balsa.raft.testkit.property.LeaderCompleteness;
-import io.balsa.raft.testkit.property.LeadersAreVoters;
-import io.balsa.raft.testkit.property.LocalReadsAreMonotonic;
-import io.balsa.raft.testkit.property.LogMatching;
-import io.balsa.raft.testkit.property.OneMembershipChangeAtATime;
-import io.balsa.raft.testkit.property.OneVotePerTerm;
-import io.balsa.raft.testkit.property.OnlyCurrentTermIsCommittedByCounting;
-import io.balsa.raft.testkit.property.PersistentStateSurvivesCrash;
-import io.balsa.raft.testkit.property.PromisesAreDurable;
-import io.balsa.raft.testkit.property.ReadsSeeAcknowledgedWrites;
-import io.balsa.raft.testkit.property.RemovedMembersStayRemoved;
-import io.balsa.raft.testkit.property.SnapshotsAreCommitted;
-import io.balsa.raft.testkit.property.StateIsMonotonic;
-import io.balsa.raft.testkit.property.StateMachineSafety;
-import io.balsa.raft.testkit.property.TransferTargetIsUpToDate;
 import io.balsa.raft.testkit.world.SimulatedTime;
 import io.balsa.raft.testkit.world.Trace;
 
@@ -40,8 +12,6 @@ import java.util.SplittableRandom;
 /// Simulates one group with its clients and its faults. One seed decides everything, so the same
 /// seed always gives exactly the same run.
 public final class Simulation<R> {
-    private static final long CHECKER_STEPS_MAX = 200_000;
-
     /// Roughly how often per run a file is corrupted, if the group can tolerate it at that time.
     private static final long CORRUPTIONS = 12;
 
@@ -55,7 +25,7 @@ public final class Simulation<R> {
     private final SimulatedTime time = new SimulatedTime();
     private final Trace trace;
     private final Coverage coverage = new Coverage();
-    private final History<Action, Result> history = new History<>();
+    private final CheckedGroup checked;
     private final DurabilityOfAcknowledgedWrites durability;
     private final SimulatedGroup<R> group;
     private final FaultInjector faultInjector;
@@ -68,50 +38,19 @@ public final class Simulation<R> {
         var random = new SplittableRandom(seed);
         scenario = Scenario.draw(random.split());
         trace = withText ? Trace.textOf(time) : Trace.digestOf(time);
-        var groupLogs = new GroupLogs();
-        durability = new DurabilityOfAcknowledgedWrites(groupLogs);
-        var reads = new ReadsSeeAcknowledgedWrites();
-        var localReads = new LocalReadsAreMonotonic(groupLogs);
-        var checker = checker(groupLogs, reads, localReads);
-        var environment = new SimulatedGroup.Environment(time, trace, coverage, checker);
+        checked = new CheckedGroup(trace, coverage);
+        durability = checked.durability();
+        var environment = new SimulatedGroup.Environment(time, trace, coverage, checked.checker());
         group = new SimulatedGroup<>(environment, scenario, systemUnderTest, random.split());
         faultInjector = new FaultInjector(scenario, group, time, random.split());
         operator = new SimulatedOperator<>(scenario, group, time, random.split());
         this.random = random;
-        var shared = new SimulatedClient.Shared(time, history, reads, localReads);
+        var shared =
+                new SimulatedClient.Shared(
+                        time, checked.history(), checked.reads(), checked.localReads());
         for (var number = 1; number <= scenario.clients(); number++) {
             clients.add(new SimulatedClient<>(number, group, shared, scenario, random.split()));
         }
-    }
-
-    private PropertyChecker checker(
-            GroupLogs groupLogs,
-            ReadsSeeAcknowledgedWrites reads,
-            LocalReadsAreMonotonic localReads) {
-        return new PropertyChecker(
-                groupLogs,
-                List.of(
-                        new ElectionSafety(),
-                        new OneVotePerTerm(),
-                        new PromisesAreDurable(groupLogs),
-                        new PersistentStateSurvivesCrash(groupLogs),
-                        new LogMatching(groupLogs),
-                        new OnlyCurrentTermIsCommittedByCounting(groupLogs),
-                        new LeaderCompleteness(groupLogs),
-                        new CommittedStays(groupLogs),
-                        new JointConsensus(groupLogs),
-                        new OneMembershipChangeAtATime(groupLogs),
-                        new RemovedMembersStayRemoved(groupLogs),
-                        new ChangesAreMadeOnce(groupLogs),
-                        new LeadersAreVoters(groupLogs),
-                        new TransferTargetIsUpToDate(groupLogs),
-                        new StateMachineSafety(),
-                        new EqualStates(),
-                        new SnapshotsAreCommitted(groupLogs),
-                        new StateIsMonotonic(),
-                        durability,
-                        reads,
-                        localReads));
     }
 
     /// Runs a seed, and computes a digest of all events.
@@ -170,7 +109,7 @@ public final class Simulation<R> {
         livenessCheck.runWithFaultyDisks(clients.getFirst(), random);
         livenessCheck.runWithLostConnections();
         durability.checkEveryoneHasAll();
-        checkLinearizability();
+        checked.checkLinearizability();
         if (livenessCheck.recoverCorruptLogs()) {
             durability.checkEveryoneHasAll();
         }
@@ -183,7 +122,7 @@ public final class Simulation<R> {
                 < CORRUPTIONS * scenario.timing().heartbeatNanos()) {
             var member = group.members().get(corruptionRandom.nextInt(group.members().size()));
             var kinds = FileCorruption.values();
-            if (group.canSpareDiskOf(member)) {
+            if (group.canSpareDiskOf(member.id())) {
                 member.restartCorrupted(
                         kinds[corruptionRandom.nextInt(kinds.length)], corruptionRandom);
             }
@@ -194,19 +133,6 @@ public final class Simulation<R> {
         if (repairs.nextLong(scenario.faultyNanos())
                 < FILE_REPAIRS * scenario.timing().heartbeatNanos()) {
             group.members().get(repairs.nextInt(group.members().size())).fetchFiles();
-        }
-    }
-
-    private void checkLinearizability() {
-        var checker = new LinearizabilityChecker<>(new Register(), CHECKER_STEPS_MAX);
-        var operations = history.operations();
-        coverage.add("operations checked", operations.size());
-        coverage.add("operations left open", operations.stream().filter(it -> it.isOpen()).count());
-        switch (checker.check(operations)) {
-            case Verdict.Linearizable _ -> {}
-            case Verdict.Undecided _ -> coverage.count("histories too hard to check");
-            case Verdict.NotLinearizable bad ->
-                    throw new Violation("Linearizability", bad.toString());
         }
     }
 }

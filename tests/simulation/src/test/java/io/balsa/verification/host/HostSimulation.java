@@ -1,0 +1,162 @@
+package io.balsa.verification.host;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.host.HostOptions;
+import io.balsa.raft.host.RaftHost;
+import io.balsa.raft.node.GroupId;
+import io.balsa.raft.testkit.checker.Violation;
+import io.balsa.raft.testkit.simulation.FaultInjector;
+import io.balsa.raft.testkit.simulation.Report;
+import io.balsa.raft.testkit.simulation.Scenario;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/// Simulates three to five hosts with several groups, under all faults of the simulation of one
+/// group. Requests are rare enough that groups keep becoming quiescent. An operator creates groups,
+/// moves, stops and starts replicas, and drains hosts. Every safety property is checked for each
+/// group.
+public final class HostSimulation {
+    private static final int VOTERS = 3;
+
+    private final long seed;
+    private final SplittableRandom random;
+    private final SimulatedHosts cluster;
+    private final HostClients clients;
+    private final FaultInjector faults;
+
+    /// The hosts on which each group is created.
+    private final Map<GroupId, List<MemberId>> initialHosts = new LinkedHashMap<>();
+
+    private HostSimulation(long seed) {
+        this.seed = seed;
+        random = new SplittableRandom(seed);
+        var scenario = Scenario.draw(random.split());
+        var options =
+                new HostOptions(
+                        random.nextBoolean() ? 1 << 20 : random.nextInt(200, 2_000),
+                        100,
+                        random.nextInt(1, 8),
+                        random.nextBoolean());
+        cluster = new SimulatedHosts(scenario, random.nextInt(3, 6), options, random.split());
+        clients = new HostClients(cluster, random.split());
+        faults = new FaultInjector(scenario, cluster, cluster.time(), random.split());
+        for (var number = random.nextInt(2, 9); number > 0; number--) {
+            var hosts = new ArrayList<>(cluster.ids());
+            Collections.shuffle(hosts, random);
+            initialHosts.put(new GroupId(number), hosts.subList(0, VOTERS));
+        }
+        initialHosts.keySet().forEach(cluster::group);
+    }
+
+    /// With `-Dsim.trace=true`, the report has all events.
+    public static Report run(long seed) {
+        return new HostSimulation(seed).run();
+    }
+
+    private Report run() {
+        Violation violation = null;
+        try {
+            runWithFaults();
+            recover();
+        } catch (Violation found) {
+            violation = found;
+        } catch (RuntimeException broken) {
+            violation = new Violation("NoExceptions", broken.toString());
+            violation.initCause(broken);
+        }
+        var trace = cluster.trace();
+        return new Report(seed, trace.digest(), cluster.coverage(), violation, trace.text());
+    }
+
+    private void runWithFaults() {
+        cluster.members().forEach(SimulatedHost::start);
+        faults.begin();
+        var stepsPerTask = random.nextInt(1, 20);
+        var requestsPerStepMax = random.nextInt(1, 4);
+        while (cluster.time().now() < cluster.scenario().faultyNanos()) {
+            createGroups();
+            for (var left = random.nextInt(requestsPerStepMax + 1); left > 0; left--) {
+                clients.sendRandom(pick(cluster.members()), pickGroup());
+            }
+            if (random.nextInt(stepsPerTask) == 0) {
+                pick(cluster.members()).reach(process -> operate(process.host()));
+            }
+            cluster.step();
+        }
+    }
+
+    /// Repeats the creation on any of a group's hosts until it has succeeded.
+    private void createGroups() {
+        initialHosts.forEach((group, hosts) -> {
+            if (cluster.membership(group).isEmpty() && random.nextInt(4) == 0) {
+                cluster.hostOf(pick(hosts))
+                        .reach(process ->
+                                track(
+                                        "create",
+                                        process.host().create(group, new TreeSet<>(hosts))));
+            }
+        });
+    }
+
+    private void operate(RaftHost<?> host) {
+        var group = pickGroup();
+        var voters = List.copyOf(cluster.membership(group).voters());
+        switch (random.nextInt(10)) {
+            case 0 -> track("stop", host.stop(group));
+            case 1, 2 -> host.groups().forEach(each -> track("start", host.start(each)));
+            case 3 -> track("drain", host.drain());
+            case 4 -> host.undrain();
+            default -> {
+                var others = new ArrayList<>(cluster.ids());
+                voters.forEach(voter -> others.remove(RaftHost.hostOf(voter)));
+                if (!voters.isEmpty() && !others.isEmpty()) {
+                    track("move", host.move(group, RaftHost.hostOf(pick(voters)), pick(others)));
+                }
+            }
+        }
+    }
+
+    private void track(String what, CompletableFuture<?> operation) {
+        cluster.note("operator: " + what);
+        var _ = operation.thenRun(() -> cluster.note("operator: " + what + " succeeded"));
+    }
+
+    private void recover() {
+        cluster.note("the faults stop");
+        faults.end();
+        cluster.run(3);
+        for (var each : cluster.members()) {
+            var host = each.host();
+            host.undrain();
+            host.groups().forEach(group -> track("start", host.start(group)));
+        }
+        cluster.runUntil(
+                "all groups exist",
+                60,
+                () -> {
+                    createGroups();
+                    return cluster.groups().stream()
+                            .noneMatch(group -> cluster.membership(group).isEmpty());
+                });
+        new HostLivenessCheck(cluster, clients).run(pick(cluster.members()), random.nextBoolean());
+        for (var group : cluster.groups()) {
+            cluster.group(group).durability().checkEveryoneHasAll();
+            cluster.group(group).checkLinearizability();
+        }
+    }
+
+    private GroupId pickGroup() {
+        return new GroupId(1 + random.nextInt(initialHosts.size()));
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

@@ -1,0 +1,66 @@
+package io.balsa.verification.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.balsa.raft.testkit.simulation.Coverage;
+import io.balsa.raft.testkit.simulation.Seeds;
+
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.stream.LongStream;
+
+/// Runs [HostSimulation]. `-Dsim.seed` and `-Dsim.seeds` choose the seeds; with `-Dsim.trace=true`,
+/// a failure shows all events.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class HostSimulationTest {
+    /// Only every tenth seed, to keep the build short.
+    private static final int STRIDE = 10;
+
+    private final Coverage coverage = new Coverage();
+
+    static LongStream seeds() {
+        return Seeds.chosen()
+                .filter(seed -> seed % STRIDE == 0 || Long.getLong("sim.seed") != null);
+    }
+
+    @ParameterizedTest(name = "-Dsim.seed={0}")
+    @MethodSource("seeds")
+    void everyGroupStaysSafeUnderFaultsAndRecoversWithoutRequests(long seed) {
+        var report = HostSimulation.run(seed);
+        if (report.violation() != null) {
+            throw new AssertionError(
+                    "-Dsim.seed=" + seed + "\n" + report.text(), report.violation());
+        }
+        coverage.add(report.coverage());
+    }
+
+    @Test
+    void aSeedAlwaysGivesTheSameRun() {
+        assertThat(HostSimulation.run(1).digest()).isEqualTo(HostSimulation.run(1).digest());
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void coversWhatAHostDoes() {
+        assumeTrue(
+                coverage.of("the faults stop") >= Seeds.DEFAULT_COUNT / STRIDE,
+                "fewer seeds than in a build");
+        assertThat(coverage.counts())
+                .containsKeys(
+                        "messages: Quiesce",
+                        "messages: Wake",
+                        "operator: move succeeded",
+                        "replicas deleted",
+                        "replicas that returned to a host",
+                        "snapshots installed",
+                        "disks lost");
+    }
+}

@@ -1,0 +1,277 @@
+package io.balsa.verification.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.raft.core.Limits;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.MembershipChange;
+import io.balsa.raft.core.RaftOptions;
+import io.balsa.raft.core.Timing;
+import io.balsa.raft.host.HostOptions;
+import io.balsa.raft.host.RaftHost;
+import io.balsa.raft.node.GroupId;
+import io.balsa.raft.node.RaftException;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.SnapshotOptions;
+import io.balsa.raft.node.SnapshotTransferLimits;
+import io.balsa.raft.testkit.history.Register;
+import io.balsa.raft.testkit.simulation.RegisterMap;
+import io.balsa.raft.testkit.simulation.Scenario;
+import io.balsa.raft.testkit.world.Delay;
+import io.balsa.raft.testkit.world.NetworkConditions;
+import io.balsa.raft.testkit.world.ProcessingDelays;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/// The operations of hosts, in virtual time and without faults.
+class RaftHostTest {
+    private static final long MILLISECOND = 1_000_000;
+    private static final GroupId GROUP = new GroupId(1);
+    private static final Set<MemberId> VOTERS = Set.of(id(1), id(2), id(3));
+    private static final int MEMORY_BYTES = 20_000;
+
+    private final SimulatedHosts cluster =
+            new SimulatedHosts(
+                    calm(), 4, new HostOptions(MEMORY_BYTES, 12, 2, true), new SplittableRandom(1));
+    private final HostClients clients = new HostClients(cluster, new SplittableRandom(2));
+    private final HostLivenessCheck liveness = new HostLivenessCheck(cluster, clients);
+
+    private static Scenario calm() {
+        var delay = new Delay(MILLISECOND / 10, MILLISECOND / 10);
+        return new Scenario(
+                3,
+                new Timing(100 * MILLISECOND, 500 * MILLISECOND, 1_000 * MILLISECOND),
+                Limits.DEFAULT,
+                RaftOptions.DEFAULT,
+                SnapshotOptions.DEFAULT.withTransfer(
+                        SnapshotTransferLimits.DEFAULT.withTransfersMax(1)),
+                NetworkConditions.perfect(delay),
+                new ProcessingDelays(delay, delay),
+                Map.of(),
+                Map.of(),
+                0,
+                0,
+                0,
+                delay,
+                0);
+    }
+
+    @Test
+    void leadersSpreadOverTheHostsOfTheirGroups() {
+        create(12);
+
+        assertThat(leaders()).containsExactly(4, 4, 4, 0);
+        assertThat(host(2).status().quiescent()).isEqualTo(12);
+    }
+
+    @Test
+    void hostsWithAHigherPriorityTakeAllLeaders() {
+        cluster.hostOf(id(1)).setPriority(50);
+        create(6);
+
+        assertThat(leaders()).containsExactly(0, 3, 3, 0);
+    }
+
+    @Test
+    void aDrainedHostLeadsNothingUntilItIsUndrained() {
+        create(6);
+
+        await(host(2).drain());
+        liveness.awaitSilence();
+        assertThat(leaders()).containsExactly(3, 0, 3, 0);
+
+        host(2).undrain();
+        liveness.awaitSilence();
+        assertThat(leaders()).containsExactly(2, 2, 2, 0);
+    }
+
+    @Test
+    void aDrainFailsIfNoOtherHostCanLead() {
+        create(0);
+        await(host(1).create(GROUP, Set.of(id(1))));
+        liveness.awaitSilence();
+
+        assertThatThrownBy(() -> await(host(1).drain()))
+                .hasCauseInstanceOf(RaftException.TimedOut.class);
+    }
+
+    @Test
+    void aStoppedReplicaStaysStoppedUntilItIsStarted() {
+        create(1);
+
+        await(host(1).stop(GROUP));
+        cluster.run(3);
+        assertThat(await(clients.write(cluster.hostOf(id(2)), GROUP))).isTrue();
+        assertThat(host(1).node(GROUP)).isEmpty();
+        assertThat(host(1).groups()).containsExactly(GROUP);
+
+        await(host(1).start(GROUP));
+        liveness.awaitSilence();
+    }
+
+    @Test
+    void theOthersNoticeWhenAQuiescentLeaderIsClosed() {
+        create(1);
+
+        node(1, GROUP).close();
+
+        cluster.runUntil("there is a new leader", 5, () -> cluster.leaderOf(GROUP).isPresent());
+    }
+
+    @Test
+    void neitherMessagesNorARestartBringADeletedReplicaBack() {
+        create(1);
+
+        await(host(3).delete(GROUP));
+        cluster.hostOf(id(3)).crash();
+        cluster.hostOf(id(3)).start();
+        assertThat(await(clients.write(cluster.hostOf(id(1)), GROUP))).isTrue();
+        cluster.run(3);
+
+        assertThat(host(3).groups()).isEmpty();
+        assertThatThrownBy(() -> await(host(3).create(GROUP, VOTERS)))
+                .hasMessageContaining("was deleted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aDeletionThatACrashInterruptsHappensEntirelyOrNotAtAll(int diskOperations) {
+        create(1);
+        var third = cluster.hostOf(id(3));
+
+        third.crashInOperation(diskOperations);
+        var _ = host(3).delete(GROUP);
+        cluster.run(1);
+        third.crash();
+        third.machine().disk().cancelPowerFailure();
+        third.start();
+        cluster.run(3);
+
+        // The checker verifies the log of a replica that starts.
+        assertThat(third.state(GROUP).map(RaftState::member).orElse(id(3))).isEqualTo(id(3));
+        assertThat(host(3).status().stopped()).isZero();
+    }
+
+    @Test
+    void aReplicaMovesWhenItsOwnHostAsks() {
+        create(1);
+
+        await(host(1).move(GROUP, id(1), id(4)));
+        liveness.awaitSilence();
+
+        assertThat(cluster.membership(GROUP).members()).containsExactly(id(2), id(3), id(4));
+        assertThat(host(1).groups()).isEmpty();
+        await(host(2).move(GROUP, id(1), id(4)));
+    }
+
+    @Test
+    void anImmediateChangeDoesNotTakeQuiescentFollowersForUnresponsive() {
+        create(1);
+        var change = new MembershipChange.RemoveVoters(new TreeSet<>(Set.of(id(3))), true);
+
+        await(node(1, GROUP).membership().change(new MembershipChange.Immediate(change)));
+    }
+
+    @Test
+    void aRestartedFollowerCausesNoElections() {
+        create(1);
+        var elections = cluster.coverage().of("elections won");
+
+        node(3, GROUP).close();
+        await(host(3).start(GROUP));
+        liveness.awaitSilence();
+
+        assertThat(cluster.coverage().of("elections won")).isEqualTo(elections);
+    }
+
+    @Test
+    void groupsTakeTurnsToSendSnapshotsToAHostThatWasDown() {
+        create(6);
+        cluster.hostOf(id(3)).crash();
+        cluster.run(5);
+        for (var round = 0; round < 20; round++) {
+            cluster.groups().forEach(group -> await(clients.write(cluster.hostOf(id(1)), group)));
+        }
+
+        cluster.hostOf(id(3)).start();
+        liveness.awaitSilence();
+
+        assertThat(cluster.coverage().of("snapshots installed")).isEqualTo(6);
+    }
+
+    @Test
+    void aGroupThatExhaustsTheMemoryBudgetDoesNotStarveAnother() {
+        create(2);
+        var command = new RegisterMap().command("key", new Register.Action.Put("v".repeat(1_000)));
+
+        var flood = Stream.generate(() -> node(1, GROUP).propose(command)).limit(100).toList();
+        var other = clients.write(cluster.hostOf(id(1)), new GroupId(2));
+
+        assertThat(host(1).status().memoryBytes()).isLessThan(2 * MEMORY_BYTES);
+        assertThatThrownBy(() -> await(flood.getLast())).hasMessageContaining("memoryBytesMax");
+        assertThat(await(other)).isTrue();
+        assertThat(await(flood.getFirst())).isNotNull();
+        liveness.awaitSilence();
+        assertThat(host(1).status().memoryBytes()).isZero();
+    }
+
+    @Test
+    void rejectsWhatIsNotPossibleAndSaysWhy() {
+        create(12);
+
+        assertFails(host(1).create(new GroupId(13), VOTERS), "groupsMax");
+        assertFails(host(4).create(GROUP, VOTERS), "on one of its hosts");
+        assertFails(host(4).create(GROUP, Set.of(id(4), id(5))), "addHost");
+        assertFails(host(4).start(GROUP), "create it first");
+        assertFails(host(4).move(GROUP, id(1), id(4)), "call a host that does");
+        assertFails(host(1).move(GROUP, id(1), id(2)), "the voters are");
+        host(4).close();
+        assertFails(host(4).create(GROUP, Set.of(id(4))), "has stopped");
+    }
+
+    private void assertFails(CompletableFuture<?> operation, String reason) {
+        assertThatThrownBy(() -> await(operation)).hasMessageContaining(reason);
+    }
+
+    /// Starts the hosts, and creates groups on the first.
+    private void create(int groups) {
+        cluster.members().forEach(SimulatedHost::start);
+        for (var number = 1; number <= groups; number++) {
+            await(host(1).create(new GroupId(number), VOTERS));
+        }
+        liveness.awaitSilence();
+    }
+
+    private <T> T await(CompletableFuture<T> future) {
+        cluster.runUntil("an operation completes", 30, future::isDone);
+        return future.join();
+    }
+
+    private List<Integer> leaders() {
+        return cluster.members().stream().map(each -> each.host().status().leaders()).toList();
+    }
+
+    private RaftHost<Register.Result> host(int id) {
+        return cluster.hostOf(id(id)).host();
+    }
+
+    private RaftNode<Register.Result> node(int host, GroupId group) {
+        return host(host).node(group).orElseThrow();
+    }
+
+    private static MemberId id(long value) {
+        return MemberId.of(value);
+    }
+}

@@ -1,0 +1,293 @@
+package io.balsa.verification.host;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.RaftOptions;
+import io.balsa.raft.host.HostDisk;
+import io.balsa.raft.host.HostSetup;
+import io.balsa.raft.host.RaftHost;
+import io.balsa.raft.host.StateMachines;
+import io.balsa.raft.log.DiskFullException;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.node.GroupId;
+import io.balsa.raft.node.NodeLimits;
+import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.SnapshotOptions;
+import io.balsa.raft.node.SnapshotPolicy;
+import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.testkit.checker.Violation;
+import io.balsa.raft.testkit.history.Register.Result;
+import io.balsa.raft.testkit.simulation.FaultTarget;
+import io.balsa.raft.testkit.simulation.RegisterMap;
+import io.balsa.raft.testkit.world.ReadFaults;
+import io.balsa.raft.testkit.world.SimulatedMachine;
+import io.balsa.raft.testkit.world.SimulatedRuntime;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/// One host, through all its restarts.
+final class SimulatedHost implements FaultTarget {
+    private static final int SEGMENT_BYTES = 16 << 10;
+
+    /// Each group gets few writes, and should still need snapshots.
+    private static final SnapshotPolicy SNAPSHOTS = SnapshotPolicy.everyEntries(8);
+
+    private final SimulatedHosts cluster;
+    private final MemberId id;
+    private final SimulatedMachine machine;
+    private final SplittableRandom random;
+    private RaftOptions options;
+    private @Nullable Incarnation incarnation;
+    private boolean hasBadReads;
+
+    SimulatedHost(
+            SimulatedHosts cluster,
+            MemberId id,
+            SimulatedMachine machine,
+            SplittableRandom random) {
+        this.cluster = cluster;
+        this.id = id;
+        this.machine = machine;
+        this.random = random;
+        options = cluster.scenario().options().withRetention(random.nextInt(4), Long.MAX_VALUE);
+    }
+
+    @Override
+    public MemberId id() {
+        return id;
+    }
+
+    @Override
+    public SimulatedMachine machine() {
+        return machine;
+    }
+
+    /// Takes effect at the next start.
+    void setPriority(int priority) {
+        options = options.withPriority(priority);
+    }
+
+    boolean isUp() {
+        return incarnation != null;
+    }
+
+    RaftHost<Result> host() {
+        return requireNonNull(incarnation, "the host is down").host();
+    }
+
+    /// The state of its running replica of `group`; empty if there is none.
+    Optional<RaftState> state(GroupId group) {
+        return isUp() ? host().node(group).map(RaftNode::state) : Optional.empty();
+    }
+
+    /// Delivers a request: now, after a pause, or never.
+    void reach(Consumer<Incarnation> request) {
+        var present = incarnation;
+        if (present != null) {
+            present.process.reach(() -> request.accept(present));
+        }
+    }
+
+    @Override
+    public void start() {
+        if (incarnation == null) {
+            cluster.note("host starts");
+            incarnation = open(machine.boot());
+        }
+    }
+
+    @Override
+    public void startAndFail(int operations) {
+        if (incarnation == null) {
+            var process = machine.boot();
+            machine.disk().losePowerAfter(operations);
+            open(process);
+            process.crash();
+        }
+    }
+
+    private @Nullable Incarnation open(SimulatedRuntime process) {
+        try {
+            return new Incarnation(process);
+        } catch (IOException failure) {
+            if (!isExpected(failure)) {
+                throw new Violation("NothingWrittenIsLost", id + " cannot start: " + failure);
+            }
+            process.crash();
+            return null;
+        }
+    }
+
+    private boolean isExpected(Throwable failure) {
+        return hasBadReads || !machine.disk().hasPower() || failure instanceof DiskFullException;
+    }
+
+    @Override
+    public void crash() {
+        var present = incarnation;
+        if (present != null) {
+            cluster.note("host crashes");
+            incarnation = null;
+            present.process.crash();
+        }
+    }
+
+    @Override
+    public void crashInOperation(int number) {
+        if (incarnation != null) {
+            machine.disk().losePowerAfter(number, this::crash);
+        }
+    }
+
+    @Override
+    public void loseDisk() {
+        crash();
+        machine.disk().wipe();
+        cluster.onDiskLost(id);
+    }
+
+    @Override
+    public void pause() {
+        if (incarnation != null) {
+            incarnation.process.pause();
+        }
+    }
+
+    @Override
+    public void resume() {
+        if (incarnation != null) {
+            incarnation.process.resume();
+        }
+    }
+
+    @Override
+    public void failReads(double share) {
+        hasBadReads = true;
+        machine.disk().setReadFaults(new ReadFaults(share, 0));
+    }
+
+    @Override
+    public void restoreReads() {
+        hasBadReads = false;
+        machine.disk().setReadFaults(ReadFaults.NONE);
+    }
+
+    /// The time from a start to the next crash.
+    final class Incarnation implements StateMachines<Result>, HostDisk {
+        private final SimulatedRuntime process;
+        private final Map<GroupId, RegisterMap> registers = new HashMap<>();
+        private final Set<RaftNode<Result>> watched = new HashSet<>();
+        private final RaftHost<Result> host;
+
+        Incarnation(SimulatedRuntime process) throws IOException {
+            this.process = process;
+            var scenario = cluster.scenario();
+            var settings =
+                    new HostSetup.GroupSettings(
+                            scenario.timing(),
+                            scenario.limits(),
+                            NodeLimits.DEFAULT,
+                            options,
+                            new SnapshotOptions(
+                                    SNAPSHOTS,
+                                    scenario.snapshots().merges(),
+                                    scenario.snapshots().transfer()));
+            var environment =
+                    new HostSetup.Environment(
+                            process,
+                            this,
+                            SEGMENT_BYTES,
+                            cluster.network().transport(id, process),
+                            random.split(),
+                            new OpenResources());
+            host =
+                    RaftHost.open(
+                            new HostSetup<>(
+                                    id,
+                                    cluster.addresses(),
+                                    cluster.options(),
+                                    settings,
+                                    environment,
+                                    this));
+            var _ =
+                    host.termination()
+                            .whenComplete((_, reason) -> {
+                                if (process.isAlive()) {
+                                    onFailure("host " + id, reason);
+                                    crash();
+                                }
+                            });
+        }
+
+        RaftHost<Result> host() {
+            return host;
+        }
+
+        boolean isAlive() {
+            return process.isAlive();
+        }
+
+        RegisterMap registers(GroupId group) {
+            return requireNonNull(registers.get(group));
+        }
+
+        @Override
+        public StateMachine<Result> open(GroupId group) {
+            registers.put(group, new RegisterMap());
+            return registers(group);
+        }
+
+        @Override
+        public RaftSetup<Result> configure(RaftSetup<Result> setup) throws IOException {
+            var group = setup.group();
+            cluster.onReplicaStarts(group, setup.member());
+            return cluster.group(group).observe(setup, registers(group), () -> onTurn(group));
+        }
+
+        @Override
+        public void delete(GroupId group) {
+            cluster.note("replicas deleted");
+        }
+
+        private void onTurn(GroupId group) {
+            var node = host.node(group).orElseThrow();
+            cluster.group(group).checker().onState(node.state());
+            if (watched.add(node)) {
+                var _ = node.failure().thenAccept(reason -> onFailure(group + " on " + id, reason));
+            }
+        }
+
+        private void onFailure(String what, Throwable reason) {
+            if (process.isAlive() && !isExpected(reason)) {
+                var violation = new Violation("NoUnexpectedStop", what + " stopped: " + reason);
+                violation.initCause(reason);
+                cluster.report(violation);
+            }
+        }
+
+        @Override
+        public Disk directory(String name) {
+            return machine.disk().directory(name);
+        }
+
+        @Override
+        public void delete(String name) throws IOException {
+            for (var file : directory(name).list()) {
+                directory(name).delete(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.balsa.verification.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.verification.host.HostSimulation;
+import io.balsa.verification.mutation.PlantedBug.Change;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+
+/// Tests the simulation of hosts: it must find each planted bug.
+@Tag("nightly")
+class HostBugsTest {
+    private static final int SEEDS_MAX = 200;
+
+    /// Runs a seed with the copy of Balsa that this class was loaded with. Returns the violated
+    /// property, or an empty string.
+    public static final class Finder implements LongFunction<String> {
+        @Override
+        public String apply(long seed) {
+            var violation = HostSimulation.run(seed).violation();
+            return violation == null ? "" : violation.property();
+        }
+    }
+
+    static List<Arguments> bugs() {
+        return List.of(
+                bug(
+                        "ReadsSeeAcknowledgedWrites",
+                        "a quiescent leader serves reads without a quorum",
+                        "EventLoop",
+                        new Change(
+                                "reads.add(query, lease);",
+                                """
+                                if (quiescence.isQuiescent() && raft.role() instanceof Role.Leader) {
+                                    lanes.applier().read(raft.commitIndex(), List.of(query));
+                                } else {
+                                    reads.add(query, lease);
+                                }
+                                """)),
+                bug(
+                        "Liveness",
+                        "a follower sleeps through the failure of its leader's host",
+                        "Quiescence",
+                        new Change("&& before.isLive(leader)", "&& !isQuiescent")),
+                bug(
+                        "Liveness",
+                        "a leader sleeps through the return of a follower's host",
+                        "Quiescence",
+                        new Change("if (mustContactFollowers &&", "if (false &&")),
+                bug(
+                        "Liveness",
+                        "a permit for an election is never returned",
+                        "Quiescence",
+                        new Change("if (isDone) {", "if (false) {")));
+    }
+
+    private static Arguments bug(String property, String name, String type, Change change) {
+        return Arguments.of(PlantedBug.inNode(name, type, change), property);
+    }
+
+    @ParameterizedTest
+    @MethodSource("bugs")
+    @SuppressWarnings("unchecked")
+    void findsTheBug(PlantedBug bug, String property) throws Exception {
+        var type = PatchedClassLoader.of(bug).loadClass(Finder.class.getName());
+        var finder = (LongFunction<String>) type.getDeclaredConstructor().newInstance();
+
+        var found =
+                LongStream.rangeClosed(1, SEEDS_MAX).mapToObj(finder).filter(it -> !it.isEmpty());
+
+        assertThat(found.findFirst()).contains(property);
+    }
+}
