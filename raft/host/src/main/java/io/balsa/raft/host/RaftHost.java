@@ -27,9 +27,9 @@ import java.util.concurrent.CompletableFuture;
 ///     var node = host.create(new GroupId(7), hosts).join();
 ///
 /// The groups share threads, connections, one log and a memory budget. An idle group sends no
-/// messages. Thread-safe; operations on one group take effect in the order of the calls. Their
-/// futures fail with [IllegalArgumentException] or [IllegalStateException] if they are not
-/// possible, and with [RaftException.Stopped] after [#close].
+/// messages. Thread-safe. The futures of operations that are not possible fail with
+/// [IllegalArgumentException] or [IllegalStateException], and after [#close] with
+/// [RaftException.Stopped].
 ///
 /// @param <R> the result type of a command
 public final class RaftHost<R> implements AutoCloseable {

@@ -46,8 +46,7 @@ public sealed interface PeerMessage {
                     FileAck _,
                     FileRequest _,
                     FilesUnavailable _,
-                    Quiesce _,
-                    Wake _,
+                    Activity _,
                     AppliedDigest _ ->
                     0;
         };
@@ -188,12 +187,18 @@ public sealed interface PeerMessage {
         }
     }
 
-    /// The leader of `term` stops sending heartbeats, because its group is idle. Its log is
-    /// committed, and ends at `lastIndex`. Only members with a host send this.
-    record Quiesce(long term, long lastIndex) implements PeerMessage {}
+    /// A message about the quiescence of a group. Only members with a host send these.
+    sealed interface Activity extends PeerMessage {}
 
-    /// Ends the receiver's quiescence: a follower needs heartbeats, or a leader has stopped.
-    record Wake() implements PeerMessage {}
+    /// The leader of `term` stops sending heartbeats, because its group is idle. Its log is
+    /// committed, and ends at `lastIndex`.
+    record Quiesce(long term, long lastIndex) implements Activity {}
+
+    /// A follower needs to hear from its leader.
+    record Wake() implements Activity {}
+
+    /// The sender does not lead, so its followers should elect another leader.
+    record Resign() implements Activity {}
 
     /// A message of a transfer of a snapshot or of files. These bypass the event loop.
     sealed interface Transfer extends PeerMessage {}

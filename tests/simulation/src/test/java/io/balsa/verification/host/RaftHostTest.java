@@ -237,8 +237,9 @@ class RaftHostTest {
         assertFails(host(4).start(GROUP), "create it first");
         assertFails(host(4).move(GROUP, id(1), id(4)), "call a host that does");
         assertFails(host(1).move(GROUP, id(1), id(2)), "the voters are");
-        host(4).close();
-        assertFails(host(4).create(GROUP, Set.of(id(4))), "has stopped");
+        var closed = host(4);
+        closed.close();
+        assertFails(closed.create(GROUP, Set.of(id(4))), "has stopped");
     }
 
     private void assertFails(CompletableFuture<?> operation, String reason) {

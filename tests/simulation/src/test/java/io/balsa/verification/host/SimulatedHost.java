@@ -225,7 +225,7 @@ final class SimulatedHost implements FaultTarget {
             var _ =
                     host.termination()
                             .whenComplete((_, reason) -> {
-                                if (process.isAlive()) {
+                                if (process.isAlive() && reason != null) {
                                     onFailure("host " + id, reason);
                                     crash();
                                 }

@@ -38,7 +38,7 @@ class HostBugsTest {
                         new Change(
                                 "reads.add(query, lease);",
                                 """
-                                if (quiescence.isQuiescent() && raft.role() instanceof Role.Leader) {
+                                if (quiescence.isQuiescent() && raft.followers().size() > 0) {
                                     lanes.applier().read(raft.commitIndex(), List.of(query));
                                 } else {
                                     reads.add(query, lease);

@@ -104,7 +104,8 @@ final class ControlLane {
         return previous.thenComposeAsync(_ -> attempt(step), this::execute);
     }
 
-    private static <T> CompletableFuture<T> attempt(Step<T> step) {
+    /// Runs a step now, and returns what it throws as a failed future.
+    static <T> CompletableFuture<T> attempt(Step<T> step) {
         try {
             return step.run();
         } catch (IOException | RuntimeException e) {

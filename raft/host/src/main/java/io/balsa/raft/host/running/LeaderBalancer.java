@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 
 /// Transfers leadership away from this host: to hosts with a higher priority, to hosts with the
 /// same priority and fewer leaders, and to any host while this one is drained.
@@ -151,7 +153,15 @@ public final class LeaderBalancer {
             if (leaders == 0 || hosts.keySet().stream().noneMatch(this::isBetter)) {
                 return;
             }
-            for (var replica : replicas.running()) {
+            var byQuiescence =
+                    replicas.running().stream()
+                            .collect(Collectors.partitioningBy(Replica::isQuiescent));
+            transfer(requireNonNull(byQuiescence.get(true))); // They have no writes to interrupt.
+            transfer(requireNonNull(byQuiescence.get(false)));
+        }
+
+        private void transfer(List<? extends Replica<?>> candidates) {
+            for (var replica : candidates) {
                 var target = transfers < TRANSFERS_PER_ROUND_MAX ? target(replica.state()) : null;
                 if (target != null && replica.beginTransfer(now, 2 * timing.electionMaxNanos())) {
                     transfers++;

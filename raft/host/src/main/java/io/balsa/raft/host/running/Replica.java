@@ -37,13 +37,15 @@ public final class Replica<R> implements Hosting {
     private final Shared shared;
     private final Consumer<Replica<R>> onRemoved;
     private final MemoryBudget.Account memory;
+    private final Permits.Permit electionPermit;
     private final Logger logger;
     private final GroupLink link = new GroupLink();
 
     private volatile @Nullable RaftNode<R> node;
-    private volatile Runnable wakeLoop = () -> {};
+    private volatile GroupScheduler.@Nullable GroupLane loop;
     private volatile @Nullable RaftState state;
     private volatile boolean isQuiescent;
+    private volatile boolean isDormant = true;
 
     // On the event loop, and after it has stopped.
     private boolean isLeader;
@@ -59,6 +61,7 @@ public final class Replica<R> implements Hosting {
         this.shared = shared;
         this.onRemoved = onRemoved;
         memory = shared.memory().openAccount();
+        electionPermit = shared.elections().permit(this::expediteLoop);
         logger = new GroupLogger(group);
     }
 
@@ -106,7 +109,17 @@ public final class Replica<R> implements Hosting {
     }
 
     void wakeLoop() {
-        wakeLoop.run();
+        var lane = loop;
+        if (lane != null) {
+            lane.wake();
+        }
+    }
+
+    private void expediteLoop() {
+        var lane = loop;
+        if (lane != null) {
+            lane.expedite();
+        }
     }
 
     /// Returns false if this was already attempted within the last `intervalNanos`.
@@ -124,6 +137,9 @@ public final class Replica<R> implements Hosting {
         var receiver = link.receiver;
         if (receiver != null) {
             receiver.onMessage(from, message);
+            if (isDormant && message instanceof PeerMessage.Protocol) {
+                expediteLoop(); // Another host is waiting for the response.
+            }
         }
     }
 
@@ -142,18 +158,13 @@ public final class Replica<R> implements Hosting {
     // ---- For the member ----
 
     @Override
-    public void attach(Runnable wakeLoop) {
-        this.wakeLoop = wakeLoop;
-    }
-
-    @Override
     public Liveness liveness() {
         return shared.peers().liveness();
     }
 
     @Override
-    public Permits elections() {
-        return shared.elections();
+    public Permits.Permit electionPermit() {
+        return electionPermit;
     }
 
     @Override
@@ -180,6 +191,8 @@ public final class Replica<R> implements Hosting {
     public void onIteration(RaftState state, boolean isQuiescent) {
         this.state = state;
         this.isQuiescent = isQuiescent;
+        isDormant =
+                isQuiescent || (state.leader() == null && state.role() instanceof Role.Follower);
         setLeader(state.role() instanceof Role.Leader);
         if (!isRemoved && !isLeader && state.membershipStatus() == MembershipStatus.REMOVED) {
             isRemoved = true;
@@ -205,7 +218,7 @@ public final class Replica<R> implements Hosting {
         @Override
         public Lane lane(String name, Runnable task) {
             return name.equals("disk")
-                    ? nonBlockingLane(name, task)
+                    ? shared.scheduler().lane(task, () -> false)
                     : shared.runtime().lane(name, () -> runForGroup(task));
         }
 
@@ -215,9 +228,12 @@ public final class Replica<R> implements Hosting {
             }
         }
 
+        /// A member's only such lane is its event loop.
         @Override
         public Lane nonBlockingLane(String name, Runnable task) {
-            return shared.runtime().nonBlockingLane(name, task);
+            var lane = shared.scheduler().lane(task, () -> isDormant);
+            loop = lane;
+            return lane;
         }
 
         @Override

@@ -3,29 +3,68 @@ package io.balsa.raft.host.running;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.balsa.raft.core.ChangeRejection;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipChange;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.MembershipStatus;
 import io.balsa.raft.node.Consistency;
+import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftNode;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Replaces a group's voter on host `from` by one on host `to`, which is at `address`.
 record ReplicaMove(RaftNode<?> node, MemberId from, MemberId to, String address) {
 
+    private static final int ATTEMPTS_MAX = 20;
+
+    /// Tries again if the leader changes or is busy with another change.
+    ///
+    /// @param pause completes when it is time for the next attempt
+    CompletableFuture<Void> run(Supplier<CompletableFuture<Void>> pause) {
+        return run(pause, ATTEMPTS_MAX);
+    }
+
+    private CompletableFuture<Void> run(Supplier<CompletableFuture<Void>> pause, int attempts) {
+        return attempt()
+                .exceptionallyCompose(failure -> {
+                    if (hasLeft()) {
+                        return completedFuture(null);
+                    }
+                    return attempts > 1 && isTransient(failure.getCause())
+                            ? pause.get().thenCompose(_ -> run(pause, attempts - 1))
+                            : failedFuture(failure);
+                });
+    }
+
+    private static boolean isTransient(@Nullable Throwable failure) {
+        if (failure instanceof RaftException.ChangeRejected rejected) {
+            return !(rejected.reason() instanceof ChangeRejection.NotCaughtUp
+                    || rejected.reason() instanceof ChangeRejection.CancelledByRemoval);
+        }
+        return failure instanceof RaftException.NoLeader
+                || failure instanceof RaftException.OutcomeUnknown;
+    }
+
     /// A linearizable read first brings the local membership up to date. The change is conditional
     /// on that membership, so a host gets a new id only if its earlier ones are retired.
-    CompletableFuture<Void> run() {
+    private CompletableFuture<Void> attempt() {
         return node.read(Consistency.LINEARIZABLE, () -> true)
                 .thenCompose(_ -> change(node.state().committed()));
     }
 
     private CompletableFuture<Void> change(MembershipEntry current) {
         var membership = current.membership();
+        if (membership.isJoint()) {
+            return failedFuture(
+                    new RaftException.OutcomeUnknown("a membership change is in progress"));
+        }
         var leaving = memberOn(from, membership);
         var joining = memberOn(to, membership);
         if (!membership.isVoter(leaving) && membership.isVoter(joining)) {
@@ -42,9 +81,7 @@ record ReplicaMove(RaftNode<?> node, MemberId from, MemberId to, String address)
         voters.put(joining, address);
         return node.membership()
                 .change(new MembershipChange.ReplaceVoters(voters, false), current.id())
-                .<Void>thenApply(_ -> null)
-                .exceptionallyCompose(failure ->
-                        isRemoved(leaving) ? completedFuture(null) : failedFuture(failure));
+                .thenApply(_ -> null);
     }
 
     /// The id that the host has in the group, or would get.
@@ -57,9 +94,9 @@ record ReplicaMove(RaftNode<?> node, MemberId from, MemberId to, String address)
     }
 
     /// The replica that leaves may be deleted before the leader's response arrives.
-    private boolean isRemoved(MemberId leaving) {
+    private boolean hasLeft() {
         var state = node.state();
-        return state.member().equals(leaving)
+        return ReplicaIds.hostOf(state.member()).equals(from)
                 && state.membershipStatus() == MembershipStatus.REMOVED;
     }
 }

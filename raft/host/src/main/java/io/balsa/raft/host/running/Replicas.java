@@ -1,7 +1,6 @@
 package io.balsa.raft.host.running;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
@@ -132,18 +131,24 @@ public final class Replicas<R> {
                 && demanded.size() < setup.options().groupsMax()
                 && demanded.add(group)) {
             inBackground(group, "create its replica", () -> createOnDemand(routed));
+        } else if (routed.message() instanceof PeerMessage.Wake) {
+            var resign =
+                    new PeerMessage.Routed(
+                            group, routed.to(), routed.from(), new PeerMessage.Resign());
+            shared.link().send(ReplicaIds.hostOf(routed.from()), resign);
         }
     }
 
     /// A leader calls a member that was added; a candidate calls the voters of a new group.
     private boolean isDemand(PeerMessage.Routed routed) {
+        var group = routed.group();
+        var order = routed.to().compareTo(tombstones.memberOf(group));
         return routed.message() instanceof PeerMessage.Protocol(var message, _)
                 && (message instanceof Message.AppendEntries
                         || message instanceof Message.Heartbeat
                         || message instanceof Message.RequestPreVote)
-                && routed.to().compareTo(tombstones.memberOf(routed.group())) >= 0
-                && !stopped.contains(routed.group())
-                && (running.containsKey(routed.group()) || hasRoom());
+                && (order > 0 || (order == 0 && !stopped.contains(group)))
+                && (exists(group) || hasRoom());
     }
 
     private boolean hasRoom() {
@@ -224,29 +229,22 @@ public final class Replicas<R> {
 
     /// A group uses a later id on this host only after it has removed the earlier ones, so their
     /// data is obsolete.
-    private CompletableFuture<Void> createOnDemand(PeerMessage.Routed routed) throws IOException {
+    private CompletableFuture<Void> createOnDemand(PeerMessage.Routed routed) {
         var group = routed.group();
-        CompletableFuture<Void> creation;
-        try {
-            if (!isDemand(routed)) {
-                creation = completedFuture(null);
-            } else {
-                var cleared =
-                        routed.to().equals(tombstones.memberOf(group))
-                                ? finishDeletion(group)
-                                : erase(group, ReplicaIds.previous(routed.to()));
-                creation =
-                        control.after(
-                                cleared,
-                                () -> {
-                                    ensureRunning(group).receive(routed.from(), routed.message());
-                                    return completedFuture(null);
-                                });
-            }
-        } catch (IOException | RuntimeException e) {
-            creation = failedFuture(e);
+        if (!isDemand(routed)) {
+            demanded.remove(group);
+            return completedFuture(null);
         }
-        return creation.whenComplete((_, _) -> demanded.remove(group));
+        var cleared =
+                routed.to().equals(tombstones.memberOf(group))
+                        ? finishDeletion(group)
+                        : erase(group, ReplicaIds.previous(routed.to()));
+        ControlLane.Step<Void> creation =
+                () -> {
+                    ensureRunning(group).receive(routed.from(), routed.message());
+                    return completedFuture(null);
+                };
+        return control.after(cleared, creation).whenComplete((_, _) -> demanded.remove(group));
     }
 
     private Replica<R> ensureRunning(GroupId group) throws IOException {
@@ -350,7 +348,7 @@ public final class Replicas<R> {
     }
 
     /// Deletes the group's replica, and retires all ids up to `member`.
-    private CompletableFuture<Void> erase(GroupId group, MemberId member) throws IOException {
+    private CompletableFuture<Void> erase(GroupId group, MemberId member) {
         var marked =
                 control.after(
                         finishDeletion(group),
@@ -361,11 +359,21 @@ public final class Replicas<R> {
         return control.after(marked, () -> finishDeletion(group));
     }
 
-    private CompletableFuture<Void> finishDeletion(GroupId group) throws IOException {
+    private CompletableFuture<Void> finishDeletion(GroupId group) {
         if (!tombstones.isUnfinished(group)) {
             return completedFuture(null);
         }
         stopped.remove(group);
+        return control.after(
+                ControlLane.attempt(() -> deleteData(group)),
+                () -> {
+                    tombstones.finish(group);
+                    LOG.info("group {}: deleted its replica on host {}", group.value(), setup.id());
+                    return completedFuture(null);
+                });
+    }
+
+    private CompletableFuture<Void> deleteData(GroupId group) throws IOException {
         setup.machines().delete(group);
         setup.environment().disk().delete(snapshotDirectory(group));
         var logDeleted = new CompletableFuture<Void>();
@@ -378,13 +386,7 @@ public final class Replicas<R> {
                         logDeleted.completeExceptionally(failure);
                     }
                 });
-        return control.after(
-                logDeleted,
-                () -> {
-                    tombstones.finish(group);
-                    LOG.info("group {}: deleted its replica on host {}", group.value(), setup.id());
-                    return completedFuture(null);
-                });
+        return logDeleted;
     }
 
     /// Stops all replicas.

@@ -40,9 +40,9 @@ import java.util.function.Supplier;
 /// [PeerMessage.Routed], so the transport batches them per host. The only other message is the
 /// [Ping].
 ///
-/// **Lanes.** Besides those of its replicas, a host has four: `log` writes and syncs for all
-/// groups, `control` starts and stops replicas, `peers` sends pings and tells the replicas when a
-/// host fails or returns, and `balancer` transfers leadership.
+/// **Lanes.** Besides those of its replicas, a host has five: `groups` runs the event loops, `log`
+/// writes and syncs for all groups, `control` starts and stops replicas, `peers` sends pings and
+/// tells the replicas when a host fails or returns, and `balancer` transfers leadership.
 ///
 /// **Failures.** A replica that fails stops alone. If the shared log fails, the whole host stops,
 /// so that the other hosts notice and replace its quiescent leaders too.
@@ -144,6 +144,10 @@ public final class RunningHost<R> {
                             "create group %d on one of its hosts %s, not on host %s"
                                     .formatted(group.value(), voters.keySet(), setup.id())));
         }
+        var existing = replicas.running(group);
+        if (existing != null && existing.state().lastEntry().index() > 0) {
+            return completedFuture(existing.node());
+        }
         return withPermit(() ->
                 replicas.create(group)
                         .thenCompose(replica -> bootstrap(replica, Membership.ofVoters(voters))));
@@ -190,7 +194,8 @@ public final class RunningHost<R> {
                                     .formatted(setup.id(), group.value())));
         }
         try {
-            return new ReplicaMove(replica.node(), from, to, peers().addressOf(to)).run();
+            return new ReplicaMove(replica.node(), from, to, peers().addressOf(to))
+                    .run(() -> shared.delay(setup.groups().timing().electionMinNanos() / 2));
         } catch (IllegalArgumentException unknown) {
             return failedFuture(unknown);
         }
@@ -273,6 +278,7 @@ public final class RunningHost<R> {
         peersLane.close();
         balancer.close(reason);
         replicas.close(reason);
+        shared.scheduler().close();
         setup.environment().resources().close();
     }
 

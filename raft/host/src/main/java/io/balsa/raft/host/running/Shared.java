@@ -5,9 +5,12 @@ import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.hosting.MemoryBudget;
 import io.balsa.raft.node.hosting.Permits;
 import io.balsa.raft.node.hosting.RateLimiter;
+import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// What the replicas of a host share.
 ///
@@ -15,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// @param leaders the number of replicas that lead their group
 record Shared(
         NodeRuntime runtime,
+        GroupScheduler scheduler,
         Transport.Link link,
         Peers peers,
         Permits elections,
@@ -27,6 +31,7 @@ record Shared(
         var transfer = setup.groups().snapshots().transfer();
         return new Shared(
                 setup.environment().runtime(),
+                new GroupScheduler(setup.environment().runtime()),
                 link,
                 peers,
                 new Permits(setup.options().electionsMax()),
@@ -34,5 +39,23 @@ record Shared(
                 new RateLimiter(transfer.bytesPerSecondMax(), transfer.windowBytes()),
                 new MemoryBudget(setup.options().memoryBytesMax()),
                 new AtomicInteger());
+    }
+
+    /// Completes after `nanos`.
+    CompletableFuture<Void> delay(long nanos) {
+        var due = runtime.now() + nanos;
+        var elapsed = new CompletableFuture<Void>();
+        var timer = new AtomicReference<Lane>();
+        Runnable task =
+                () -> {
+                    if (runtime.now() < due) {
+                        timer.get().wakeAt(due);
+                    } else {
+                        runtime.callBack(() -> elapsed.complete(null));
+                    }
+                };
+        timer.set(scheduler.lane(task, () -> true));
+        timer.get().wake();
+        return elapsed;
     }
 }

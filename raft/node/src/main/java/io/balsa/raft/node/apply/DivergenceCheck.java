@@ -35,6 +35,9 @@ public final class DivergenceCheck {
     /// member may have started. There are none on a host, whose idle groups are silent.
     static final long REPEAT_NANOS = 10_000_000_000L;
 
+    /// The idle time on a host, where a group may become idle after every command.
+    private static final long IDLE_ON_HOST_NANOS = 3_000_000_000L;
+
     /// How many of its own digests a member keeps, for members that are behind.
     private static final int KEPT_DIGESTS_MAX = 1_024;
 
@@ -102,7 +105,7 @@ public final class DivergenceCheck {
         var index = applier.appliedIndex();
         if (index != seenIndex) {
             seenIndex = index;
-            deadline = now + IDLE_NANOS;
+            deadline = now + (isHosted ? IDLE_ON_HOST_NANOS : IDLE_NANOS);
         } else if (now >= deadline) {
             broadcast(applier.digest());
             deadline = isHosted ? Long.MAX_VALUE : now + REPEAT_NANOS;

@@ -8,16 +8,13 @@ import org.slf4j.Logger;
 /// A member's connection to its host, a process that runs many groups. A member with a host becomes
 /// quiescent when its group is idle, and draws on budgets that all groups share.
 public interface Hosting {
-    /// Called once, when the member has started.
-    ///
-    /// @param wakeLoop wakes its event loop. The host calls it after [#liveness] has changed
-    void attach(Runnable wakeLoop);
-
-    /// Which hosts are live now. Returns the same instance until that changes.
+    /// Which hosts are live now. Returns the same instance until that changes; the host then wakes
+    /// the event loop.
     Liveness liveness();
 
-    /// Limits how many groups at a time hold an election or contact a host that has returned.
-    Permits elections();
+    /// The member needs this to campaign, or to contact a host that has returned. The host wakes
+    /// the event loop when it is granted.
+    Permits.Permit electionPermit();
 
     /// Limits how many groups at a time send snapshots.
     Permits transfers();

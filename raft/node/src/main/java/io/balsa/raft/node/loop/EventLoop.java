@@ -10,6 +10,7 @@ import io.balsa.raft.core.MembershipStatus;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.core.RaftConfig;
 import io.balsa.raft.core.Role;
+import io.balsa.raft.core.Switches;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.node.PeerMessage;
@@ -149,7 +150,7 @@ final class EventLoop<R> {
                 new DiskMonitor(
                         setup.member(), lanes.writer(), setup.timing().electionMinNanos(), logger);
         host = setup.environment().hosting();
-        quiescence = host == null ? null : new Quiescence(setup, host, raft, link, inbox::wake);
+        quiescence = host == null ? null : new Quiescence(setup, host, raft, link, this::isIdle);
     }
 
     /// Whether a small batch of proposals is waiting for more; the loop then wakes up shortly on
@@ -212,7 +213,7 @@ final class EventLoop<R> {
             statePublisher.publish(now, operatorLog);
             return;
         }
-        if (quiescence.endIteration(now, this::isIdle)) {
+        if (quiescence.endIteration(now)) {
             statePublisher.refreshFollowers();
             log.shrinkCache();
         }
@@ -249,7 +250,11 @@ final class EventLoop<R> {
     /// Runs after the messages, which may show that peers are alive, and before the requests, which
     /// a leader that steps down must not accept.
     private void pollTimer() {
-        var due = quiescence == null ? timer.poll(raft.deadline(), now) : quiescence.pollTimer(now);
+        if (quiescence != null) {
+            quiescence.pollTimers(now, this::step);
+            return;
+        }
+        var due = timer.poll(raft.deadline(), now);
         if (due != null) {
             step(due);
         }
@@ -262,9 +267,7 @@ final class EventLoop<R> {
         var responses = Math.min(timeouts.deadline(), forwardedChanges.deadline());
         var requests = Math.min(proposals.deadline(), responses);
         var core =
-                quiescence == null
-                        ? timer.deadline(raft.deadline(), now)
-                        : quiescence.deadline(now);
+                quiescence == null ? timer.deadline(raft.deadline(), now) : quiescence.deadline();
         return Math.min(core, Math.min(others, requests));
     }
 
@@ -315,8 +318,9 @@ final class EventLoop<R> {
 
     // ---- Events for the core ----
 
-    private void step(Event event) {
-        if (quiescence != null && !quiescence.admits(event, now)) {
+    private void step(Event offered) {
+        var event = quiescence == null ? offered : quiescence.filter(offered, now);
+        if (event == null) {
             return;
         }
         raft.step(now, event);
@@ -334,8 +338,7 @@ final class EventLoop<R> {
     private boolean isHeldBack(Inbox.Item<R> item, Quiescence quiescence) {
         if (item instanceof Inbox.Item.ChangeGroup
                 || item instanceof Inbox.Item.Receive<R>(_, PeerMessage.ChangeRequest _, _)) {
-            quiescence.wake(now);
-            return quiescence.isWaking(now) && deferred.add(item);
+            return quiescence.defersChange(now) && deferred.add(item);
         }
         // More entries would only queue for the disk. The leader resends them.
         return item instanceof Inbox.Item.Receive<R>(_, PeerMessage.Protocol _, var bytes)
@@ -397,6 +400,9 @@ final class EventLoop<R> {
 
     private void start() {
         raft.start(now);
+        if (quiescence != null) {
+            step(new Event.SwitchesSet(Switches.ON)); // Hands the heartbeats over to it.
+        }
         if (setup.bootstrap() != null) {
             step(new Event.Bootstrapped(setup.bootstrap()));
         }
@@ -430,16 +436,9 @@ final class EventLoop<R> {
             case PeerMessage.ChangeResponse response ->
                     forwardedChanges.onResponse(from, response, now);
             case PeerMessage.Transfer _, PeerMessage.AppliedDigest _ -> {} // Routed to other lanes.
-            case PeerMessage.Quiesce _, PeerMessage.Wake _ -> onQuiescenceMessage(from, message);
-            case PeerMessage.Application _, PeerMessage.Routed _ -> {}
-        }
-    }
-
-    private void onQuiescenceMessage(MemberId from, PeerMessage message) {
-        if (quiescence != null && message instanceof PeerMessage.Quiesce request) {
-            quiescence.onQuiesce(from, request);
-        } else if (quiescence != null) {
-            quiescence.wake(now);
+            case PeerMessage.Activity activity when quiescence != null ->
+                    quiescence.receive(from, activity, now, this::step);
+            case PeerMessage.Activity _, PeerMessage.Application _, PeerMessage.Routed _ -> {}
         }
     }
 

@@ -7,40 +7,37 @@ import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Raft;
+import io.balsa.raft.core.Switches;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.hosting.Hosting;
-import io.balsa.raft.node.hosting.Permits;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
-/// Lets a member that has a host ([Hosting]) do without timers and messages while its group is
-/// idle, and paces its elections. Runs on the event loop only, unless stated otherwise.
+/// The timers of a member that has a host ([Hosting]). The liveness of hosts takes the place of
+/// most heartbeats, and of all of them while the group is idle. Runs on the event loop only.
 ///
 /// **Protocol.** A leader that has been idle for a heartbeat interval, and whose followers on live
 /// hosts have its whole log, sends them [PeerMessage.Quiesce] and becomes *quiescent*. A follower
 /// that is in the same state becomes quiescent too; any other responds with [PeerMessage.Wake].
-/// Every request and every message with news wakes a member. A leader then sends heartbeats, and a
-/// follower sends its leader `Wake`. The liveness of hosts replaces heartbeats: a follower wakes
-/// when its leader's host fails or restarts; a leader when a follower's host returns, or when too
-/// few are left for a quorum. If one of these messages is lost, a follower stays awake, times out,
-/// and wakes the leader with its pre-vote.
+/// Every request and every message with news wakes a member. A follower also wakes when its
+/// leader's host fails or restarts, or the leader sends [PeerMessage.Resign]; a leader when a
+/// follower's host returns, or when too few are left for a quorum.
 ///
-/// **Safety.** The core does not know of quiescence. This class only delays its timer and its
-/// requests, drops messages, requests heartbeats and reports [Event.Disconnected], all of which the
-/// core tolerates at any time. Its clock keeps running, so to the core a quiescent member is a
-/// paused process: its lease has expired when it wakes, and a read waits for a quorum. Nothing that
-/// a host says about liveness counts as a response. See docs/internals/quiescence.md.
+/// **Safety.** The core does not know of all this. This class only delays its timer and its
+/// requests, drops messages, switches and requests heartbeats, and reports [Event.Disconnected],
+/// all of which the core tolerates at any time. Its clock keeps running, so to the core a quiescent
+/// member is a paused process: its lease has expired when it wakes, and a read waits for a quorum.
+/// Nothing that a host says about liveness counts as a response. See docs/internals/quiescence.md.
 ///
-/// **Liveness.** After a long sleep, all timeouts of the core have expired. So a member that wakes
-/// gets a grace period of one election timeout, in which a leader does not step down, and a
-/// follower neither campaigns nor grants pre-votes.
+/// **Timeouts.** Silence from a live host usually means that the group was quiescent, or that the
+/// host is busy with other groups. An election would only add to its load. So members give each
+/// other several election timeouts while their hosts are live, and none when a host fails.
 ///
 /// **Pacing.** When a host starts or fails, thousands of groups need an election. If all began at
 /// once, their messages would queue for longer than the election timeout, and none would finish. So
@@ -49,24 +46,38 @@ final class Quiescence {
     private static final long NEVER = Long.MAX_VALUE;
     private static final long LONG_AGO = Long.MIN_VALUE;
 
+    /// How long members on live hosts may be silent, in maximum election timeouts.
+    private static final int SILENT_ELECTIONS_MAX = 3;
+
     private final MemberId self;
     private final Timing timing;
-    private final RandomGenerator random;
     private final Hosting host;
     private final Raft raft;
     private final Transport.Link link;
-    private final CoreTimer timer;
-    private final Permits.Permit permit;
+    private final BooleanSupplier isIdle;
 
     private Hosting.Liveness liveness;
-    private volatile boolean isQuiescent;
+    private boolean isQuiescent;
+    private boolean wasQuiescent;
+    private boolean sendsHeartbeats = true;
 
-    /// When the group last had work, or the liveness of hosts changed.
+    /// The term that this member led at the end of the last iteration; 0 for none.
+    private long ledTerm;
+
+    /// When the group last had work.
     private long activeAt;
 
-    private long wokeAt = LONG_AGO;
-    private long graceUntil = LONG_AGO;
-    private long graceTickAt;
+    /// A follower may have lost its state before this time, so earlier responses say nothing.
+    private long confirmAfter;
+
+    /// When this member last woke or became the leader. Silence before that does not count.
+    private long awakeSince = LONG_AGO;
+
+    private long heartbeatAt = LONG_AGO;
+    private long remindedAt = LONG_AGO;
+
+    /// The core's timer is overdue, and is not looked at again before this time.
+    private long postponedUntil = LONG_AGO;
 
     /// A quiescent leader has to contact a host that has returned.
     private boolean mustContactFollowers;
@@ -80,21 +91,24 @@ final class Quiescence {
     /// The leader's request in this iteration, unless an event has overtaken it.
     private PeerMessage.@Nullable Quiesce requested;
 
+    /// @param isIdle whether no request and no write is pending on this member
     Quiescence(
-            RaftSetup<?> setup, Hosting host, Raft raft, Transport.Link link, Runnable wakeLoop) {
+            RaftSetup<?> setup,
+            Hosting host,
+            Raft raft,
+            Transport.Link link,
+            BooleanSupplier isIdle) {
         self = setup.member();
         timing = setup.timing();
-        random = setup.environment().random();
         this.host = host;
         this.raft = raft;
         this.link = link;
-        timer = new CoreTimer(timing);
-        permit = host.elections().permit(wakeLoop);
+        this.isIdle = isIdle;
         liveness = host.liveness();
         activeAt = setup.environment().runtime().now();
+        confirmAfter = activeAt;
     }
 
-    /// Can be called on any thread.
     boolean isQuiescent() {
         return isQuiescent;
     }
@@ -111,23 +125,22 @@ final class Quiescence {
         }
         if (mustContactFollowers && acquirePermit(now)) {
             wake(now);
+            heartbeatAt = LONG_AGO;
         }
     }
 
     private void onLivenessChanged(Hosting.Liveness before, long now, Consumer<Event> core) {
         var leader = raft.leader();
+        confirmAfter = now;
         if (!isLeader()) {
             if (leader != null
                     && before.isLive(leader)
                     && before.session(leader) != liveness.session(leader)) {
-                isQuiescent = false;
                 core.accept(new Event.Disconnected(leader));
             }
-        } else if (!isQuiescent) {
-            activeAt = now;
         } else if (!isQuorumLive()) {
             wake(now);
-        } else {
+        } else if (isQuiescent) {
             for (var member : raft.membership().members()) {
                 mustContactFollowers |=
                         liveness.isLive(member)
@@ -136,17 +149,46 @@ final class Quiescence {
         }
     }
 
-    /// Whether the core must process `event`. Wakes the member if so.
-    boolean admits(Event event, long now) {
-        if (isQuiescent) {
-            if (!isNews(event)) {
-                return false;
+    /// Handles a message of this protocol.
+    void receive(MemberId from, PeerMessage.Activity message, long now, Consumer<Event> core) {
+        var isFromLeader = from.equals(raft.leader());
+        switch (message) {
+            case PeerMessage.Quiesce request when isFromLeader && request.term() == raft.term() -> {
+                var commit = new Message.CommitNotice(request.term(), request.lastIndex());
+                core.accept(new Event.Received(from, commit));
+                requested = request;
             }
-            wakeFor(event, now);
-        } else if (!isRoutine(event)) {
+            case PeerMessage.Quiesce _ -> link.send(from, new PeerMessage.Wake());
+            case PeerMessage.Wake _ when isLeader() -> {
+                wake(now);
+                confirmAfter = now;
+            }
+            case PeerMessage.Wake _ -> link.send(from, new PeerMessage.Resign());
+            case PeerMessage.Resign _ when isFromLeader ->
+                    core.accept(new Event.Disconnected(from));
+            case PeerMessage.Resign _ -> {}
+        }
+    }
+
+    /// What the core must process for `event`; null for nothing. Wakes the member if necessary.
+    @Nullable Event filter(Event event, long now) {
+        if (isQuiescent && !isNews(event)) {
+            return null;
+        }
+        if (isQuiescent || !isRoutine(event)) {
             wake(now);
         }
-        return !isDisruptivePreVote(event, now);
+        return switch (event) {
+            case Event.SwitchesSet(var switches) -> {
+                sendsHeartbeats = switches.heartbeat();
+                yield new Event.SwitchesSet(new Switches(switches.elect(), false));
+            }
+            case Event.Received(var from, Message.RequestPreVote _) -> {
+                confirmAfter = now;
+                yield isDisruptive(from, now) ? null : event;
+            }
+            default -> event;
+        };
     }
 
     /// Whether `event` occurs in an idle group too.
@@ -157,100 +199,143 @@ final class Quiescence {
                 || event instanceof Event.Received(_, Message.HeartbeatResponse _);
     }
 
-    /// The responses to the last heartbeats may arrive after the leader has become quiescent.
+    /// The last messages of a group may arrive after it has become quiescent.
     private boolean isNews(Event event) {
-        return event instanceof Event.Received(_, Message.HeartbeatResponse response)
-                ? response.term() != raft.term() || response.matched() != raft.lastEntry().index()
-                : !(event instanceof Event.Unreachable);
-    }
-
-    private void wakeFor(Event event, long now) {
-        wake(now);
-        var leader = raft.leader();
-        var isFromLeader = event instanceof Event.Received(var from, _) && from.equals(leader);
-        if (leader != null && !isLeader() && !isFromLeader) {
-            link.send(leader, new PeerMessage.Wake());
-        }
+        return switch (event) {
+            case Event.Received(_, Message.HeartbeatResponse response) ->
+                    response.term() != raft.term() || response.matched() != raft.commitIndex();
+            case Event.Received(_, Message.CommitNotice notice) ->
+                    notice.term() != raft.term() || notice.commit() > raft.commitIndex();
+            default -> !(event instanceof Event.Unreachable);
+        };
     }
 
     /// The core's leader stickiness has expired during the sleep, although the leader is probably
     /// alive. The same pre-vote has woken the leader.
-    private boolean isDisruptivePreVote(Event event, long now) {
+    private boolean isDisruptive(MemberId candidate, long now) {
         var leader = raft.leader();
-        return event instanceof Event.Received(var from, Message.RequestPreVote _)
-                && now < wokeAt + timing.electionMinNanos()
+        return now < awakeSince + timing.electionMinNanos()
                 && leader != null
                 && !isLeader()
-                && !from.equals(leader);
+                && !candidate.equals(leader);
     }
 
     /// Ends quiescence, or postpones it.
-    void wake(long now) {
+    private void wake(long now) {
         activeAt = now;
         requested = null;
         if (isQuiescent) {
             isQuiescent = false;
             mustContactFollowers = false;
-            wokeAt = now;
-            graceTickAt = now;
-            graceUntil =
-                    now + random.nextLong(timing.electionMinNanos(), timing.electionMaxNanos());
+            awakeSince = now;
+            confirmAfter = now;
+            heartbeatAt = now;
         }
     }
 
-    /// Whether this leader has just woken, and does not know yet which followers are responsive.
-    /// Membership changes depend on that, so they wait.
-    boolean isWaking(long now) {
+    /// Wakes the member for a membership change. Returns whether that has to wait, because it
+    /// depends on which followers are responsive, and this leader does not know that yet.
+    boolean defersChange(long now) {
+        if (isQuiescent) {
+            wake(now);
+            heartbeatAt = LONG_AGO;
+        }
         return isLeader()
-                && now < wokeAt + timing.heartbeatNanos()
+                && now < awakeSince + timing.heartbeatNanos()
                 && !raft.followers().entrySet().stream()
                         .allMatch(follower ->
                                 !liveness.isLive(follower.getKey())
-                                        || follower.getValue().heardAt() >= wokeAt);
+                                        || follower.getValue().heardAt() >= awakeSince);
     }
 
-    // ---- The core's timer ----
+    // ---- Timers ----
 
-    /// The event for the core at time `now`, after all messages were processed; null for none.
-    @Nullable Event pollTimer(long now) {
+    /// Passes what is due at time `now` to the core, after all messages were processed.
+    void pollTimers(long now, Consumer<Event> core) {
+        noteLeadership(now);
         isElectionDelayed = false;
-        if (isQuiescent || now < raft.deadline()) {
-            return null;
+        if (isLeader() && !isQuiescent && now - activeAt >= timing.heartbeatNanos()) {
+            isQuiescent = isSettled() && quiesceFollowers();
         }
-        if (raft.leader() == null) {
+        if (isQuiescent) {
+            return;
+        }
+        if (now >= nextHeartbeat()) {
+            heartbeatAt = now;
+            core.accept(new Event.HeartbeatRequested());
+        }
+        if (now >= coreDeadline()) {
+            onCoreDeadline(now, core);
+        }
+    }
+
+    /// While the group has work, entries and their acknowledgements do most of what heartbeats do.
+    private long nextHeartbeat() {
+        if (!isLeader() || !sendsHeartbeats) {
+            return NEVER;
+        }
+        var whenQuiet = Math.max(heartbeatAt, activeAt) + timing.heartbeatNanos();
+        var interval = Math.max(timing.heartbeatNanos(), timing.electionMinNanos() / 2);
+        return Math.min(whenQuiet, heartbeatAt + interval);
+    }
+
+    private long coreDeadline() {
+        return raft.leader() == null ? raft.deadline() : Math.max(raft.deadline(), postponedUntil);
+    }
+
+    private void onCoreDeadline(long now, Consumer<Event> core) {
+        var leader = raft.leader();
+        if (leader == null) {
             isElectionDelayed = !isQuorumLive() || !acquirePermit(now);
-            return isElectionDelayed ? null : new Event.TimePassed();
+            if (!isElectionDelayed) {
+                core.accept(new Event.TimePassed());
+            }
+        } else if (!toleratesSilence(leader, now)) {
+            core.accept(new Event.TimePassed());
+        } else if (isLeader()) {
+            postponedUntil = now + timing.heartbeatNanos();
+        } else {
+            postponedUntil = now + timing.heartbeatNanos();
+            core.accept(new Event.HeartbeatRequested()); // On a follower, it only retries reads.
+            remindLeader(leader, now);
         }
-        if (now >= graceUntil) {
-            return timer.poll(raft.deadline(), now);
+    }
+
+    /// Whether the core would give up on its leader or its quorum, but should not yet.
+    private boolean toleratesSilence(MemberId leader, long now) {
+        var heardAt = raft.heardAt();
+        var end = Math.max(heardAt, awakeSince) + SILENT_ELECTIONS_MAX * timing.electionMaxNanos();
+        return now >= heardAt + timing.electionMinNanos()
+                && now < end
+                && (isLeader() ? isQuorumLive() : liveness.isLive(leader));
+    }
+
+    /// The leader may be quiescent, or no longer lead.
+    private void remindLeader(MemberId leader, long now) {
+        if (now
+                >= Math.max(
+                        remindedAt + timing.electionMinNanos(),
+                        awakeSince + timing.heartbeatNanos())) {
+            remindedAt = now;
+            link.send(leader, new PeerMessage.Wake());
         }
-        if (now < graceTickAt) {
-            return null;
-        }
-        graceTickAt = now + timing.heartbeatNanos();
-        return new Event.HeartbeatRequested(); // On a follower, it retries reads.
     }
 
     private boolean acquirePermit(long now) {
-        if (!permit.tryAcquire()) {
+        if (!host.electionPermit().tryAcquire()) {
             return false;
         }
         permittedAt = Math.min(permittedAt, now);
         return true;
     }
 
-    /// The time of the next check. Call this at the end of each iteration.
-    long deadline(long now) {
-        var due = raft.deadline();
-        var timerAt = timer.deadline(due, now);
-        if (isQuiescent || isElectionDelayed) {
-            timerAt = NEVER;
-        } else if (raft.leader() == null) {
-            timerAt = due;
-        } else if (now < graceUntil) {
-            timerAt = Math.max(due, graceTickAt);
-        }
-        return Math.min(timerAt, permitExpiry());
+    /// The time of the next check.
+    long deadline() {
+        var next =
+                isQuiescent || isElectionDelayed
+                        ? NEVER
+                        : Math.min(coreDeadline(), nextHeartbeat());
+        return Math.min(next, permitExpiry());
     }
 
     /// A group that cannot elect a leader must not keep the permit from others.
@@ -260,43 +345,36 @@ final class Quiescence {
 
     // ---- Becoming quiescent ----
 
-    /// Handles a leader's request. It takes effect at the end of the iteration.
-    void onQuiesce(MemberId from, PeerMessage.Quiesce request) {
-        if (request.term() == raft.term() && from.equals(raft.leader())) {
-            requested = request;
-        } else {
-            link.send(from, new PeerMessage.Wake());
-        }
-    }
-
-    /// Ends an iteration. Returns whether the member has just become quiescent.
-    ///
-    /// @param isIdle whether no request and no write is pending on this member
-    boolean endIteration(long now, BooleanSupplier isIdle) {
+    /// Ends an iteration. Returns whether the member has become quiescent in it.
+    boolean endIteration(long now) {
+        noteLeadership(now);
         releasePermitIfDone(now);
-        var request = requested;
-        requested = null;
         var leader = raft.leader();
-        if (isQuiescent) {
-            return false;
-        }
-        if (isLeader()) {
+        if (requested != null && leader != null) {
             isQuiescent =
-                    now - activeAt >= timing.heartbeatNanos()
-                            && isSettled()
-                            && isIdle.getAsBoolean()
-                            && quiesceFollowers();
-        } else if (request != null && leader != null) {
-            isQuiescent =
-                    request.lastIndex() == raft.lastEntry().index()
+                    requested.lastIndex() == raft.lastEntry().index()
                             && liveness.isLive(leader)
-                            && isSettled()
-                            && isIdle.getAsBoolean();
+                            && isSettled();
             if (!isQuiescent) {
                 link.send(leader, new PeerMessage.Wake());
             }
         }
-        return isQuiescent;
+        requested = null;
+        var isNew = isQuiescent && !wasQuiescent;
+        wasQuiescent = isQuiescent;
+        return isNew;
+    }
+
+    /// Followers would wait long for a leader that has stepped down without a successor.
+    private void noteLeadership(long now) {
+        var term = isLeader() ? raft.term() : 0;
+        if (term > ledTerm) {
+            awakeSince = now;
+            heartbeatAt = now;
+        } else if (term < ledTerm && raft.term() == ledTerm) {
+            resign();
+        }
+        ledTerm = term;
     }
 
     private void releasePermitIfDone(long now) {
@@ -306,7 +384,7 @@ final class Quiescence {
                         : now >= permitExpiry()
                                 || (raft.leader() != null && raft.heardAt() >= permittedAt);
         if (isDone) {
-            permit.release();
+            host.electionPermit().release();
             permittedAt = NEVER;
         }
     }
@@ -314,7 +392,8 @@ final class Quiescence {
     private boolean isSettled() {
         return raft.commitIndex() == raft.lastEntry().index()
                 && raft.disk() == DiskState.WRITABLE
-                && raft.logTrust() == LogTrust.PROVEN;
+                && raft.logTrust() == LogTrust.PROVEN
+                && isIdle.getAsBoolean();
     }
 
     /// Sends [PeerMessage.Quiesce] if the followers need nothing more, and returns whether it did.
@@ -339,33 +418,39 @@ final class Quiescence {
         return true;
     }
 
-    /// A response to a message from before `activeAt` may be from before the follower's restart.
     private boolean isUpToDate(FollowerProgress follower) {
         return follower.counts()
                 && follower.phase() == FollowerProgress.Phase.REPLICATING
                 && follower.matchedIndex() == raft.lastEntry().index()
-                && follower.heardAt() >= activeAt;
+                && follower.heardAt() >= confirmAfter;
     }
 
     /// The first election of a group needs all voters.
     private boolean isQuorumLive() {
         var live = raft.membership().voters();
-        var isAnyDown = live.removeIf(voter -> !liveness.isLive(voter));
-        return raft.membership().isQuorum(live) && !(isAnyDown && raft.lastEntry().index() == 1);
+        if (!live.removeIf(voter -> !liveness.isLive(voter))) {
+            return !live.isEmpty();
+        }
+        return raft.lastEntry().index() > 1 && raft.membership().isQuorum(live);
     }
 
     private boolean isLeader() {
         return self.equals(raft.leader());
     }
 
-    /// A leader wakes its followers, which would not notice otherwise that it is gone. Only call
-    /// this after the event loop has stopped.
-    void close() {
-        permit.release();
+    private void resign() {
         for (var member : raft.membership().members()) {
-            if (isLeader() && !member.equals(self)) {
-                link.send(member, new PeerMessage.Wake());
+            if (!member.equals(self)) {
+                link.send(member, new PeerMessage.Resign());
             }
+        }
+    }
+
+    /// Only call this after the event loop has stopped.
+    void close() {
+        host.electionPermit().release();
+        if (isLeader()) {
+            resign();
         }
     }
 }

@@ -114,10 +114,6 @@ public final class RunningMember<R> {
             runningMember.lanes.snapshots().begin();
         }
         runningMember.isListening = true;
-        var host = setup.environment().hosting();
-        if (host != null) {
-            host.attach(runningMember::wakeLoop);
-        }
         return runningMember;
     }
 

@@ -143,6 +143,7 @@ public final class ExampleMessages {
                 new PeerMessage.Application(ByteBuffer.wrap(new byte[] {1, -2, 3})),
                 new PeerMessage.Quiesce(6, 1L << 40),
                 new PeerMessage.Wake(),
+                new PeerMessage.Resign(),
                 new PeerMessage.Routed(
                         new GroupId(1L << 40), MemberId.of(1_000_002), MemberId.of(3), deltas()),
                 new PeerMessage.SnapshotAck(6, snapshot(), 1_013, Outcome.RECEIVED, 0),

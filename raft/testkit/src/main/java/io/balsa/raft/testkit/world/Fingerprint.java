@@ -62,8 +62,7 @@ public final class Fingerprint {
                     PeerMessage.FileRequest _,
                     PeerMessage.FilesUnavailable _,
                     PeerMessage.Application _,
-                    PeerMessage.Quiesce _,
-                    PeerMessage.Wake _,
+                    PeerMessage.Activity _,
                     PeerMessage.AppliedDigest _ ->
                     of((Record) message);
             case PeerMessage.Routed routed -> mix(routed.group().value(), of(routed.message()));

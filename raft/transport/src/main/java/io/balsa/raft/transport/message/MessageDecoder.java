@@ -96,6 +96,7 @@ public final class MessageDecoder {
                             term(envelope.getQuiesce().getTerm()),
                             nonNegative(envelope.getQuiesce().getLastIndex(), "index"));
             case WAKE -> new PeerMessage.Wake();
+            case RESIGN -> new PeerMessage.Resign();
             case APPLICATION ->
                     new PeerMessage.Application(envelope.getApplication().asReadOnlyByteBuffer());
             default -> new PeerMessage.Protocol(protocolMessage(envelope), List.of());

@@ -68,6 +68,7 @@ public final class MessageEncoder {
             case PeerMessage.Quiesce(var term, var lastIndex) ->
                     envelope.getQuiesceBuilder().setTerm(term).setLastIndex(lastIndex);
             case PeerMessage.Wake _ -> envelope.setWake(Wire.Wake.getDefaultInstance());
+            case PeerMessage.Resign _ -> envelope.setResign(Wire.Resign.getDefaultInstance());
             case PeerMessage.Routed(var group, var from, var to, var message) -> {
                 var route = Wire.Route.newBuilder().setGroup(group.value());
                 add(envelope.setRoute(route.setFrom(from.value()).setTo(to.value())), message);

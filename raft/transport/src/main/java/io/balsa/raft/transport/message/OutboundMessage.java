@@ -34,8 +34,7 @@ public record OutboundMessage(GroupId group, PeerMessage message, long bytes) {
             case PeerMessage.Application own -> bytes += own.bytes();
             case PeerMessage.Routed routed -> bytes = of(group, routed.message()).bytes();
             case PeerMessage.ProposalAccepted _,
-                    PeerMessage.Quiesce _,
-                    PeerMessage.Wake _,
+                    PeerMessage.Activity _,
                     PeerMessage.ProposalRejected _,
                     PeerMessage.ChangeRequest _,
                     PeerMessage.ChangeResponse _,

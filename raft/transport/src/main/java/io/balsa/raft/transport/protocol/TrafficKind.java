@@ -46,7 +46,7 @@ public enum TrafficKind {
                     PeerMessage.AppliedDigest _ ->
                     REPLICATION;
             case PeerMessage.Transfer _ -> SNAPSHOT;
-            case PeerMessage.Application _, PeerMessage.Quiesce _, PeerMessage.Wake _ -> LEADERSHIP;
+            case PeerMessage.Application _, PeerMessage.Activity _ -> LEADERSHIP;
             case PeerMessage.Routed routed -> of(routed.message());
         };
     }
