@@ -7,6 +7,8 @@ import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.disk.Disk;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +41,9 @@ final class Cleaner {
     private boolean hasReserve;
     private boolean isDiskFull;
 
+    /// Why the groups' last write failed, unless a segment has been freed since.
+    private @Nullable DiskFullException rejection;
+
     /// The end of the journal at the last change by a group. Later records are the cleaner's own,
     /// and moving them again would free nothing.
     private long lastChange;
@@ -69,13 +74,22 @@ final class Cleaner {
     }
 
     /// Appends records of groups, which may not use the reserve.
+    ///
+    /// A failed attempt to create a file fills the disk with zeros first. Thousands of groups retry
+    /// their writes, so no attempt is made until there is a chance of success.
     void appendOutsideReserve(List<GroupRecord> records) throws IOException {
+        var neededBytes = (long) segmentBytes * (hasReserve ? 1 : RESERVE_SEGMENTS);
+        if (rejection != null && disk.freeBytes() < neededBytes) {
+            throw rejection;
+        }
         try {
             createReserve();
             journal.append(records);
             isDiskFull = false;
+            rejection = null;
         } catch (DiskFullException full) {
             isDiskFull = true;
+            rejection = full;
             throw full;
         }
     }
@@ -178,5 +192,6 @@ final class Cleaner {
                         .map(group -> GroupRecord.of(group, journal.index(group).state()))
                         .toList());
         journal.deleteThrough(through);
+        rejection = null;
     }
 }

@@ -4,6 +4,7 @@ import static io.balsa.raft.testkit.contract.ExampleEntries.commandsOfSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
@@ -174,26 +175,30 @@ class SharedLogTest {
     }
 
     @Test
-    void deletesAGroupOnAFullDiskAndReusesItsSpace() throws IOException {
+    void triesAFullDiskAgainOnlyWhenItHasSpace() throws IOException {
+        disk.limitCapacity(disk.usedBytes() + SEGMENT_BYTES - 1);
+        var first = catchThrowable(() -> append(1, 100));
+
+        assertThat(first).isInstanceOf(DiskFullException.class);
+        assertThatThrownBy(() -> append(2, 1)).isSameAs(first);
+        disk.limitCapacity(disk.usedBytes() + SEGMENT_BYTES);
+        assertHolds(2, append(2, 1));
+    }
+
+    @Test
+    void deletesGroupsOnAFullDiskAndReusesTheirSpace() throws IOException {
         var kept = new ArrayList<>(append(1, 20));
         disk.limitCapacity(disk.usedBytes() + 5L * SEGMENT_BYTES);
         assertThatThrownBy(() -> append(2, 1_000)).isInstanceOf(DiskFullException.class);
-        try (var store = shared.open(3)) {
-            assertThatThrownBy(() -> fillWithBallots(store)).isInstanceOf(DiskFullException.class);
-        }
 
-        shared.delete(2, noteResult());
+        for (var group = 2; group < 50; group++) { // More than fit into the last segment.
+            shared.delete(group, noteResult());
+        }
         flushAll();
 
-        assertThat(results).containsExactly(Optional.empty());
+        assertThat(results).hasSize(48).containsOnly(Optional.empty());
         kept.addAll(append(1, 30));
         assertHolds(1, kept);
-    }
-
-    private static void fillWithBallots(LogStore store) throws IOException {
-        for (var term = 1; term < 200; term++) {
-            store.write(new LogWrite(new Ballot(term, null), 0, List.of()));
-        }
     }
 
     @Test
