@@ -10,12 +10,17 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>balsa-raft-micrometer</artifactId>
-  <description>A member's metrics for Micrometer.</description>
+  <description>The metrics of members and hosts for Micrometer.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.balsa</groupId>
       <artifactId>balsa-raft-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.balsa</groupId>
+      <artifactId>balsa-raft-host</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>

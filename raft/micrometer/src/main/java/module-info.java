@@ -1,6 +1,7 @@
-/// A member's metrics for Micrometer.
+/// The metrics of members and hosts for Micrometer.
 module io.balsa.raft.micrometer {
     requires transitive io.balsa.raft.node;
+    requires static transitive io.balsa.raft.host;
     requires static transitive org.jspecify;
     requires transitive micrometer.core;
 

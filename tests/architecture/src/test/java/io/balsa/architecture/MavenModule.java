@@ -86,7 +86,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                     module(
                             "raft/micrometer",
                             "io.balsa.raft.micrometer..",
-                            List.of("raft/core", "raft/node"),
+                            List.of("raft/core", "raft/node", "raft/host"),
                             with("io.micrometer.core..")),
                     module(
                             "raft/member",

@@ -88,7 +88,8 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
 
     private void bindCounters(MeterRegistry registry) {
         for (var counter : RaftCounter.values()) {
-            FunctionCounter.builder(name(counter), node, member -> member.counters().of(counter))
+            FunctionCounter.builder(
+                            name("raft.", counter), node, member -> member.counters().of(counter))
                     .description(counter.what())
                     .tags(tags)
                     .register(registry);
@@ -104,9 +105,9 @@ public final class RaftMeters implements MeterBinder, AutoCloseable {
         }
     }
 
-    /// `ELECTIONS_WON` is `raft.elections.won`.
-    private static String name(RaftCounter counter) {
-        return "raft." + counter.name().toLowerCase(Locale.ROOT).replace('_', '.');
+    /// `ELECTIONS_WON` is `elections.won`, after the prefix.
+    static String name(String prefix, RaftCounter counter) {
+        return prefix + counter.name().toLowerCase(Locale.ROOT).replace('_', '.');
     }
 
     // ---- Latencies ----

@@ -10,6 +10,7 @@ import io.balsa.raft.core.RaftOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.host.HostOptions;
 import io.balsa.raft.host.RaftHost;
+import io.balsa.raft.micrometer.HostMeters;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftNode;
@@ -22,6 +23,8 @@ import io.balsa.raft.testkit.simulation.Scenario;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.ProcessingDelays;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -240,6 +243,17 @@ class RaftHostTest {
         var closed = host(4);
         closed.close();
         assertFails(closed.create(GROUP, Set.of(id(4))), "has stopped");
+    }
+
+    @Test
+    void metersSumUpAllGroups() {
+        create(6);
+        var registry = new SimpleMeterRegistry();
+        new HostMeters(host(2), Tags.empty()).bindTo(registry);
+
+        assertThat(registry.get("raft.host.groups").gauge().value()).isEqualTo(6);
+        assertThat(registry.get("raft.host.leaders").gauge().value()).isEqualTo(2);
+        assertThat(registry.get("raft.host.elections.won").functionCounter().count()).isEqualTo(2);
     }
 
     private void assertFails(CompletableFuture<?> operation, String reason) {

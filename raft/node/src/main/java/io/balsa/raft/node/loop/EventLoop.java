@@ -402,6 +402,7 @@ final class EventLoop<R> {
         raft.start(now);
         if (quiescence != null) {
             step(new Event.SwitchesSet(Switches.ON)); // Hands the heartbeats over to it.
+            metrics.ignoreLateHeartbeats();
         }
         if (setup.bootstrap() != null) {
             step(new Event.Bootstrapped(setup.bootstrap()));

@@ -27,9 +27,9 @@ public final class NodeMetrics {
     private final StageTimer stages = new StageTimer();
     private final Histogram.Recorder diskWrites = new Histogram.Recorder();
     private final MemberId self;
-    private final long heartbeatNanos;
     private final LongSupplier clock;
     private final Observer observer;
+    private long heartbeatGapNanosMax;
     private boolean isCandidate;
     private long campaignTerm;
     private Message.@Nullable Heartbeat lastHeartbeat;
@@ -37,9 +37,14 @@ public final class NodeMetrics {
     /// @param clock the member's clock, in nanoseconds
     public NodeMetrics(MemberId self, Timing timing, LongSupplier clock, Observer observer) {
         this.self = self;
-        this.heartbeatNanos = timing.heartbeatNanos();
+        heartbeatGapNanosMax = 2 * timing.heartbeatNanos();
         this.clock = clock;
         this.observer = observer;
+    }
+
+    /// On a host, heartbeats have no fixed interval.
+    public void ignoreLateHeartbeats() {
+        heartbeatGapNanosMax = Long.MAX_VALUE;
     }
 
     public CounterRecorder counterRecorder() {
@@ -136,7 +141,7 @@ public final class NodeMetrics {
         lastHeartbeat = heartbeat;
         if (previous != null
                 && previous.term() == heartbeat.term()
-                && heartbeat.stamp() - previous.stamp() > 2 * heartbeatNanos) {
+                && heartbeat.stamp() - previous.stamp() > heartbeatGapNanosMax) {
             counterRecorder.count(RaftCounter.HEARTBEATS_LATE);
         }
     }
