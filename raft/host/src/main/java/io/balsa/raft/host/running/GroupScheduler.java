@@ -14,9 +14,9 @@ import java.util.function.BooleanSupplier;
 
 /// Runs the non-blocking lanes of all groups, and their timers, on one lane of the host.
 ///
-/// **Slices.** It gives up its thread after a millisecond, so that sockets are served and pings are
-/// on time however many groups have work. Messages then wait in their groups' inboxes, where they
-/// form batches.
+/// **Slices.** It gives up its thread after 10 ms, so that sockets are served and pings are on time
+/// however many groups have work. Messages then wait in their groups' inboxes, where they form
+/// batches.
 ///
 /// **Order.** Work in progress goes first. A *dormant* group, one that is quiescent or waits for an
 /// election, gets only a small share of the runs while others are waiting, unless it is
@@ -26,7 +26,8 @@ import java.util.function.BooleanSupplier;
 ///
 /// Any thread may wake a lane. Everything else happens on the host's lane.
 final class GroupScheduler {
-    private static final long SLICE_NANOS = 1_000_000;
+    /// Each slice ends with a write to every connection, so shorter ones make smaller batches.
+    private static final long SLICE_NANOS = 10_000_000;
 
     /// Ends a slice where the clock stands still, as in the simulator.
     private static final int RUNS_PER_SLICE_MAX = 1_024;
