@@ -54,6 +54,7 @@
     <module>integrations/vertx</module>
     <module>examples/replicated-counter</module>
     <module>examples/matching-engine</module>
+    <module>examples/sharded-kv</module>
     <module>benchmarks</module>
     <module>tests/architecture</module>
   </modules>

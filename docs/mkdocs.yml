@@ -71,6 +71,7 @@ nav:
   - Embed:
       - docs/embed/README.md
       - docs/embed/guide.md
+      - docs/embed/many-groups.md
       - docs/embed/member.md
   - Internals:
       - docs/internals/README.md

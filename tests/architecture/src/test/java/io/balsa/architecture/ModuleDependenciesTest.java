@@ -32,6 +32,7 @@ class ModuleDependenciesTest {
                     "tests/static-analysis",
                     "examples/replicated-counter",
                     "examples/matching-engine",
+                    "examples/sharded-kv",
                     "integrations/bom",
                     "deploy/packages",
                     "deploy/shaded-client",
