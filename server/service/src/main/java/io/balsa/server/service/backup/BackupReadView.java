@@ -49,16 +49,16 @@ final class BackupReadView {
         }
     }
 
-    /// @param asFollower what this member saw before its term, in order
+    /// @param earlier the marks from before its term, in order
     BackupReadView(
             ReplicatedStore store,
             ServiceRuntime runtime,
             long term,
-            Collection<RevisionMark> asFollower) {
+            Collection<RevisionMark> earlier) {
         this.store = store;
         this.runtime = runtime;
         this.term = term;
-        asFollower.forEach(mark -> marks.put(++marked, mark));
+        earlier.forEach(mark -> marks.put(++marked, mark));
     }
 
     long term() {
@@ -71,7 +71,7 @@ final class BackupReadView {
     }
 
     /// Notes the current revision and time.
-    CompletableFuture<?> mark() {
+    CompletableFuture<RevisionMark> mark() {
         return query(this::addMark);
     }
 
@@ -128,7 +128,7 @@ final class BackupReadView {
     }
 
     private synchronized RevisionMark addMark(KvStore replica) {
-        if (marks.size() == MARKS_MAX) {
+        if (marks.size() >= MARKS_MAX) {
             var numbers = List.copyOf(marks.keySet());
             for (var i = 0; i < numbers.size(); i += 2) {
                 marks.remove(numbers.get(i));

@@ -1,7 +1,5 @@
 package io.balsa.server.service.backup;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
@@ -194,7 +192,8 @@ final class ChangeUploader {
         var taken = new ArrayList<RevisionMark>();
         marks.forEach((number, mark) -> {
             if (mark.revision() <= revision) {
-                var next = requireNonNull(mark.auth()).revision();
+                var auth = mark.auth();
+                var next = auth == null ? authRevision : auth.revision();
                 taken.add(next == authRevision ? mark.withoutAuth() : mark);
                 authRevision = next;
                 lastMark = number;

@@ -13,6 +13,7 @@ import io.balsa.server.service.backup.archive.RevisionMark;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.wire.v1.HealthReport.Backups;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,8 +21,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -29,7 +29,7 @@ import java.util.concurrent.CompletionException;
 ///
 /// The leader uploads the changes since its last upload once per interval ([ChangeUploader]), and
 /// occasionally a checkpoint ([CheckpointUploader]). In between, every member marks which revision
-/// it sees at which time ([BackupReadView]). A new leader lists the destination, and continues at
+/// it sees at which time ([RecentMarks]). A new leader lists the destination, and continues at
 /// once.
 ///
 /// ## Invariants
@@ -58,7 +58,7 @@ public final class ContinuousBackup {
     private volatile @Nullable Term term;
 
     // Confined to the scheduler thread.
-    private final Deque<RevisionMark> followerMarks = new ArrayDeque<>();
+    private final RecentMarks marks = new RecentMarks();
     private long markedIndex;
     private boolean isMarking;
 
@@ -112,6 +112,14 @@ public final class ContinuousBackup {
                 restorable == null ? null : restorable.span());
     }
 
+    /// Takes the marks that this member lacks from the latest reports of the others, and adds its
+    /// marks to its own report. Call it on the scheduler thread.
+    public void exchangeMarks(List<Backups> others, Backups.Builder own) {
+        others.forEach(marks::update);
+        marks.update(own.build());
+        marks.addTo(own);
+    }
+
     /// Whether it holds a pin between uploads, as a leader normally does.
     public boolean holdsPin() {
         var current = term;
@@ -129,35 +137,25 @@ public final class ContinuousBackup {
             current =
                     new Term(
                             new BackupReadView(
-                                    parts.store, parts.runtime, state.term(), followerMarks));
-            followerMarks.clear();
+                                    parts.store, parts.runtime, state.term(), marks.all()));
         }
         term = current;
         if (!isMarking && state.appliedIndex() != markedIndex) {
             isMarking = true;
             markedIndex = state.appliedIndex();
             var marked = current != null ? current.leader.mark() : markAsFollower();
-            var _ = marked.whenCompleteAsync((_, _) -> isMarking = false, scheduler);
+            var _ =
+                    marked.thenAcceptAsync(marks::add, scheduler)
+                            .whenCompleteAsync((_, _) -> isMarking = false, scheduler);
         }
         if (current != null) {
             current.poll();
         }
     }
 
-    /// A leader that fails takes its marks with it, so its successor needs its own.
-    private CompletableFuture<?> markAsFollower() {
-        return parts.store
-                .queryAsCluster(
-                        replica -> RevisionMark.of(replica, parts.runtime.wallClock()),
-                        Consistency.LOCAL)
-                .thenAcceptAsync(
-                        mark -> {
-                            if (followerMarks.size() == BackupReadView.MARKS_MAX) {
-                                followerMarks.removeFirst();
-                            }
-                            followerMarks.addLast(mark);
-                        },
-                        scheduler);
+    private CompletableFuture<RevisionMark> markAsFollower() {
+        return parts.store.queryAsCluster(
+                replica -> RevisionMark.of(replica, parts.runtime.wallClock()), Consistency.LOCAL);
     }
 
     /// The timers of one term. Confined to the scheduler thread, except for what is volatile.

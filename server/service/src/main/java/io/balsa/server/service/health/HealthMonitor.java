@@ -37,7 +37,8 @@ import java.util.function.Supplier;
 /// assesses the reports that reach it, and names itself as the source.
 ///
 /// Nothing here is persisted, and nothing is decided by the verdict: a wrong one misleads an
-/// operator, but endangers no data.
+/// operator, but endangers no data. The reports also carry the times of the revisions that wait for
+/// the [ContinuousBackup].
 public final class HealthMonitor {
     private static final long POLL_NANOS = MILLISECONDS.toNanos(250);
     private static final int POLLS_PER_REPORT = 4;
@@ -182,8 +183,17 @@ public final class HealthMonitor {
             if (verdict != null) {
                 report.setVerdict(verdict);
             }
+            if (parts.backups != null) {
+                parts.backups.exchangeMarks(backupsOfPeers(state), report.getBackupsBuilder());
+            }
             transport.broadcast(state, report.build());
         }
+    }
+
+    private List<HealthReport.Backups> backupsOfPeers(RaftState state) {
+        return state.membership().members().stream()
+                .map(member -> peers.of(member).report().getBackups())
+                .toList();
     }
 
     private void recordCommit(long index) {

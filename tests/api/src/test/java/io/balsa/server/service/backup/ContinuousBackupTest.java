@@ -82,6 +82,32 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void knowsTheTimesOfAnOutageInWhichEveryMemberHasCrashed() throws IOException {
+        var servers = members.three(BACKUP);
+        advanceSeconds(2);
+        objects.setConditions(Conditions.DOWN);
+        var acknowledged = new TreeMap<Instant, Long>();
+        for (var victim : servers) {
+            victim.crash();
+            for (var second = 0; second < 10; second++) {
+                if (second == 4) {
+                    victim.start();
+                }
+                advanceSeconds(1);
+                var revision = put(members.leader(servers), "k", "v" + second);
+                acknowledged.put(now(), revision);
+                advanceSeconds(1);
+            }
+        }
+        objects.setConditions(Conditions.GOOD);
+        advanceSeconds(6);
+
+        for (var write : acknowledged.entrySet()) {
+            assertRestores(new Time(write.getKey().plusMillis(500)), write.getValue());
+        }
+    }
+
+    @Test
     void anIdleClusterUploadsNothing() {
         var server = members.alone(BACKUP);
         put(server, "k", "v");

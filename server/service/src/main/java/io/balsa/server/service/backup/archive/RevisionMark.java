@@ -11,7 +11,7 @@ import java.time.InstantSource;
 /// The state of the store at an instant, as a member saw it.
 ///
 /// @param keyValueHash see [KvStore#keyValueHash]
-/// @param auth the users and roles; in a change object, null if they are those of the previous mark
+/// @param auth the users and roles; null if they are unknown, or those of the previous mark
 public record RevisionMark(
         Instant time, long revision, long keyValueHash, @Nullable AuthState auth) {
     /// The current state. Its time is rounded up, so that a restore to a time has no later write.
