@@ -2,7 +2,7 @@ package io.balsa.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.node.loop.FailFastRuntime;
+import io.balsa.raft.node.runtime.FailFastRuntime;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

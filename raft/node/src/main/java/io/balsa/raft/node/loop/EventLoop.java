@@ -25,6 +25,7 @@ import io.balsa.raft.node.monitor.OperatorLog;
 import io.balsa.raft.node.monitor.StageTimer;
 import io.balsa.raft.node.read.PendingReads;
 import io.balsa.raft.node.read.StatePublisher;
+import io.balsa.raft.node.runtime.FailFastRuntime;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

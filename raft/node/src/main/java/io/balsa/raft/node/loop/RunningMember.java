@@ -24,6 +24,7 @@ import io.balsa.raft.node.metrics.RaftCounters;
 import io.balsa.raft.node.monitor.NodeMetrics;
 import io.balsa.raft.node.read.StateListeners;
 import io.balsa.raft.node.read.StateWaits;
+import io.balsa.raft.node.runtime.FailFastRuntime;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.Nanos;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;

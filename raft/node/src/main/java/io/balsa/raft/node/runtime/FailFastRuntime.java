@@ -1,7 +1,4 @@
-package io.balsa.raft.node.loop;
-
-import io.balsa.raft.node.runtime.Lane;
-import io.balsa.raft.node.runtime.NodeRuntime;
+package io.balsa.raft.node.runtime;
 
 import java.util.function.Consumer;
 
