@@ -58,7 +58,8 @@ class HostBugsTest {
                         "Liveness",
                         "a permit for an election is never returned",
                         "Quiescence",
-                        new Change("if (isDone) {", "if (false) {")));
+                        new Change(
+                                "release();\n            permittedAt", "hashCode(); permittedAt")));
     }
 
     private static Arguments bug(String property, String name, String type, Change change) {

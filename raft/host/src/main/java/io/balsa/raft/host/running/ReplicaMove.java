@@ -12,35 +12,43 @@ import io.balsa.raft.core.MembershipStatus;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.node.RaftState;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /// Replaces a group's voter on host `from` by one on host `to`, which is at `address`.
-record ReplicaMove(RaftNode<?> node, MemberId from, MemberId to, String address) {
+///
+/// @param pause the time between attempts
+record ReplicaMove(RaftNode<?> node, MemberId from, MemberId to, String address, Duration pause) {
 
     private static final int ATTEMPTS_MAX = 20;
 
     /// Tries again if the leader changes or is busy with another change.
-    ///
-    /// @param pause completes when it is time for the next attempt
-    CompletableFuture<Void> run(Supplier<CompletableFuture<Void>> pause) {
-        return run(pause, ATTEMPTS_MAX);
+    CompletableFuture<Void> run() {
+        return run(ATTEMPTS_MAX);
     }
 
-    private CompletableFuture<Void> run(Supplier<CompletableFuture<Void>> pause, int attempts) {
+    private CompletableFuture<Void> run(int attempts) {
         return attempt()
                 .exceptionallyCompose(failure -> {
                     if (hasLeft()) {
                         return completedFuture(null);
                     }
                     return attempts > 1 && isTransient(failure.getCause())
-                            ? pause.get().thenCompose(_ -> run(pause, attempts - 1))
+                            ? afterPause().thenCompose(_ -> run(attempts - 1))
                             : failedFuture(failure);
                 });
+    }
+
+    /// Uses the member's timer, which also ends when it stops.
+    private CompletableFuture<RaftState> afterPause() {
+        return node.await()
+                .until("the next attempt", _ -> false, pause)
+                .exceptionally(_ -> node.state());
     }
 
     private static boolean isTransient(@Nullable Throwable failure) {

@@ -17,6 +17,7 @@ import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.hosting.Permits;
+import io.balsa.raft.node.runtime.FailFastRuntime;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
@@ -75,20 +76,29 @@ public final class RunningHost<R> {
         this.setup = setup;
         this.log = log;
         var environment = setup.environment();
-        runtime = environment.runtime();
+        runtime = new FailFastRuntime(environment.runtime(), this::fail);
         random = environment.random().split();
         incarnation = random.nextLong();
         creations = new Permits(setup.options().electionsMax());
-        logLane = environment.resources().add(runtime.lane("log", () -> guarded(this::flush)));
-        peersLane = runtime.nonBlockingLane("peers", () -> guarded(this::runPeers));
+        logLane = environment.resources().add(runtime.lane("log", this::flush));
+        peersLane = runtime.nonBlockingLane("peers", this::runPeers);
         var link = environment.transport().join(HOSTS, new MessageReceiver());
-        shared = Shared.of(setup, link, new Peers(setup, link, peersLane::wake));
+        shared = Shared.of(setup, runtime, link, new Peers(setup, link, peersLane::wake));
         announced = shared.peers().liveness();
         replicas = new Replicas<>(setup, shared, log);
         balancer = new LeaderBalancer(setup, shared, replicas);
     }
 
     public static <R> RunningHost<R> open(HostSetup<R> setup) throws IOException {
+        try {
+            return start(setup);
+        } catch (IOException | RuntimeException failure) {
+            setup.environment().resources().close();
+            throw failure;
+        }
+    }
+
+    private static <R> RunningHost<R> start(HostSetup<R> setup) throws IOException {
         var environment = setup.environment();
         var disk = environment.disk().directory("log");
         var log = SharedLog.open(disk, environment.segmentBytes(), setup.hosts().size() > 1);
@@ -194,8 +204,8 @@ public final class RunningHost<R> {
                                     .formatted(setup.id(), group.value())));
         }
         try {
-            return new ReplicaMove(replica.node(), from, to, peers().addressOf(to))
-                    .run(() -> shared.delay(setup.groups().timing().electionMinNanos() / 2));
+            var pause = Duration.ofNanos(setup.groups().timing().electionMinNanos() / 2);
+            return new ReplicaMove(replica.node(), from, to, peers().addressOf(to), pause).run();
         } catch (IllegalArgumentException unknown) {
             return failedFuture(unknown);
         }
@@ -240,14 +250,6 @@ public final class RunningHost<R> {
     }
 
     // ---- Shutdown ----
-
-    private void guarded(Runnable task) {
-        try {
-            task.run();
-        } catch (RuntimeException | Error e) {
-            fail(e);
-        }
-    }
 
     private void fail(Throwable reason) {
         if (isClosing.compareAndSet(false, true)) {

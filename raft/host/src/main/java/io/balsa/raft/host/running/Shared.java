@@ -5,12 +5,9 @@ import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.hosting.MemoryBudget;
 import io.balsa.raft.node.hosting.Permits;
 import io.balsa.raft.node.hosting.RateLimiter;
-import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 
 /// What the replicas of a host share.
 ///
@@ -27,11 +24,11 @@ record Shared(
         MemoryBudget memory,
         AtomicInteger leaders) {
 
-    static Shared of(HostSetup<?> setup, Transport.Link link, Peers peers) {
+    static Shared of(HostSetup<?> setup, NodeRuntime runtime, Transport.Link link, Peers peers) {
         var transfer = setup.groups().snapshots().transfer();
         return new Shared(
-                setup.environment().runtime(),
-                new GroupScheduler(setup.environment().runtime()),
+                runtime,
+                new GroupScheduler(runtime),
                 link,
                 peers,
                 new Permits(setup.options().electionsMax()),
@@ -39,23 +36,5 @@ record Shared(
                 new RateLimiter(transfer.bytesPerSecondMax(), transfer.windowBytes()),
                 new MemoryBudget(setup.options().memoryBytesMax()),
                 new AtomicInteger());
-    }
-
-    /// Completes after `nanos`.
-    CompletableFuture<Void> delay(long nanos) {
-        var due = runtime.now() + nanos;
-        var elapsed = new CompletableFuture<Void>();
-        var timer = new AtomicReference<Lane>();
-        Runnable task =
-                () -> {
-                    if (runtime.now() < due) {
-                        timer.get().wakeAt(due);
-                    } else {
-                        runtime.callBack(() -> elapsed.complete(null));
-                    }
-                };
-        timer.set(scheduler.lane(task, () -> true));
-        timer.get().wake();
-        return elapsed;
     }
 }
