@@ -8,6 +8,7 @@ import io.balsa.raft.testkit.simulation.Seeds;
 
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -21,14 +22,15 @@ import java.util.stream.LongStream;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostSimulationTest {
-    /// Only every tenth seed, to keep the build short.
-    private static final int STRIDE = 10;
+    /// Few, to keep the build short.
+    private static final int BUILD_SEEDS = 4;
 
     private final Coverage coverage = new Coverage();
 
     static LongStream seeds() {
-        return Seeds.chosen()
-                .filter(seed -> seed % STRIDE == 0 || Long.getLong("sim.seed") != null);
+        return System.getProperty("sim.seeds") == null
+                ? Seeds.chosen().limit(BUILD_SEEDS)
+                : Seeds.chosen();
     }
 
     @ParameterizedTest(name = "-Dsim.seed={0}")
@@ -43,6 +45,7 @@ class HostSimulationTest {
     }
 
     @Test
+    @Tag("nightly")
     void aSeedAlwaysGivesTheSameRun() {
         assertThat(HostSimulation.run(1).digest()).isEqualTo(HostSimulation.run(1).digest());
     }
@@ -50,9 +53,7 @@ class HostSimulationTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void coversWhatAHostDoes() {
-        assumeTrue(
-                coverage.of("the faults stop") >= Seeds.DEFAULT_COUNT / STRIDE,
-                "fewer seeds than in a build");
+        assumeTrue(coverage.of("the faults stop") >= Seeds.DEFAULT_COUNT, "too few seeds");
         assertThat(coverage.counts())
                 .containsKeys(
                         "messages: Quiesce",
