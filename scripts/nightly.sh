@@ -18,6 +18,7 @@ documents       |                  | tests tests/scenarios DocumentedCommandsIT 
 chaos           | root ip nft go   | chaos -Dchaos.seconds=300 -Dchaos.members=5 -Dchaos.seed=$RANDOM
 applications    | root ip nft      | tests tests/scenarios HostileApplicationsIT -Dapplications.seconds=300 -Dapplications.seed=$RANDOM
 simulation      |                  | tests tests/simulation SoakTest -Psoak -Dsim.seeds=10000
+host-seeds      |                  | tests tests/simulation HostSimulationTest -Dsim.seeds=2000
 server-seeds    |                  | ./balsa simulate --seeds 20000
 autopilot-seeds |                  | ./balsa simulate --autopilot --seeds 2000
 backup-seeds    |                  | ./balsa simulate --backup --seeds 2000
