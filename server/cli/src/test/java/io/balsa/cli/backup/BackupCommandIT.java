@@ -17,6 +17,7 @@ import io.balsa.server.startup.StartException;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +99,7 @@ class BackupCommandIT {
     }
 
     @Test
+    @Tag("nightly")
     void emptyMembersRestoreADirectoryAndOneThatLosesItsDiskJoinsTheOthers() throws Exception {
         var url = directory.resolve("backups").toString();
         backUp(Map.of("backup.url", url));
