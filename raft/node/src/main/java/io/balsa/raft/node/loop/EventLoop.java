@@ -404,6 +404,7 @@ final class EventLoop<R> {
         if (quiescence != null) {
             step(new Event.SwitchesSet(Switches.ON)); // Hands the heartbeats over to it.
             metrics.ignoreLateHeartbeats();
+            operatorLog.ignoreRemoval();
         }
         if (setup.bootstrap() != null) {
             step(new Event.Bootstrapped(setup.bootstrap()));
