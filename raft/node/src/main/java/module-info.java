@@ -3,7 +3,7 @@ module io.balsa.raft.node {
     requires transitive io.balsa.raft.core;
     requires transitive io.balsa.raft.log;
     requires static transitive org.jspecify;
-    requires org.slf4j;
+    requires transitive org.slf4j;
 
     exports io.balsa.raft.node;
     exports io.balsa.raft.node.hosting;

@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// The three processes of a [HostContender]; see [HostMain] for what they respond to.
@@ -78,7 +79,7 @@ final class HostCluster implements AutoCloseable {
                         "after two minutes, the processes of %s lead %s of %d groups"
                                 .formatted(contender, leaders, groups));
             }
-            Thread.sleep(POLL_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }
 

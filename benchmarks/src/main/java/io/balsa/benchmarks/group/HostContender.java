@@ -11,6 +11,8 @@ public interface HostContender {
     /// Starts the replicas of one process. Does not wait for leaders.
     Host start(Placement placement) throws Exception;
 
+    /// Where a process runs, and how many groups it holds.
+    ///
     /// @param id this process, from 1 to 3
     /// @param ports the loopback port of each process
     /// @param groups the number of groups

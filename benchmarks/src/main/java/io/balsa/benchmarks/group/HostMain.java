@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -96,7 +97,7 @@ final class HostMain {
         var cpuBefore = cpuNanos();
         var leaders = leaders();
         if (leaders.isEmpty() || turn.clients() == 0) {
-            Thread.sleep(turn.nanos() / 1_000_000);
+            TimeUnit.NANOSECONDS.sleep(turn.nanos());
             return LongStream.of(0, turn.nanos(), 0, cpuNanos() - cpuBefore);
         }
         Contender.Target byKey =

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /// Measures many Raft groups on three processes: what idle groups cost, how long a start and a
 /// failover take, and the throughput of writes that are spread over the groups.
@@ -94,9 +95,9 @@ public final class ManyGroups {
 
     private void measureIdleUsage(HostCluster cluster) throws IOException, InterruptedException {
         var period = Duration.ofNanos(arguments.nanos("settle"));
-        Thread.sleep(period);
+        TimeUnit.NANOSECONDS.sleep(period.toNanos());
         var before = cluster.requestAll("cpu");
-        Thread.sleep(period);
+        TimeUnit.NANOSECONDS.sleep(period.toNanos());
         var after = cluster.requestAll("cpu");
         var cpuNanos = 0L;
         for (var i = 0; i < after.size(); i++) {

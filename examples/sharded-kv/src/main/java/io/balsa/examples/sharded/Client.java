@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /// Sends each request to the host that last served its shard, and tries the others if the shard has
 /// moved or that host is down. Thread-safe.
@@ -63,7 +64,7 @@ final class Client implements AutoCloseable {
                 problem = down.toString();
             }
             if (attempt % ports.size() == 0) {
-                Thread.sleep(BACKOFF);
+                TimeUnit.MILLISECONDS.sleep(BACKOFF.toMillis());
             }
         }
         throw new IOException("no host has served %s: %s".formatted(key, problem));

@@ -17,7 +17,7 @@ import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.process.TokenFile;
 import io.balsa.server.service.backup.archive.ObjectStore;
 import io.balsa.server.service.debug.Diagnostics;
-import io.balsa.server.service.join.LoneFounderCheck;
+import io.balsa.server.service.join.LoneBootstrapCheck;
 import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
@@ -118,7 +118,7 @@ public final class StartupSequence {
         reloads.add(changed -> new MemberStarter(config).reload(member, changed));
         var _ = member.failure().thenAccept(failure::complete);
         var _ = transport.failure().thenAccept(failure::complete);
-        PeerCalls.serve(transport, member.joinRequests(loneFounderCheck(peerPort)));
+        PeerCalls.serve(transport, member.joinRequests(loneBootstrapCheck(peerPort)));
         var runtime = member.environment().runtime();
         parts.add(
                 RevisionTimesFile.open(
@@ -250,12 +250,12 @@ public final class StartupSequence {
         return handlers;
     }
 
-    private @Nullable LoneFounderCheck loneFounderCheck(PeerPortOpener peerPort)
+    private @Nullable LoneBootstrapCheck loneBootstrapCheck(PeerPortOpener peerPort)
             throws StartException {
         var applicant = MemberIdentity.applicant(config);
         return applicant == null
                 ? null
-                : new LoneFounderCheck(new PeerCalls(peerPort.openClient()), applicant);
+                : new LoneBootstrapCheck(new PeerCalls(peerPort.openClient()), applicant);
     }
 
     private @Nullable MembershipWatchdog startWatchdog(Member member, PeerPortOpener peerPort)

@@ -30,7 +30,7 @@ import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.join.ClusterDiscovery;
 import io.balsa.server.service.join.JoinRequests;
-import io.balsa.server.service.join.LoneFounderCheck;
+import io.balsa.server.service.join.LoneBootstrapCheck;
 import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.join.OlderCopyCheck;
 import io.balsa.server.service.join.PeerNetwork;
@@ -381,7 +381,8 @@ public final class SimulatedServer {
 
     private JoinRequests joinRequests(Member member) {
         var self = config.applicant("");
-        return member.joinRequests(self == null ? null : new LoneFounderCheck(peerNetwork(), self));
+        return member.joinRequests(
+                self == null ? null : new LoneBootstrapCheck(peerNetwork(), self));
     }
 
     private void startWatchdog(Incarnation started) {

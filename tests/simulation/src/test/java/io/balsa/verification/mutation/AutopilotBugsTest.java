@@ -30,10 +30,10 @@ class AutopilotBugsTest {
     }
 
     @Test
-    void aLoneFounderLetsItsClusterGrow() throws Exception {
+    void aLoneInitialMemberLetsItsClusterGrow() throws Exception {
         assertFound(
-                "a founder that lists only itself admits members",
-                "join/LoneFounderCheck",
+                "an initial member that lists only itself admits members",
+                "join/LoneBootstrapCheck",
                 new Change("self.expectedVoters() != 1", "self.expectedVoters() >= 0"),
                 EveryoneIsServed.class);
     }

@@ -43,8 +43,8 @@ import java.util.stream.Stream;
 /// one identity, and a cluster commits nothing without all its initial members. So at most one of
 /// two clusters with a common member forms, and [MembershipWatchdog] dissolves the other.
 ///
-/// A process that expects one voter and lists only itself has no one to ask, so [LoneFounderCheck]
-/// keeps its cluster from growing.
+/// A process that expects one voter and lists only itself has no one to ask, so
+/// [LoneBootstrapCheck] keeps its cluster from growing.
 ///
 /// Nothing is stored before the result, so a crash at any time only repeats the discovery. State is
 /// confined to the scheduler thread.

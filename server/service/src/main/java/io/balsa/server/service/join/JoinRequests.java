@@ -48,7 +48,7 @@ public final class JoinRequests {
     private final Autopilot autopilot;
     private final Scheduler clock;
     private final Policy policy;
-    private final @Nullable LoneFounderCheck loneFounder;
+    private final @Nullable LoneBootstrapCheck loneBootstrap;
     private final JoinAudit audit;
     private final Semaphore capacity = new Semaphore(IN_FLIGHT_MAX);
     private final Semaphore adding = new Semaphore(1);
@@ -78,14 +78,14 @@ public final class JoinRequests {
     public record Services(
             ReplicatedStore store, ClusterAdmin admin, Autopilot autopilot, Scheduler clock) {}
 
-    /// @param loneFounder null if the member has no join addresses
+    /// @param loneBootstrap null if the member has no join addresses
     public JoinRequests(
             long cluster,
             Services services,
             Policy policy,
             JoinAudit audit,
-            @Nullable LoneFounderCheck loneFounder) {
-        this.loneFounder = loneFounder;
+            @Nullable LoneBootstrapCheck loneBootstrap) {
+        this.loneBootstrap = loneBootstrap;
         this.audit = audit;
         this.cluster = cluster;
         this.store = services.store;
@@ -169,9 +169,9 @@ public final class JoinRequests {
 
     private CompletableFuture<?> permitGrowth() {
         var state = store.state();
-        return loneFounder == null || state.membership().voters().size() > 1
+        return loneBootstrap == null || state.membership().voters().size() > 1
                 ? completedFuture(true)
-                : loneFounder.permitGrowth(new Identity(cluster, state.member()));
+                : loneBootstrap.permitGrowth(new Identity(cluster, state.member()));
     }
 
     private CompletableFuture<MemberId> add(JoinRequest request, String caller) {

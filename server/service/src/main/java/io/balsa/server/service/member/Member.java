@@ -41,7 +41,7 @@ import io.balsa.server.service.health.ReportTransport;
 import io.balsa.server.service.join.Applicant;
 import io.balsa.server.service.join.JoinAudit;
 import io.balsa.server.service.join.JoinRequests;
-import io.balsa.server.service.join.LoneFounderCheck;
+import io.balsa.server.service.join.LoneBootstrapCheck;
 import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.join.PeerNetwork;
 import io.balsa.server.service.lease.Leases;
@@ -402,8 +402,8 @@ public final class Member implements AutoCloseable {
 
     /// Creates what serves new members on the peer port. Call it once.
     ///
-    /// @param loneFounder null if it has no join addresses
-    public JoinRequests joinRequests(@Nullable LoneFounderCheck loneFounder) {
+    /// @param loneBootstrap null if it has no join addresses
+    public JoinRequests joinRequests(@Nullable LoneBootstrapCheck loneBootstrap) {
         var access = settings.access();
         var policy =
                 new JoinRequests.Policy(
@@ -415,7 +415,7 @@ public final class Member implements AutoCloseable {
                 new JoinRequests.Services(store, membership.admin(), autopilot, scheduler),
                 policy,
                 new JoinAudit(environment.audit(), scheduler),
-                loneFounder);
+                loneBootstrap);
     }
 
     /// Starts to watch whether this member, which has join addresses, must join again.

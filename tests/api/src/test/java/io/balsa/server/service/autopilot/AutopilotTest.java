@@ -136,46 +136,46 @@ class AutopilotTest {
     @Test
     void anOlderCopyOfASoleVoterDoesNotLeadBesideItsCluster() {
         shared.put("cluster.expected_voters", "1");
-        var founder = start(add(1)).getFirst();
-        var copy = founder.copyData();
+        var initial = start(add(1)).getFirst();
+        var copy = initial.copyData();
         start(add(2));
 
-        founder.crash();
+        initial.crash();
         copy.run();
-        founder.start();
+        initial.start();
 
-        members.await(founder::isUp);
-        assertThat(founder.state().logTrust()).isEqualTo(LogTrust.REPAIRING);
+        members.await(initial::isUp);
+        assertThat(initial.state().logTrust()).isEqualTo(LogTrust.REPAIRING);
         awaitVoters(3);
-        assertThat(founder.id()).isEqualTo(MemberId.of(1));
+        assertThat(initial.id()).isEqualTo(MemberId.of(1));
     }
 
     @Test
     void aSoleVoterStartsWhileItsJoinAddressesAreDown() {
         shared.put("cluster.expected_voters", "1");
-        var founder = start(add(1)).getFirst();
+        var initial = start(add(1)).getFirst();
         add(2);
 
-        founder.crash();
-        founder.start();
+        initial.crash();
+        initial.start();
 
         awaitVoters(1);
     }
 
     @Test
-    void aClusterDoesNotGrowWhileItsFounderWouldFoundAnother() {
+    void aClusterDoesNotGrowWhileItsInitialMemberWouldFoundAnother() {
         shared.put("cluster.expected_voters", "1");
         shared.put("cluster.join_addrs", SimulatedCluster.peerAddress(1));
-        var founder = start(add(1)).getFirst();
+        var initial = start(add(1)).getFirst();
         var newcomer = add(1).getFirst();
         newcomer.start();
         members.advance(A_WHILE);
         assertThat(newcomer.identity()).isNull();
 
-        founder.crash();
+        initial.crash();
         shared.put("cluster.expected_voters", "2");
-        founder.configure(settings(1, founder.config().name(), 100));
-        founder.start();
+        initial.configure(settings(1, initial.config().name(), 100));
+        initial.start();
 
         awaitVoters(2);
     }

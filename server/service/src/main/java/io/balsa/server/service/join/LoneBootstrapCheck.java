@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 /// Keeps a cluster of one from growing while its member would found another cluster after the loss
 /// of its disk. That is the case if it expects one voter, and its join addresses lead only to
 /// itself: without data, it could not tell that start from its first.
-public record LoneFounderCheck(PeerNetwork network, Applicant self) {
+public record LoneBootstrapCheck(PeerNetwork network, Applicant self) {
     /// Fails with the remedy if the cluster of this sole voter must not grow.
     CompletableFuture<?> permitGrowth(Identity member) {
         if (self.expectedVoters() != 1) {
