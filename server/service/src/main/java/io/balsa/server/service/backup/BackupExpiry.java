@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /// Deletes what no moment within the retention needs: all that precedes the last checkpoint before
-/// it. Checkpoints go first, so that a crash leaves none without its objects.
+/// it. Checkpoints go first, so that a crash leaves none without its objects. Values go last, so
+/// that a reader can tell by the change objects whether a checkpoint has arrived after its expiry.
 record BackupExpiry(Timeline timeline, BackupReadView leader) {
     /// A clock that has jumped ahead must not delete the whole history at once.
     private static final int CHECKPOINTS_PER_PASS = 2;

@@ -147,6 +147,27 @@ class ContinuousBackupTest {
         assertThatThrownBy(() -> restore(expired)).hasMessageContaining("the backup begins at");
     }
 
+    /// The upload of a checkpoint has timed out, and takes effect after its objects have expired.
+    @Test
+    void offersNoCheckpointThatArrivesAfterItsExpiry() throws IOException {
+        var server = members.alone(Map.of("backup.url", "backups", "backup.retention_secs", "10"));
+        put(server, "k", "v");
+        advanceSeconds(16);
+        var late = namesIn("checkpoints").getLast();
+        var content = objects.objects().remove(late);
+        for (var i = 0; i < 40; i++) {
+            put(server, "k", "v" + i);
+            advanceSeconds(1);
+        }
+        var spans = BackupReader.open(objects).spans();
+
+        objects.objects().put(late, content);
+
+        assertThat(BackupReader.open(objects).spans()).isEqualTo(spans);
+        assertThatThrownBy(() -> restore(new Revision(1)))
+                .hasMessageContaining("begins at revision " + spans.getFirst().first().revision());
+    }
+
     @Test
     void aCompactionLosesNoRevision() throws IOException {
         var server = members.alone(BACKUP);

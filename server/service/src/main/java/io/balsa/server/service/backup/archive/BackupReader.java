@@ -73,7 +73,7 @@ public final class BackupReader {
     /// What can be restored, oldest first, judged by the names of the objects.
     public List<Span> spans() {
         var spans = new ArrayList<Span>();
-        for (var checkpoint : checkpoints) {
+        for (var checkpoint : unexpiredCheckpoints()) {
             if (isIntact(Kind.CHECKPOINTS, checkpoint)
                     && (spans.isEmpty() || spans.getLast().last.compareTo(checkpoint) < 0)) {
                 var chain = chain(checkpoint);
@@ -82,6 +82,16 @@ public final class BackupReader {
             }
         }
         return spans;
+    }
+
+    /// A checkpoint whose upload has timed out may appear after its values have expired. Expiry
+    /// deletes the change object of the same name first, and keeps that of the oldest checkpoint.
+    private List<ObjectName> unexpiredCheckpoints() {
+        var unexpired =
+                checkpoints.stream()
+                        .dropWhile(name -> Collections.binarySearch(changes, name) < 0)
+                        .toList();
+        return unexpired.isEmpty() ? checkpoints : unexpired;
     }
 
     private boolean isIntact(Kind kind, ObjectName name) {
@@ -205,7 +215,7 @@ public final class BackupReader {
         } else if (reasons.isEmpty()) {
             reasons.add(
                     span == null
-                            ? "the backup begins at " + describe(checkpoints.getFirst())
+                            ? "the backup begins at " + describe(unexpiredCheckpoints().getFirst())
                             : "the backup ends before it");
         }
         var readable = latestReadable(target, progress);
