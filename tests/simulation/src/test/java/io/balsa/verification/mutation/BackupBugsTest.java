@@ -47,6 +47,18 @@ class BackupBugsTest {
     }
 
     @Test
+    void onlyTheLastObjectOfAnUploadHasLeases() throws Exception {
+        CONTINUOUS.assertFound(
+                PlantedBug.inService(
+                        "an object that ends before the current state has no leases",
+                        "backup/ChangeUploader",
+                        new Change(
+                                "grantedBetween(leases, current)",
+                                "grantedBetween(leases, leases)")),
+                BackupsEqualTheStore.class);
+    }
+
+    @Test
     void aBackupLacksItsLeases() throws Exception {
         BUGS.assertFound(
                 PlantedBug.inService(

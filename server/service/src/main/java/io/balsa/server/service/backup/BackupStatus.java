@@ -14,6 +14,6 @@ public record BackupStatus(Duration age, @Nullable Span span) {
     /// What can be restored.
     ///
     /// @param oldest the time of the oldest checkpoint
-    /// @param revision the latest revision
+    /// @param revision that of the latest complete upload
     public record Span(Instant oldest, long revision) {}
 }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Uploads the change objects of one term, in order. Its methods block, and one thread at a time
 /// calls them.
@@ -50,8 +51,13 @@ final class ChangeUploader {
     private long sequence;
     private long lastMark;
     private long authRevision = -1;
-    private @Nullable SortedMap<Long, Long> leases;
     private @Nullable Unsent unsent;
+
+    /// Those that the objects of this term record.
+    private final SortedMap<Long, Long> leases = new TreeMap<>();
+
+    /// Until then, the backup may have more from an earlier term.
+    private boolean hasRecordedAllLeases;
 
     /// Is told of each object that has been uploaded.
     @FunctionalInterface
@@ -85,6 +91,7 @@ final class ChangeUploader {
         var isUnchanged =
                 revision == state.mark().revision()
                         && authRevision == state.content().auth().revision()
+                        && hasRecordedAllLeases
                         && current.equals(leases);
         if (isUnchanged && !needsObject) {
             leader.onUploaded(state.marks().lastKey());
@@ -120,8 +127,12 @@ final class ChangeUploader {
             marks = marks.tailMap(marks.lastKey(), true);
         }
         var name = new ObjectName(leader.term(), ++sequence, after, end, timeOf(end, marks));
-        var leaseChanges = end == last ? LeaseChanges.between(leases, current) : LeaseChanges.NONE;
-        leases = end == last ? current : leases;
+        var leaseChanges =
+                end == last
+                        ? LeaseChanges.between(hasRecordedAllLeases ? leases : null, current)
+                        : LeaseChanges.grantedBetween(leases, current);
+        leaseChanges.applyTo(leases);
+        hasRecordedAllLeases |= end == last;
         revision = end;
         return new Unsent(name, Bytes.owning(encoder.finish(name, take(marks), leaseChanges)));
     }

@@ -51,6 +51,7 @@ final class TermBackup {
 
     private long bytesSinceCheckpoint;
     private long uploadedNanos;
+    private long uploadedRevision;
     private @Nullable Restorable restorable;
     private boolean isMaintaining;
     private long inspectionDueNanos;
@@ -132,6 +133,7 @@ final class TermBackup {
 
     private synchronized void onCaughtUp(State state) {
         uploadedNanos = state.nanos();
+        uploadedRevision = state.mark().revision();
         updateRestorable();
     }
 
@@ -150,8 +152,8 @@ final class TermBackup {
     }
 
     private synchronized void updateRestorable() {
-        if (gap == null && oldest != null && lastChanges != null) {
-            var span = new BackupStatus.Span(oldest, lastChanges.revision());
+        if (gap == null && oldest != null) {
+            var span = new BackupStatus.Span(oldest, uploadedRevision);
             restorable = new Restorable(uploadedNanos, span);
         }
     }

@@ -101,6 +101,21 @@ public final class BackupsEqualTheStore implements Property {
         }
     }
 
+    /// Checks that it has the leases that the store has had ever since this revision, and none of
+    /// them with a shorter TTL.
+    void verifyLastingLeases(String name, StoreContent content) {
+        var found = Summary.of(content);
+        var lasting = new TreeMap<>(states.getLast().leases);
+        states.reversed().stream()
+                .takeWhile(state -> state.revision >= found.revision)
+                .forEach(state -> lasting.entrySet().retainAll(state.leases.entrySet()));
+        lasting.forEach((id, ttl) -> {
+            if (found.leases.getOrDefault(id, 0L) < ttl) {
+                fail(name, "lacks lease %d with a TTL of %d s: %s".formatted(id, ttl, found));
+            }
+        });
+    }
+
     void verifyKeys(String name, StoreContent content) throws IOException {
         var first = Math.max(KvStore.FIRST_REVISION, content.compactedRevision());
         var expected = new ArrayList<>(ledger.keyValuesAt(first).values());

@@ -98,8 +98,8 @@ public final class RestorePointsEqualTheStore implements Property {
                         ? new RestoreTarget.Latest()
                         : new RestoreTarget.Revision(span.last().revision());
         var point = restore(reader, target);
-        // An upload that has not caught up has no leases yet.
-        if (span.last().revision() == promisedRevision && point.recordedHash().isPresent()) {
+        // An upload that has not caught up has the leases of both its beginning and its end.
+        if (span.last().revision() == promisedRevision) {
             contents.verifyLeasesAndUsers("the restore of " + target, point);
         }
         if (point.revision() < span.last().revision()) {
@@ -132,6 +132,7 @@ public final class RestorePointsEqualTheStore implements Property {
                 Progress.IGNORED,
                 point -> {
                     contents.verifyKeys("the restore of " + target, point);
+                    contents.verifyLastingLeases("the restore of " + target, point);
                     var leases = point.leases().stream().map(Lease::id).collect(Collectors.toSet());
                     point.keyValues(keyValue -> {
                         if (keyValue.lease() != 0 && !leases.contains(keyValue.lease())) {

@@ -169,6 +169,25 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void aLeaseKeepsItsTtlInEveryObjectOfAnUpload() throws IOException {
+        members.cluster().tune(tuning -> tuning.withBackupObjectBytes(100));
+        var server = members.alone(BACKUP);
+        advanceSeconds(1);
+        var grant = LeaseGrantRequest.newBuilder().setID(1).setTTL(3_600);
+        var _ = LeaseGrpc.newBlockingStub(channel(server)).leaseGrant(grant.build());
+        var leased = PutRequest.newBuilder().setKey(copyFromUtf8("leased")).setLease(1);
+        var _ = KVGrpc.newBlockingStub(channel(server)).put(leased.build());
+        var first = put(server, "k", "x".repeat(200));
+        var last = put(server, "k", "y".repeat(200));
+        advanceSeconds(6);
+
+        for (var revision : List.of(first - 1, first, last)) {
+            assertThat(restore(new Revision(revision)).leases())
+                    .containsExactly(new Lease(1, 3_600_000, 3_600_000, 1));
+        }
+    }
+
+    @Test
     void aCompactionLosesNoRevision() throws IOException {
         var server = members.alone(BACKUP);
         advanceSeconds(1);

@@ -4,7 +4,6 @@ import io.balsa.kv.store.lease.Lease;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -16,9 +15,6 @@ import java.util.TreeMap;
 /// @param ttlMillis of each lease that is new or has changed; 0 if it is revoked, but has keys left
 /// @param isComplete whether `ttlMillis` has all leases, and any others have ended
 public record LeaseChanges(SortedMap<Long, Long> ttlMillis, List<Long> ended, boolean isComplete) {
-    public static final LeaseChanges NONE =
-            new LeaseChanges(Collections.emptySortedMap(), List.of(), false);
-
     /// The TTL of each lease, as backups record it.
     public static SortedMap<Long, Long> ttlMillisOf(List<Lease> leases) {
         var ttlMillis = new TreeMap<Long, Long>();
@@ -40,11 +36,17 @@ public record LeaseChanges(SortedMap<Long, Long> ttlMillis, List<Long> ended, bo
         return new LeaseChanges(changed, ended, false);
     }
 
-    public boolean isEmpty() {
-        return ttlMillis.isEmpty() && ended.isEmpty() && !isComplete;
+    /// The leases that are new or have a longer TTL, for an object that ends before the state with
+    /// the leases `after`. Its keys may need them, and also those that have ended by then.
+    public static LeaseChanges grantedBetween(
+            SortedMap<Long, Long> before, SortedMap<Long, Long> after) {
+        var granted = new TreeMap<>(after);
+        granted.entrySet()
+                .removeIf(lease -> lease.getValue() <= before.getOrDefault(lease.getKey(), 0L));
+        return new LeaseChanges(granted, List.of(), false);
     }
 
-    void applyTo(Map<Long, Long> leases) {
+    public void applyTo(Map<Long, Long> leases) {
         if (isComplete) {
             leases.clear();
         }

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 /// those keys stay in memory. [#keyValues] then streams the checkpoint's values and the surviving
 /// changes, so no value is held for longer than its object.
 public final class RestorePoint implements StoreContent {
-    /// For a lease that was granted and ended between two change objects.
+    /// For a lease that was granted and ended between two uploads.
     private static final long UNKNOWN_TTL_MILLIS = 60_000;
 
     private static final int PREFETCHED_OBJECTS = 4;
@@ -123,7 +123,7 @@ public final class RestorePoint implements StoreContent {
             // Leases have no times. One too many merely expires.
             object.leases().ttlMillis().entrySet().stream()
                     .filter(lease -> lease.getValue() > 0)
-                    .forEach(lease -> leases.putIfAbsent(lease.getKey(), lease.getValue()));
+                    .forEach(lease -> leases.merge(lease.getKey(), lease.getValue(), Math::max));
         } else {
             object.leases().applyTo(leases);
         }
