@@ -12,7 +12,6 @@ import io.balsa.server.service.backup.archive.RestorePoint;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.simulator.cluster.SimulatedCluster;
-import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.Choice;
 import io.balsa.simulator.world.Host;
@@ -22,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -42,11 +43,16 @@ public final class RestorePointsEqualTheStore implements Property {
     /// The revision that the first member had applied, by the world's time.
     private final NavigableMap<Long, Long> revisions = new TreeMap<>();
 
+    /// Includes those of former members, whose times stay in the backup.
+    private final Set<Host> hosts = new LinkedHashSet<>();
+
     public RestorePointsEqualTheStore(SimulatedCluster cluster, RandomGenerator random) {
         this.cluster = cluster;
         this.world = cluster.world();
         this.contents = new BackupsEqualTheStore(cluster);
         this.random = random;
+        cluster.members().forEach(member -> hosts.add(member.host()));
+        cluster.onStart(member -> hosts.add(member.host()));
         revisions.put(Long.MIN_VALUE, KvStore.FIRST_REVISION);
         cluster.ledger().listen(_ -> revisions.put(world.now(), cluster.ledger().revision()));
     }
@@ -144,8 +150,7 @@ public final class RestorePointsEqualTheStore implements Property {
     }
 
     private boolean hasAccurateClocks() {
-        return cluster.members().stream()
-                .map(SimulatedServer::host)
+        return hosts.stream()
                 .allMatch(host -> host.hasAccurateClock() && host.hasAccurateTimeOfDay());
     }
 
