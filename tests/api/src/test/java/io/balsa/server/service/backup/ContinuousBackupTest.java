@@ -187,6 +187,30 @@ class ContinuousBackupTest {
         }
     }
 
+    /// After a restart, the objects with old revisions are named for the time of their upload.
+    @Test
+    void aNewLeaderDoesNotTakeAnInterruptedUploadForACurrentOne() {
+        members.cluster().tune(tuning -> tuning.withBackupObjectBytes(100));
+        var server = members.alone(BACKUP);
+        advanceSeconds(1);
+        objects.setConditions(Conditions.DOWN);
+        for (var i = 0; i < 5; i++) {
+            put(server, "k", "x".repeat(200));
+        }
+        advanceSeconds(60);
+        objects.listen((_, _) -> objects.setConditions(Conditions.DOWN));
+
+        for (var i = 0; i < 2; i++) {
+            server.crash();
+            objects.setConditions(Conditions.GOOD);
+            server.start();
+            advanceSeconds(5);
+        }
+
+        assertThat(namesIn("changes")).hasSize(3);
+        assertThat(server.running().member().backups().status().span()).isNull();
+    }
+
     @Test
     void aCompactionLosesNoRevision() throws IOException {
         var server = members.alone(BACKUP);
