@@ -168,8 +168,8 @@ public final class LeaseClock implements LeaseListener {
         var now = clock.getAsLong();
         var gap = now - age.toMillis() - contactAt;
         // A new term may show before the end of the outage, which must be credited before any
-        // grace.
-        if (gap <= 0 || (term != this.term && age.toMillis() >= outageMillisMin)) {
+        // grace. The contact is then from before the outage: old, or older than the gap is long.
+        if (gap <= 0 || (term != this.term && age.toMillis() >= Math.min(gap, outageMillisMin))) {
             return;
         }
         if (gap >= outageMillisMin || term != this.term) {

@@ -178,6 +178,19 @@ class LeaseClockTest {
     }
 
     @Test
+    void aContactFromJustBeforeAShortOutageGivesNoGraceOnTopOfIt() {
+        clock.onUpdated(lease(1, 20_000));
+        runUntil(15_000);
+        now += OUTAGE_MILLIS_MIN;
+
+        clock.onContact(++term, Duration.ofMillis(OUTAGE_MILLIS_MIN - 1));
+        now += 10;
+        clock.onContact(term, Duration.ZERO);
+
+        assertThat(clock.remainingMillis(1)).hasValue(5_000);
+    }
+
+    @Test
     void theGracePeriodsBetweenTwoRenewalsAddUpToOneTtl() {
         var lease = lease(1, 10_000);
         clock.onUpdated(lease);
