@@ -113,7 +113,7 @@ final class HostMain {
 
     private static int hash(byte[] command) {
         var digits = ByteBuffer.wrap(command).getLong(ClosedLoop.KEY_BYTES - Long.BYTES);
-        return (int) (digits * 0x9E37_79B9_7F4A_7C15L >>> 33);
+        return (int) ((digits * 0x9E37_79B9_7F4A_7C15L) >>> 33);
     }
 
     private int writeToAll() {
