@@ -9,7 +9,6 @@ import io.balsa.raft.log.CheckedLogStore;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.snapshot.CheckedSnapshotStore;
 import io.balsa.raft.log.snapshot.SnapshotStore;
-import io.balsa.raft.node.hosting.Hosting;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.NodeRuntime;
 

@@ -3,8 +3,8 @@ package io.balsa.raft.host.running;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.host.HostSetup;
 import io.balsa.raft.host.RaftHost;
+import io.balsa.raft.node.Hosting;
 import io.balsa.raft.node.Transport;
-import io.balsa.raft.node.hosting.Hosting;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -9,10 +9,10 @@ import io.balsa.raft.core.Message;
 import io.balsa.raft.core.Raft;
 import io.balsa.raft.core.Switches;
 import io.balsa.raft.core.Timing;
+import io.balsa.raft.node.Hosting;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.Transport;
-import io.balsa.raft.node.hosting.Hosting;
 
 import org.jspecify.annotations.Nullable;
 

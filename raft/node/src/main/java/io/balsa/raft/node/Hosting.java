@@ -1,7 +1,9 @@
-package io.balsa.raft.node.hosting;
+package io.balsa.raft.node;
 
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.hosting.MemoryBudget;
+import io.balsa.raft.node.hosting.Permits;
+import io.balsa.raft.node.hosting.RateLimiter;
 
 import org.slf4j.Logger;
 
