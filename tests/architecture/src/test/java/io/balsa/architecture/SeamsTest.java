@@ -69,6 +69,7 @@ class SeamsTest {
                                 "io.balsa.raft.log.disk.FileDisk",
                                 PREALLOCATION,
                                 "io.balsa.raft.log.disk.DirectFile",
+                                "io.balsa.raft.log.disk.LazyDisk",
                                 "io.balsa.raft.log.disk.DataDirectory"))
                 .should()
                 .dependOnClassesThat()
