@@ -1,5 +1,6 @@
-/// What the members of many Raft groups in one process share. Start with [Hosting]. `RaftHost` in
-/// `raft/host` provides all of it; applications do not use this package.
+/// What the members of many Raft groups in one process share, through their
+/// [io.balsa.raft.node.Hosting]. `RaftHost` in `raft/host` provides all of it; applications do not
+/// use this package.
 @NullMarked
 package io.balsa.raft.node.hosting;
 
