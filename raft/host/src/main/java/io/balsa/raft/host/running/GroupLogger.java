@@ -32,9 +32,13 @@ final class GroupLogger extends LegacyAbstractLogger {
             Object @Nullable [] arguments,
             @Nullable Throwable cause) {
         var message = MessageFormatter.basicArrayFormat(pattern, arguments);
-        LOG.atLevel(level == Level.INFO ? Level.DEBUG : level)
-                .setCause(cause)
-                .log("group {}: {}", group, message);
+        var line = "group " + group + ": " + message;
+        switch (level) {
+            case ERROR -> LOG.error(line, cause);
+            case WARN -> LOG.warn(line, cause);
+            case INFO, DEBUG -> LOG.debug(line, cause);
+            case TRACE -> LOG.trace(line, cause);
+        }
     }
 
     @Override
