@@ -3,6 +3,7 @@ package io.balsa.raft.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.core.EntryId;
@@ -27,11 +28,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -48,10 +51,20 @@ class RaftHostIT {
     @TempDir Path directory;
 
     private static final class Counter implements StateMachine<Long> {
+        private final Runnable beforeCommand;
         private long count;
+
+        Counter() {
+            this(() -> {});
+        }
+
+        Counter(Runnable beforeCommand) {
+            this.beforeCommand = beforeCommand;
+        }
 
         @Override
         public Long apply(EntryId id, ByteBuffer command) {
+            beforeCommand.run();
             return ++count;
         }
 
@@ -118,6 +131,48 @@ class RaftHostIT {
         var member = host(3).node(group).orElseThrow().state().member();
         assertThat(member).isEqualTo(id(1_000_003));
         assertThat(RaftHost.hostOf(member)).isEqualTo(id(3));
+    }
+
+    @Test
+    void aSlowStateMachineSharesItsThreadWithOtherGroups() throws Exception {
+        var slow = new GroupId(-1);
+        var started = new CountDownLatch(1);
+        var served = new CountDownLatch(1);
+        Runnable delay =
+                () -> {
+                    started.countDown();
+                    await(served, 10);
+                };
+        var host = openAlone(group -> group.equals(slow) ? new Counter(delay) : new Counter());
+        var slowNode = host.create(slow, Set.of(id(1))).get(30, SECONDS);
+        var other = host.create(new GroupId(0), Set.of(id(1))).get(30, SECONDS);
+        other.propose(ByteBuffer.allocate(1)).get(30, SECONDS);
+
+        var backlog = slowNode.proposeAll(Collections.nCopies(500, ByteBuffer.allocate(1)));
+        started.await();
+        var wasBehind =
+                other.propose(ByteBuffer.allocate(1))
+                        .thenApply(_ -> !backlog.getLast().isDone())
+                        .get(30, SECONDS);
+        served.countDown();
+
+        assertThat(wasBehind).isTrue();
+        assertThat(backlog.getLast().get(30, SECONDS).result()).isEqualTo(500);
+    }
+
+    /// With a single apply thread.
+    private RaftHost<Long> openAlone(StateMachines<Long> machines) throws IOException {
+        var builder = RaftHost.of(machines).id(1).hosts(addresses).timing(TIMING);
+        hosts.put(1, builder.applyThreads(1).dataDirectory(directory).open());
+        return host(1);
+    }
+
+    private static void await(CountDownLatch latch, long millis) {
+        try {
+            var _ = latch.await(millis, MILLISECONDS);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private void open(int... ids) throws IOException {

@@ -29,12 +29,16 @@ import java.util.function.BiConsumer;
 final class AppliedState<R> {
     private final StateMachine<R> machine;
     private final Observer observer;
+    private final boolean digestsFirstEntry;
     private final EntriesDigest entries = new EntriesDigest();
     private volatile long index;
     private long term;
     private MembershipEntry membership = new MembershipEntry(EntryId.NONE, Membership.NONE);
 
-    AppliedState(StateMachine<R> machine, Observer observer) {
+    /// @param digestsFirstEntry false if the initial members may know each other by different
+    ///   addresses, as hosts do
+    AppliedState(StateMachine<R> machine, Observer observer, boolean digestsFirstEntry) {
+        this.digestsFirstEntry = digestsFirstEntry;
         this.machine = machine;
         this.observer = observer;
     }
@@ -109,6 +113,9 @@ final class AppliedState<R> {
             }
             case MEMBERSHIP -> {
                 membership = new MembershipEntry(id, MembershipFormat.decode(entry.payload()));
+                if (id.index() == 1 && !digestsFirstEntry) {
+                    entries.beginAt(2);
+                }
                 index = id.index();
             }
             case BLANK -> index = id.index();

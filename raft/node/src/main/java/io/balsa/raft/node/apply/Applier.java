@@ -18,6 +18,7 @@ import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.runtime.Lane;
+import io.balsa.raft.node.runtime.NodeRuntime;
 import io.balsa.raft.node.snapshot.InstallFailure;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
 
@@ -77,6 +78,12 @@ public final class Applier<R> {
     /// Callbacks can keep adding work, and the lane may share its thread with others.
     private static final int ITEMS_PER_RUN_MAX = 1_024;
 
+    /// On a host, a run gives its thread to other groups after this time.
+    private static final long SLICE_NANOS = 10_000_000;
+
+    /// The clock is read once in this many entries.
+    private static final int ENTRIES_PER_SLICE_CHECK = 16;
+
     /// Work for the apply lane.
     sealed interface Work<R> {
         /// The entries from `first` on are these callers' commands.
@@ -105,6 +112,8 @@ public final class Applier<R> {
     private final Queue<Work<R>> queue = new ConcurrentLinkedQueue<>();
     private final DirectReads direct = new DirectReads(this::isIdle, this::enqueueReads);
     private final Lane lane;
+    private final NodeRuntime runtime;
+    private final boolean hasHost;
     private final AppliedState<R> state;
     private final LogStore store;
     private final @Nullable SnapshotStore snapshotStore;
@@ -125,6 +134,11 @@ public final class Applier<R> {
 
     private volatile @Nullable Thread thread;
 
+    /// The rest of the work at which the last slice ended. It precedes the queue.
+    private volatile @Nullable Work<R> interrupted;
+
+    private long sliceEnd;
+
     /// Set at shutdown; true once the grace period has expired and remaining work must be
     /// abandoned.
     private volatile @Nullable BooleanSupplier isLate;
@@ -142,7 +156,9 @@ public final class Applier<R> {
                 setup.environment()
                         .runtime()
                         .lane("apply", () -> direct.runExclusively(this::runAndNotify));
-        state = new AppliedState<>(setup.machine(), setup.environment().observer());
+        hasHost = setup.environment().hosting() != null;
+        runtime = setup.environment().runtime();
+        state = new AppliedState<>(setup.machine(), setup.environment().observer(), !hasHost);
         store = setup.environment().store();
         inDoubt = new CommandsInDoubt<>(store);
         snapshotStore = setup.environment().snapshots();
@@ -237,7 +253,8 @@ public final class Applier<R> {
     /// The work in progress, or the next; null if there is none. Can be called on any thread.
     @Nullable Object nextWork() {
         var now = current;
-        return now == null ? queue.peek() : now;
+        var next = now == null ? interrupted : now;
+        return next == null ? queue.peek() : next;
     }
 
     /// The thread that is running the lane; null if it is idle. Can be called on any thread.
@@ -310,17 +327,23 @@ public final class Applier<R> {
     /// One run of the lane.
     public void run() {
         thread = Thread.currentThread();
+        sliceEnd = hasHost ? runtime.now() + SLICE_NANOS : Long.MAX_VALUE;
         try {
             for (var done = 0; !isClosed && !mustAbandon(); done++) {
-                if (done == ITEMS_PER_RUN_MAX && isLate == null) {
+                var mustYield = done == ITEMS_PER_RUN_MAX || (done > 0 && interrupted != null);
+                if (mustYield && isLate == null) {
                     lane.wake();
                     return;
                 }
-                var work = queue.poll();
+                var rest = interrupted;
+                var work = rest == null ? queue.poll() : rest;
                 if (work == null) {
                     return;
                 }
                 current = work;
+                if (rest != null) {
+                    interrupted = null;
+                }
                 execute(work);
                 completedIndex = state.index();
             }
@@ -357,26 +380,35 @@ public final class Applier<R> {
 
     private void onApply(long index, @Nullable List<Entry> entries) throws IOException {
         if (entries != null && isNext(entries)) {
-            applyAll(entries);
+            applyAll(index, entries);
         }
-        while (state.index() < index && !mustAbandon()) {
+        while (state.index() < index && interrupted == null && !mustAbandon()) {
             var more = store.read(state.index() + 1, index, READ_BYTES_MAX);
             if (more.isEmpty()) {
                 return; // A snapshot has replaced them, and is restored next.
             }
-            applyAll(more);
+            applyAll(index, more);
         }
         reads.runThrough(state.index());
         considerNow();
     }
 
-    private void applyAll(List<Entry> entries) {
+    private void applyAll(long index, List<Entry> entries) {
         for (var entry : entries) {
             if (mustAbandon()) {
                 return;
             }
+            var isNew = entry.id().index() > state.index();
             apply(entry);
+            if (hasHost && isNew && isSliceOver()) {
+                interrupted = new Work.Apply<>(index, entries);
+                return;
+            }
         }
+    }
+
+    private boolean isSliceOver() {
+        return state.index() % ENTRIES_PER_SLICE_CHECK == 0 && runtime.now() >= sliceEnd;
     }
 
     /// Earlier entries may have been replaced by a snapshot.
