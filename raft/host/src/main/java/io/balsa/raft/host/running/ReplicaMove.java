@@ -17,7 +17,9 @@ import io.balsa.raft.node.RaftState;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /// Replaces a group's voter on host `from` by one on host `to`, which is at `address`.
@@ -53,8 +55,7 @@ record ReplicaMove(RaftNode<?> node, MemberId from, MemberId to, String address,
 
     private static boolean isTransient(@Nullable Throwable failure) {
         if (failure instanceof RaftException.ChangeRejected rejected) {
-            return !(rejected.reason() instanceof ChangeRejection.NotCaughtUp
-                    || rejected.reason() instanceof ChangeRejection.CancelledByRemoval);
+            return !(rejected.reason() instanceof ChangeRejection.CancelledByRemoval);
         }
         return failure instanceof RaftException.NoLeader
                 || failure instanceof RaftException.OutcomeUnknown;
@@ -89,7 +90,24 @@ record ReplicaMove(RaftNode<?> node, MemberId from, MemberId to, String address,
         voters.put(joining, address);
         return node.membership()
                 .change(new MembershipChange.ReplaceVoters(voters, false), current.id())
-                .thenApply(_ -> null);
+                .<Void>thenApply(_ -> null)
+                .exceptionallyCompose(failure -> rollBack(joining, failure));
+    }
+
+    /// Removes a learner that does not respond. The next move to its host uses a new id.
+    private CompletableFuture<Void> rollBack(MemberId learner, Throwable failure) {
+        if (!(failure.getCause() instanceof RaftException.ChangeRejected rejected
+                && rejected.reason() instanceof ChangeRejection.NotCaughtUp)) {
+            return failedFuture(failure);
+        }
+        var unresponsive =
+                new RaftException.TimedOut(
+                        "the new replica on host %s does not respond: check that host, then retry"
+                                .formatted(to));
+        return node.membership()
+                .change(new MembershipChange.RemoveLearners(new TreeSet<>(Set.of(learner))))
+                .exceptionally(_ -> node.state().committed())
+                .thenCompose(_ -> failedFuture(unresponsive));
     }
 
     /// The id that the host has in the group, or would get.
@@ -101,10 +119,12 @@ record ReplicaMove(RaftNode<?> node, MemberId from, MemberId to, String address,
         return member;
     }
 
-    /// The replica that leaves may be deleted before the leader's response arrives.
+    /// The replica that leaves may be deleted before the leader's response arrives. Another move
+    /// may have removed it too.
     private boolean hasLeft() {
         var state = node.state();
         return ReplicaIds.hostOf(state.member()).equals(from)
-                && state.membershipStatus() == MembershipStatus.REMOVED;
+                && state.membershipStatus() == MembershipStatus.REMOVED
+                && state.membership().isVoter(memberOn(to, state.membership()));
     }
 }
