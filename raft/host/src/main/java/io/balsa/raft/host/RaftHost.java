@@ -65,7 +65,8 @@ public final class RaftHost<R> implements AutoCloseable {
     /// demand. It may be repeated, with the same `hosts`, there or on the others. Completes when
     /// this replica is running, and may not know a leader yet.
     ///
-    /// Never reuse the id of a deleted group.
+    /// Never reuse the id of another group, even a deleted one. Replicas that were created with
+    /// different `hosts` do not vote for each other.
     public CompletableFuture<RaftNode<R>> create(GroupId group, Set<MemberId> hosts) {
         return running.create(group, hosts);
     }
@@ -82,7 +83,8 @@ public final class RaftHost<R> implements AutoCloseable {
     }
 
     /// Stops this host's replica and deletes its data. To delete a group, call this on all of its
-    /// hosts. A replica that is removed from its group is deleted automatically.
+    /// hosts. A running replica that is removed from its group is deleted automatically, a stopped
+    /// one only once it runs again. The group cannot be created on this host afterwards.
     public CompletableFuture<Void> delete(GroupId group) {
         return running.replicas().delete(group);
     }
@@ -102,7 +104,8 @@ public final class RaftHost<R> implements AutoCloseable {
 
     /// Moves a group's voter from host `from` to host `to`. Call it on any host with a replica. The
     /// new replica catches up as a learner, then replaces the old one in a single membership
-    /// change, and the old one deletes itself. Safe to retry after a failure.
+    /// change, and the old one deletes itself. Safe to retry after a failure. If the new replica
+    /// does not respond, it is removed again, and this fails with [RaftException.TimedOut].
     public CompletableFuture<Void> move(GroupId group, MemberId from, MemberId to) {
         return running.move(group, from, to);
     }
@@ -114,7 +117,7 @@ public final class RaftHost<R> implements AutoCloseable {
         return running.balancer().drain();
     }
 
-    /// Lets this host take its share of the leaders again.
+    /// Lets this host take its share of the leaders again. Cancels a pending [#drain].
     public void undrain() {
         running.balancer().undrain();
     }

@@ -178,8 +178,18 @@ public sealed interface PeerMessage {
     }
 
     /// A message between two members of `group`, on the link that all groups of two hosts share.
-    record Routed(GroupId group, MemberId from, MemberId to, PeerMessage message)
+    ///
+    /// @param initialVoters a digest of the voters in a request of the group's first election;
+    ///   otherwise [#NO_DIGEST]
+    record Routed(
+            GroupId group, MemberId from, MemberId to, PeerMessage message, long initialVoters)
             implements PeerMessage {
+        public static final long NO_DIGEST = 0;
+
+        public Routed(GroupId group, MemberId from, MemberId to, PeerMessage message) {
+            this(group, from, to, message, NO_DIGEST);
+        }
+
         public Routed {
             if (message instanceof Routed) {
                 throw new IllegalArgumentException("a message is routed only once");

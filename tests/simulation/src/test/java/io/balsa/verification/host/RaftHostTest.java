@@ -51,7 +51,7 @@ class RaftHostTest {
     private final HostClients clients = new HostClients(cluster, new SplittableRandom(2));
     private final HostLivenessCheck liveness = new HostLivenessCheck(cluster, clients);
 
-    private static Scenario calm() {
+    static Scenario calm() {
         var delay = new Delay(MILLISECOND / 10, MILLISECOND / 10);
         return new Scenario(
                 3,

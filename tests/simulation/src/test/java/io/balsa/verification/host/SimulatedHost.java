@@ -253,6 +253,9 @@ final class SimulatedHost implements FaultTarget {
         @Override
         public RaftSetup<Result> configure(RaftSetup<Result> setup) throws IOException {
             var group = setup.group();
+            if (!cluster.isChecked(group)) {
+                return setup;
+            }
             cluster.onReplicaStarts(group, setup.member());
             return cluster.group(group).observe(setup, registers(group), () -> onTurn(group));
         }

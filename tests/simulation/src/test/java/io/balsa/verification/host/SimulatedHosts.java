@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ final class SimulatedHosts implements FaultTarget.Cluster {
     /// The member ids that each group has ever used.
     private final Map<GroupId, Set<MemberId>> started = new LinkedHashMap<>();
 
+    private final Set<GroupId> unchecked = new HashSet<>();
     private long messagesOfMembers;
     private @Nullable Violation violation;
 
@@ -121,6 +123,15 @@ final class SimulatedHosts implements FaultTarget.Cluster {
         return groups.computeIfAbsent(group, _ -> new CheckedGroup(trace, coverage));
     }
 
+    /// For a group whose replicas are given different first entries, which the checker forbids.
+    void skipChecks(GroupId group) {
+        unchecked.add(group);
+    }
+
+    boolean isChecked(GroupId group) {
+        return !unchecked.contains(group);
+    }
+
     Set<GroupId> groups() {
         return groups.keySet();
     }
@@ -183,12 +194,12 @@ final class SimulatedHosts implements FaultTarget.Cluster {
     }
 
     private void onSent(MemberId fromHost, MemberId toHost, PeerMessage message) {
-        if (message instanceof PeerMessage.Routed(var group, var from, var to, var inner)) {
-            messagesOfMembers += membership(group).isMember(from) ? 1 : 0;
-            if (inner instanceof PeerMessage.Protocol(var protocol, _)) {
-                group(group).checker().onSent(from, to, protocol);
+        if (message instanceof PeerMessage.Routed routed && isChecked(routed.group())) {
+            messagesOfMembers += membership(routed.group()).isMember(routed.from()) ? 1 : 0;
+            if (routed.message() instanceof PeerMessage.Protocol(var protocol, _)) {
+                group(routed.group()).checker().onSent(routed.from(), routed.to(), protocol);
             } else {
-                coverage.count("messages: " + inner.getClass().getSimpleName());
+                coverage.count("messages: " + routed.message().getClass().getSimpleName());
             }
         }
     }

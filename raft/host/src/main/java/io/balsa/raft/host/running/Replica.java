@@ -40,6 +40,8 @@ public final class Replica<R> implements Hosting {
     private final Permits.Permit electionPermit;
     private final Logger logger;
     private final GroupLink link = new GroupLink();
+    private final InitialVoters initialVoters = new InitialVoters();
+    private volatile boolean hasLoggedConflict;
 
     private volatile @Nullable RaftNode<R> node;
     private volatile GroupScheduler.@Nullable GroupLane loop;
@@ -78,6 +80,14 @@ public final class Replica<R> implements Hosting {
 
     void start(RaftSetup<R> setup) {
         node = RaftNode.start(setup);
+        var membership = node().state().effective();
+        if (membership.index() == 1) {
+            var _ = initialVoters.accept(membership.membership().voters());
+        }
+    }
+
+    InitialVoters initialVoters() {
+        return initialVoters;
     }
 
     /// Returns what the member held. Call it after the member has stopped.
@@ -133,13 +143,33 @@ public final class Replica<R> implements Hosting {
 
     // ---- From the link ----
 
-    void receive(MemberId from, PeerMessage message) {
+    void receive(PeerMessage.Routed routed) {
         var receiver = link.receiver;
-        if (receiver != null) {
-            receiver.onMessage(from, message);
-            if (isDormant && message instanceof PeerMessage.Protocol) {
+        if (hasOtherInitialVoters(routed)) {
+            logConflict(routed.from());
+        } else if (receiver != null) {
+            receiver.onMessage(routed.from(), routed.message());
+            if (isDormant && routed.message() instanceof PeerMessage.Protocol) {
                 expediteLoop(); // Another host is waiting for the response.
             }
+        }
+    }
+
+    /// A member with a longer log rejects such a candidate itself.
+    private boolean hasOtherInitialVoters(PeerMessage.Routed routed) {
+        return routed.initialVoters() != PeerMessage.Routed.NO_DIGEST
+                && state().lastEntry().index() <= 1
+                && !initialVoters.accept(routed.initialVoters());
+    }
+
+    private void logConflict(MemberId candidate) {
+        if (!hasLoggedConflict) {
+            hasLoggedConflict = true;
+            logger.error(
+                    "member {} does not vote for member {}, which was created with other hosts."
+                            + " Delete the group, and create one with a new id",
+                    member,
+                    candidate);
         }
     }
 
@@ -270,7 +300,9 @@ public final class Replica<R> implements Hosting {
         public void send(MemberId to, PeerMessage message) {
             var host = ReplicaIds.hostOf(to);
             if (receiver != null && !host.equals(ReplicaIds.hostOf(member))) {
-                shared.link().send(host, new PeerMessage.Routed(group, member, to, message));
+                var voters = initialVoters.digestFor(message);
+                shared.link()
+                        .send(host, new PeerMessage.Routed(group, member, to, message, voters));
             }
         }
 

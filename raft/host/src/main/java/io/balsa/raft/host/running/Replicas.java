@@ -126,7 +126,7 @@ public final class Replicas<R> {
         var group = routed.group();
         var replica = running(group);
         if (replica != null && replica.member().equals(routed.to())) {
-            replica.receive(routed.from(), routed.message());
+            replica.receive(routed);
         } else if (isDemand(routed)
                 && demanded.size() < setup.options().groupsMax()
                 && demanded.add(group)) {
@@ -187,11 +187,13 @@ public final class Replicas<R> {
         return control.submit(group, () -> shutDown(group));
     }
 
+    /// The group's first message to this host may still be on its way, so it gets a tombstone even
+    /// if it has never had a replica here.
     public CompletableFuture<Void> delete(GroupId group) {
         return control.submit(
                 group,
                 () ->
-                        exists(group)
+                        exists(group) || tombstones.memberOf(group).equals(setup.id())
                                 ? erase(group, tombstones.memberOf(group))
                                 : finishDeletion(group));
     }
@@ -241,7 +243,7 @@ public final class Replicas<R> {
                         : erase(group, ReplicaIds.previous(routed.to()));
         ControlLane.Step<Void> creation =
                 () -> {
-                    ensureRunning(group).receive(routed.from(), routed.message());
+                    ensureRunning(group).receive(routed);
                     return completedFuture(null);
                 };
         return control.after(cleared, creation).whenComplete((_, _) -> demanded.remove(group));

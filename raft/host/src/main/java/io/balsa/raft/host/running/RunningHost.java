@@ -154,13 +154,14 @@ public final class RunningHost<R> {
                             "create group %d on one of its hosts %s, not on host %s"
                                     .formatted(group.value(), voters.keySet(), setup.id())));
         }
+        Supplier<CompletableFuture<RaftNode<R>>> creation =
+                () ->
+                        replicas.create(group)
+                                .thenCompose(it -> bootstrap(it, Membership.ofVoters(voters)));
         var existing = replicas.running(group);
-        if (existing != null && existing.state().lastEntry().index() > 0) {
-            return completedFuture(existing.node());
-        }
-        return withPermit(() ->
-                replicas.create(group)
-                        .thenCompose(replica -> bootstrap(replica, Membership.ofVoters(voters))));
+        return existing != null && existing.state().lastEntry().index() > 0
+                ? creation.get()
+                : withPermit(creation);
     }
 
     /// A new group campaigns at once, so creations are paced like elections. That also leaves the
@@ -182,7 +183,20 @@ public final class RunningHost<R> {
 
     private CompletableFuture<RaftNode<R>> bootstrap(Replica<R> replica, Membership first) {
         var node = replica.node();
-        if (node.state().lastEntry().index() > 0 || !replica.member().equals(setup.id())) {
+        var state = node.state();
+        var initialVoters = replica.initialVoters();
+        var hasChanged = state.effective().index() > 1 || !replica.member().equals(setup.id());
+        // It may have voted before a restart, for voters that it no longer knows.
+        var hasForgotten = state.term() > 1 && !initialVoters.isKnown();
+        if (hasChanged || hasForgotten) {
+            return completedFuture(node);
+        }
+        if (!initialVoters.accept(first.voters())) {
+            throw new IllegalStateException(
+                    "group %d was created with other hosts than %s: use the same, or a new id"
+                            .formatted(replica.group().value(), first.voters()));
+        }
+        if (state.lastEntry().index() > 0) {
             return completedFuture(node);
         }
         return node.membership()

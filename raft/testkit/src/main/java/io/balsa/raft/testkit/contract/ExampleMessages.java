@@ -145,7 +145,11 @@ public final class ExampleMessages {
                 new PeerMessage.Wake(),
                 new PeerMessage.Resign(),
                 new PeerMessage.Routed(
-                        new GroupId(1L << 40), MemberId.of(1_000_002), MemberId.of(3), deltas()),
+                        new GroupId(1L << 40),
+                        MemberId.of(1_000_002),
+                        MemberId.of(3),
+                        deltas(),
+                        -7),
                 new PeerMessage.SnapshotAck(6, snapshot(), 1_013, Outcome.RECEIVED, 0),
                 new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.MISSING, 1L << 40),
                 new PeerMessage.SnapshotAck(6, snapshot(), 1L << 40, Outcome.COMPLETE, 70),

@@ -72,7 +72,8 @@ public final class MessageDecoder {
                 new GroupId(route.getGroup()),
                 MemberId.of(route.getFrom()),
                 MemberId.of(route.getTo()),
-                message);
+                message,
+                route.getInitialVoters());
     }
 
     private PeerMessage message(Envelope envelope) throws MalformedFrame {

@@ -69,8 +69,9 @@ public final class MessageEncoder {
                     envelope.getQuiesceBuilder().setTerm(term).setLastIndex(lastIndex);
             case PeerMessage.Wake _ -> envelope.setWake(Wire.Wake.getDefaultInstance());
             case PeerMessage.Resign _ -> envelope.setResign(Wire.Resign.getDefaultInstance());
-            case PeerMessage.Routed(var group, var from, var to, var message) -> {
+            case PeerMessage.Routed(var group, var from, var to, var message, var voters) -> {
                 var route = Wire.Route.newBuilder().setGroup(group.value());
+                route.setInitialVoters(voters);
                 add(envelope.setRoute(route.setFrom(from.value()).setTo(to.value())), message);
             }
         }
