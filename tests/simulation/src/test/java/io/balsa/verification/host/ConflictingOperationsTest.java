@@ -75,7 +75,9 @@ class ConflictingOperationsTest {
     @Test
     void aReplicaThatHasVotedIsNotGivenOtherHosts() {
         var _ = host(1).create(GROUP, VOTERS);
+        var deadline = cluster.time().now() + cluster.scenario().timing().electionMaxNanos();
         while (host(2).node(GROUP).filter(it -> it.state().term() > 1).isEmpty()) {
+            assertThat(cluster.time().now()).isLessThan(deadline);
             cluster.time().runUntil(cluster.time().now() + 10_000);
         }
         cluster.hostOf(id(1)).pause();
