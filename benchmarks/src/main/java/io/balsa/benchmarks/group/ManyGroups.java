@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
 /// Measures many Raft groups on three processes: what idle groups cost, how long a start and a
@@ -160,7 +161,7 @@ public final class ManyGroups {
     }
 
     /// Each row is a contender's round with the median throughput.
-    private void print(LinkedHashMap<HostCluster, List<Throughput>> results) {
+    private void print(SequencedMap<HostCluster, List<Throughput>> results) {
         System.out.printf(
                 "%n%s writes in flight, values of %s bytes%n%n| contender | groups | writes/s"
                         + " | min..max | p99 ms | CPU/write µs | ratio to the first |%n|%s%n",

@@ -81,6 +81,7 @@ final class ControlLane {
                         });
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
     private <T> void complete(CompletableFuture<T> result, T value, @Nullable Throwable failure) {
         unfinished.remove(result);
         if (failure == null) {

@@ -241,12 +241,13 @@ public final class Replicas<R> {
                 routed.to().equals(tombstones.memberOf(group))
                         ? finishDeletion(group)
                         : erase(group, ReplicaIds.previous(routed.to()));
-        ControlLane.Step<Void> creation =
-                () -> {
-                    ensureRunning(group).receive(routed);
-                    return completedFuture(null);
-                };
-        return control.after(cleared, creation).whenComplete((_, _) -> demanded.remove(group));
+        return control.after(cleared, () -> startAndDeliver(routed))
+                .whenComplete((_, _) -> demanded.remove(group));
+    }
+
+    private CompletableFuture<Void> startAndDeliver(PeerMessage.Routed routed) throws IOException {
+        ensureRunning(routed.group()).receive(routed);
+        return completedFuture(null);
     }
 
     private Replica<R> ensureRunning(GroupId group) throws IOException {

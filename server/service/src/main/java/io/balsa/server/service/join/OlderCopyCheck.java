@@ -41,8 +41,9 @@ public final class OlderCopyCheck {
     /// Empty unless the member would elect itself with this data.
     public static Optional<OlderCopyCheck> of(Identity member, MemberStores stores) {
         var recovered = stores.log().recovery();
-        var ofSnapshot =
-                Stream.ofNullable(stores.snapshots().latest()).map(each -> each.membership());
+        var snapshot = stores.snapshots().latest();
+        Stream<MembershipEntry> ofSnapshot =
+                snapshot == null ? Stream.empty() : Stream.of(snapshot.membership());
         return Stream.concat(ofSnapshot, recovered.log().memberships().stream())
                 .max(comparingLong(MembershipEntry::index))
                 .filter(latest -> latest.membership().voters().equals(Set.of(member.member())))
