@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -158,6 +159,75 @@ class RaftHostIT {
 
         assertThat(wasBehind).isTrue();
         assertThat(backlog.getLast().get(30, SECONDS).result()).isEqualTo(500);
+    }
+
+    @Test
+    void anErrorFromOpeningOrClosingAStateMachineAffectsOnlyItsReplica() throws Exception {
+        createAlone(2);
+        var broken = new GroupId(1);
+        var host =
+                openAlone(
+                        new StateMachines<>() {
+                            @Override
+                            public Counter open(GroupId group) {
+                                if (group.equals(broken)) {
+                                    throw new UnsatisfiedLinkError("no native library");
+                                }
+                                return new Counter();
+                            }
+
+                            @Override
+                            public void close(GroupId group, StateMachine<Long> machine) {
+                                throw new UnsatisfiedLinkError("no native library");
+                            }
+                        });
+
+        assertThat(host.start(broken))
+                .failsWithin(TIMEOUT)
+                .withThrowableThat()
+                .withMessageContaining("no native library");
+        assertThat(increment(1, new GroupId(2))).isEqualTo(2);
+        host.close();
+        assertThat(host.termination()).isCompleted();
+    }
+
+    @Test
+    void aStateMachineThatFailsAtStartupIsNotClosedWhileAnotherIsOpened() throws Exception {
+        createAlone(2);
+        var closed = new CountDownLatch(1);
+        var hasOverlapped = new AtomicBoolean();
+
+        openAlone(
+                new StateMachines<>() {
+                    @Override
+                    public Counter open(GroupId group) {
+                        if (group.value() == 2) {
+                            await(closed, 1_000);
+                            hasOverlapped.set(closed.getCount() == 0);
+                        }
+                        return new Counter(() -> {
+                            throw new IllegalStateException("cannot replay the log");
+                        });
+                    }
+
+                    @Override
+                    public void close(GroupId group, StateMachine<Long> machine) {
+                        closed.countDown();
+                    }
+                });
+
+        assertThat(hasOverlapped).isFalse();
+        assertThat(closed.await(30, SECONDS)).isTrue();
+    }
+
+    /// Leaves groups with one command each on disk.
+    private void createAlone(int groups) throws Exception {
+        try (var host = openAlone(_ -> new Counter())) {
+            for (var group = 1; group <= groups; group++) {
+                host.create(new GroupId(group), Set.of(id(1))).get(30, SECONDS);
+            }
+            incrementAll(1);
+        }
     }
 
     /// With a single apply thread.

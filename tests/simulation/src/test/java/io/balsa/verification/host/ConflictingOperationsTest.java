@@ -135,6 +135,21 @@ class ConflictingOperationsTest {
         assertThat(cluster.membership(GROUP).voters()).containsExactly(id(1), id(2), id(1_000_003));
     }
 
+    @Test
+    void aLearnerDoesNotEraseTheVoterOnItsHost() {
+        create();
+
+        await(node(1).membership().addLearner(id(1_000_002), "host-2", false));
+        await(node(1).membership().addLearner(id(1_000_003), "host-3", false));
+        cluster.run(5);
+        assertThat(node(2).state().member()).isEqualTo(id(2));
+        assertThat(node(3).state().member()).isEqualTo(id(3));
+
+        await(node(1).membership().remove(id(3)));
+        cluster.run(5);
+        assertThat(node(3).state().member()).isEqualTo(id(1_000_003));
+    }
+
     // ---- Moves ----
 
     @Test
@@ -159,6 +174,19 @@ class ConflictingOperationsTest {
         await(host(2).move(GROUP, id(3), id(4)));
 
         assertThat(cluster.membership(GROUP).members()).contains(id(1_000_004)).hasSize(3);
+    }
+
+    @Test
+    void aReplicaThatHasSkippedAnIdCanMove() {
+        create();
+        await(node(1).membership().addLearner(id(1_000_004), "host-4", true));
+        cluster.run(10);
+
+        await(host(1).move(GROUP, id(4), id(5)));
+        await(host(1).move(GROUP, id(3), id(4)));
+
+        assertThat(cluster.membership(GROUP).members())
+                .containsExactly(id(1), id(2), id(5), id(2_000_004));
     }
 
     @Test

@@ -31,6 +31,7 @@ final class ControlLane {
     private final Map<GroupId, Queue<Runnable>> waiting = new HashMap<>();
 
     private final Set<CompletableFuture<?>> unfinished = ConcurrentHashMap.newKeySet();
+    private volatile boolean isStarted;
     private volatile RaftException.@Nullable Stopped end;
 
     /// A step that runs on this lane.
@@ -43,7 +44,16 @@ final class ControlLane {
         lane = runtime.lane("control", this::run);
     }
 
+    /// Operations wait until this is called.
+    void start() {
+        isStarted = true;
+        lane.wake();
+    }
+
     private void run() {
+        if (!isStarted) {
+            return;
+        }
         for (var task = tasks.poll(); task != null && end == null; task = tasks.poll()) {
             task.run();
         }
@@ -109,7 +119,7 @@ final class ControlLane {
     static <T> CompletableFuture<T> attempt(Step<T> step) {
         try {
             return step.run();
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             return failedFuture(e);
         }
     }

@@ -299,11 +299,27 @@ public final class Replica<R> implements Hosting {
         @Override
         public void send(MemberId to, PeerMessage message) {
             var host = ReplicaIds.hostOf(to);
-            if (receiver != null && !host.equals(ReplicaIds.hostOf(member))) {
+            if (receiver != null
+                    && !host.equals(ReplicaIds.hostOf(member))
+                    && !erasesVoter(to, message)) {
                 var voters = initialVoters.digestFor(message);
                 shared.link()
                         .send(host, new PeerMessage.Routed(group, member, to, message, voters));
             }
+        }
+
+        /// A host deletes its replica to create one with a later id. So a learner is not called
+        /// until the removal of the voter on its host is committed.
+        private boolean erasesVoter(MemberId to, PeerMessage message) {
+            var latest = state;
+            if (ReplicaIds.isHost(to) || latest == null || latest.membership().isVoter(to)) {
+                return false;
+            }
+            var host = ReplicaIds.hostOf(to);
+            return Replicas.createsReplica(message)
+                    && latest.committed().membership().voters().stream()
+                            .filter(voter -> voter.compareTo(to) < 0)
+                            .anyMatch(voter -> ReplicaIds.hostOf(voter).equals(host));
         }
 
         @Override

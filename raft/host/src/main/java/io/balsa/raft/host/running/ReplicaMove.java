@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /// Replaces a group's voter on host `from` by one on host `to`, which is at `address`.
 ///
@@ -112,11 +113,17 @@ record ReplicaMove(RaftNode<?> node, MemberId from, MemberId to, String address,
 
     /// The id that the host has in the group, or would get.
     private static MemberId memberOn(MemberId host, Membership membership) {
-        var member = host;
-        while (membership.retired().contains(member)) {
-            member = ReplicaIds.next(member);
-        }
-        return member;
+        return idsOn(host, membership.members())
+                .min(MemberId::compareTo)
+                .or(() ->
+                        idsOn(host, membership.retired())
+                                .map(ReplicaIds::next)
+                                .max(MemberId::compareTo))
+                .orElse(host);
+    }
+
+    private static Stream<MemberId> idsOn(MemberId host, Set<MemberId> ids) {
+        return ids.stream().filter(id -> ReplicaIds.hostOf(id).equals(host));
     }
 
     /// The replica that leaves may be deleted before the leader's response arrives. Another move

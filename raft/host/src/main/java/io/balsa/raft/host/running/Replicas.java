@@ -82,7 +82,7 @@ public final class Replicas<R> {
             if (!tombstones.isUnfinished(group)) {
                 try {
                     open(group);
-                } catch (IOException | RuntimeException e) {
+                } catch (IOException | RuntimeException | Error e) {
                     LOG.error("group {}: cannot start its replica: {}", id, e.getMessage(), e);
                 }
             }
@@ -90,6 +90,7 @@ public final class Replicas<R> {
         for (var group : tombstones.unfinished()) {
             inBackground(group, "delete its replica", () -> finishDeletion(group));
         }
+        control.start();
     }
 
     // ---- On any thread ----
@@ -140,13 +141,17 @@ public final class Replicas<R> {
     }
 
     /// A leader calls a member that was added; a candidate calls the voters of a new group.
+    static boolean createsReplica(PeerMessage sent) {
+        return sent instanceof PeerMessage.Protocol(var message, _)
+                && (message instanceof Message.AppendEntries
+                        || message instanceof Message.Heartbeat
+                        || message instanceof Message.RequestPreVote);
+    }
+
     private boolean isDemand(PeerMessage.Routed routed) {
         var group = routed.group();
         var order = routed.to().compareTo(tombstones.memberOf(group));
-        return routed.message() instanceof PeerMessage.Protocol(var message, _)
-                && (message instanceof Message.AppendEntries
-                        || message instanceof Message.Heartbeat
-                        || message instanceof Message.RequestPreVote)
+        return createsReplica(routed.message())
                 && (order > 0 || (order == 0 && !stopped.contains(group)))
                 && (exists(group) || hasRoom());
     }
@@ -345,7 +350,7 @@ public final class Replicas<R> {
         replica.onStopped();
         try {
             setup.machines().close(group, entry.machine());
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             LOG.warn("group {}: cannot close its state machine", group.value(), e);
         }
     }
