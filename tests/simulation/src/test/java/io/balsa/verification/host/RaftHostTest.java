@@ -100,6 +100,15 @@ class RaftHostTest {
         assertThat(leaders()).containsExactly(2, 2, 2, 0);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aDrainPassesOverAStoppedReplica(int stopped) {
+        create(1);
+        await(host(stopped).stop(GROUP));
+
+        await(host(1).drain());
+    }
+
     @Test
     void aDrainFailsIfNoOtherHostCanLead() {
         create(0);

@@ -162,7 +162,7 @@ public final class LeaderBalancer {
 
         private void transfer(List<? extends Replica<?>> candidates) {
             for (var replica : candidates) {
-                var target = transfers < TRANSFERS_PER_ROUND_MAX ? target(replica.state()) : null;
+                var target = transfers < TRANSFERS_PER_ROUND_MAX ? target(replica) : null;
                 if (target != null && replica.beginTransfer(now, 2 * timing.electionMaxNanos())) {
                     transfers++;
                     added.merge(ReplicaIds.hostOf(target), 1, Integer::sum);
@@ -172,14 +172,21 @@ public final class LeaderBalancer {
         }
 
         /// The voter that should lead instead; null if there is none, or this host does not lead.
-        private @Nullable MemberId target(RaftState state) {
+        private @Nullable MemberId target(Replica<?> replica) {
+            var state = replica.state();
             return state.followers().entrySet().stream()
                     .filter(follower -> canLead(follower.getValue().progress()))
+                    .filter(follower -> replica.isQuiescent() || responds(follower.getValue()))
                     .map(Map.Entry::getKey)
                     .filter(state.membership()::isVoter)
                     .filter(voter -> isBetter(ReplicaIds.hostOf(voter)))
                     .min(Comparator.comparing(ReplicaIds::hostOf, preference()))
                     .orElse(null);
+        }
+
+        /// A replica may have stopped although its host is live.
+        private boolean responds(RaftState.FollowerStatus follower) {
+            return follower.contactAgeNanos() < timing.electionMaxNanos();
         }
 
         private static boolean canLead(FollowerProgress follower) {
