@@ -152,7 +152,8 @@ public final class RaftHost<R> implements AutoCloseable {
     }
 
     /// Stops all replicas and closes the host's resources. Blocks until that is done. The other
-    /// hosts then elect new leaders; [#drain] first to avoid that interruption.
+    /// hosts then elect new leaders; [#drain] first to avoid that interruption. It waits for the
+    /// replicas' threads, so a callback of a node should call it on another thread.
     @Override
     public void close() {
         running.close();

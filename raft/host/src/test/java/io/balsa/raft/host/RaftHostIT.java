@@ -220,6 +220,18 @@ class RaftHostIT {
         assertThat(closed.await(30, SECONDS)).isTrue();
     }
 
+    @Test
+    void aCallbackMayCloseAHostThatIsClosing() throws Exception {
+        var host = openAlone(_ -> new Counter());
+        var node = host.create(new GroupId(1), Set.of(id(1))).get(30, SECONDS);
+        var _ = node.termination().whenComplete((_, _) -> host.close());
+        hosts.clear();
+
+        Thread.startVirtualThread(host::close);
+
+        assertThat(host.termination()).succeedsWithin(TIMEOUT);
+    }
+
     /// Leaves groups with one command each on disk.
     private void createAlone(int groups) throws Exception {
         try (var host = openAlone(_ -> new Counter())) {

@@ -251,6 +251,7 @@ class RaftHostTest {
         assertFails(host(1).move(GROUP, id(1), id(2)), "the voters are");
         var closed = host(4);
         closed.close();
+        assertFails(closed.move(GROUP, id(1), id(4)), "has stopped");
         assertFails(closed.create(GROUP, Set.of(id(4))), "has stopped");
     }
 

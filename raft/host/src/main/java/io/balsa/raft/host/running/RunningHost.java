@@ -21,6 +21,7 @@ import io.balsa.raft.node.runtime.FailFastRuntime;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +67,7 @@ public final class RunningHost<R> {
     private final long incarnation;
     private final AtomicBoolean isClosing = new AtomicBoolean();
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
+    private volatile @Nullable Thread stoppingThread;
     private volatile boolean isListening;
 
     // On the peers lane.
@@ -211,6 +213,9 @@ public final class RunningHost<R> {
 
     public CompletableFuture<Void> move(GroupId group, MemberId from, MemberId to) {
         var replica = replicas.running(group);
+        if (isClosing.get()) {
+            return failedFuture(stopped());
+        }
         if (replica == null) {
             return failedFuture(
                     new IllegalArgumentException(
@@ -284,11 +289,19 @@ public final class RunningHost<R> {
             stop();
             termination.complete(null);
         }
-        termination.exceptionally(_ -> null).join();
+        // Stopping the replicas runs the application's callbacks, which may call this again.
+        if (!Thread.currentThread().equals(stoppingThread)) {
+            termination.exceptionally(_ -> null).join();
+        }
+    }
+
+    private RaftException.Stopped stopped() {
+        return new RaftException.Stopped("host %s has stopped".formatted(setup.id()), true);
     }
 
     private void stop() {
-        var reason = new RaftException.Stopped("host %s has stopped".formatted(setup.id()), true);
+        stoppingThread = Thread.currentThread();
+        var reason = stopped();
         isListening = false;
         shared.link().close();
         peersLane.close();
