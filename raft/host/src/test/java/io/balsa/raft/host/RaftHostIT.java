@@ -162,6 +162,23 @@ class RaftHostIT {
     }
 
     @Test
+    void commandsThatWaitForTheStateMachineCountTowardsTheMemoryBudget() throws Exception {
+        var released = new CountDownLatch(1);
+        var host = openAlone(_ -> new Counter(() -> await(released, 30_000)));
+        var node = host.create(new GroupId(1), Set.of(id(1))).get(30, SECONDS);
+
+        var _ = node.propose(ByteBuffer.allocate(100_000));
+        Polling.until(
+                "quiescence",
+                () -> node.state().commitIndex() == 3 && host.status().quiescent() == 1);
+        var used = host.status().memoryBytes();
+        released.countDown();
+
+        assertThat(used).isGreaterThan(100_000);
+        Polling.until("an unused budget", () -> host.status().memoryBytes() == 0);
+    }
+
+    @Test
     void anErrorFromOpeningOrClosingAStateMachineAffectsOnlyItsReplica() throws Exception {
         createAlone(2);
         var broken = new GroupId(1);

@@ -240,6 +240,23 @@ class RaftHostTest {
     }
 
     @Test
+    void commandsThatWaitForTheLeaderCountTowardsTheMemoryBudget() {
+        create(1);
+        var command = new RegisterMap().command("key", new Register.Action.Put("v".repeat(15_000)));
+        cluster.hostOf(id(1)).pause();
+
+        for (var i = 0; i < 2; i++) {
+            var _ = node(2, GROUP).propose(command);
+            cluster.step();
+        }
+
+        assertThat(host(2).status().memoryBytes()).isGreaterThan(MEMORY_BYTES);
+        cluster.hostOf(id(1)).resume();
+        liveness.awaitSilence();
+        assertThat(host(2).status().memoryBytes()).isZero();
+    }
+
+    @Test
     void rejectsWhatIsNotPossibleAndSaysWhy() {
         create(12);
 

@@ -201,12 +201,14 @@ final class EntryPayloads {
         cache.shrink(dispatchedIndex);
     }
 
-    /// Charges the cache to a host's budget, and shrinks it if that is exhausted.
-    void charge(MemoryBudget.Account memory) {
+    /// Charges the cache and `otherBytes` to a host's budget, and shrinks the cache if that is
+    /// exhausted.
+    void charge(MemoryBudget.Account memory, long otherBytes) {
         if (memory.isExhausted()) {
             shrinkCache();
         }
-        memory.add(cache.bytes() - chargedBytes);
-        chargedBytes = cache.bytes();
+        var bytes = cache.bytes() + otherBytes;
+        memory.add(bytes - chargedBytes);
+        chargedBytes = bytes;
     }
 }

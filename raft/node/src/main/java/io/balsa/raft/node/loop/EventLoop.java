@@ -107,6 +107,9 @@ final class EventLoop<R> {
     /// Whether the loop wakes up on its own to check the apply lane.
     private volatile boolean monitorsApplier = true;
 
+    /// When to update the host's memory budget. Applying frees memory without waking the loop.
+    private long chargeAt = Long.MAX_VALUE;
+
     /// The first term that this member has led since it started. A forwarded request of an earlier
     /// term may be a second copy of one that it executed before it restarted. A rejection would
     /// tell the sender that the request had no effect, so it gets no response.
@@ -218,7 +221,9 @@ final class EventLoop<R> {
             statePublisher.refreshFollowers();
             log.shrinkCache();
         }
-        log.charge(host.memory());
+        var waitingBytes = proposals.waitingBytes();
+        log.charge(host.memory(), waitingBytes);
+        chargeAt = waitingBytes == 0 ? Long.MAX_VALUE : now + setup.timing().heartbeatNanos();
         timeouts.dropCompleted();
         statePublisher.publish(now, operatorLog);
         host.onIteration(statePublisher.published(), quiescence.isQuiescent());
@@ -277,7 +282,7 @@ final class EventLoop<R> {
             return applyMonitor.deadline();
         }
         monitorsApplier = !applyMonitor.isIdle();
-        return monitorsApplier ? applyMonitor.deadline() : Long.MAX_VALUE;
+        return monitorsApplier ? Math.min(chargeAt, applyMonitor.deadline()) : chargeAt;
     }
 
     /// Fails requests that have timed out or can no longer complete.

@@ -150,6 +150,11 @@ final class PendingProposals<R> {
         return gatheredCommands == 0 && forwarded.isEmpty();
     }
 
+    /// The size of the commands that wait for the leader or for the state machine.
+    long waitingBytes() {
+        return forwardedBytes + unapplied.bytes(applier.appliedIndex());
+    }
+
     /// Prepares an iteration, before the loop drains new proposals.
     void poll() {
         batcher.poll();
