@@ -2,7 +2,7 @@
   <appender name="STDERR" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg%n</pattern>
+      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg %X%n</pattern>
     </encoder>
   </appender>
 
