@@ -376,7 +376,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     }
 
     private KvResult startTimeline(long id) {
-        timeline = timeline == 0 ? id : timeline;
+        timeline = timeline == 0 || id == 0 ? id : timeline;
         return new SettingResult(revision());
     }
 

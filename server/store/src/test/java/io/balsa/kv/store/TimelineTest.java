@@ -28,6 +28,14 @@ class TimelineTest {
     }
 
     @Test
+    void zeroMakesRoomForAnotherId() {
+        start(7);
+
+        assertThat(start(0)).isZero();
+        assertThat(start(8)).isEqualTo(8);
+    }
+
+    @Test
     void isPartOfTheSnapshotAndTheDigest() throws IOException {
         var before = store.store.stateDigest();
         start(7);

@@ -5,6 +5,7 @@ import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.raft.node.Consistency;
+import io.balsa.server.service.backup.archive.ObjectName;
 import io.balsa.server.service.backup.archive.RevisionMark;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -32,6 +33,7 @@ final class BackupReadView {
     // Guarded by this.
     private final NavigableMap<Long, RevisionMark> marks = new TreeMap<>();
     private long marked;
+    private long firstRevision = Long.MAX_VALUE;
 
     /// The store at one instant.
     ///
@@ -94,13 +96,30 @@ final class BackupReadView {
 
     /// Blocks until the store has a [KvStore#timeline], and returns it.
     long timeline() {
-        var id = runtime.await(query(KvStore::timeline));
+        var id = runtime.await(query(this::noteRevisionAndReadTimeline));
         if (id != 0) {
             return id;
         }
         var started = new Command.StartTimeline(runtime.random().nextLong(1, Long.MAX_VALUE));
         runtime.await(store.executeAsCluster(started));
         return runtime.await(query(KvStore::timeline));
+    }
+
+    private synchronized long noteRevisionAndReadTimeline(KvStore replica) {
+        firstRevision = Math.min(firstRevision, replica.revision());
+        return replica.timeline();
+    }
+
+    /// Whether an earlier leader of this history can have uploaded the object. Call [#timeline]
+    /// first.
+    synchronized boolean follows(ObjectName name) {
+        return name.term() < term && name.revision() <= firstRevision;
+    }
+
+    /// Makes [#timeline] start a new one, unless a later term has had a leader. Blocks.
+    void abandonTimeline() {
+        confirmLeadership();
+        runtime.await(store.executeAsCluster(new Command.StartTimeline(0)));
     }
 
     /// Forgets the marks up to this number.

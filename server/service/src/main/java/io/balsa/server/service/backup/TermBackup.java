@@ -70,8 +70,12 @@ final class TermBackup {
         var checkpoint = all.isEmpty() ? null : all.getLast();
         var later = timeline.changesAfter(checkpoint);
         var last = later.isEmpty() ? checkpoint : later.getLast();
-        if (last != null && last.term() >= leader.term()) {
-            throw new IOException("it has objects of term %d already".formatted(last.term()));
+        if (last != null && !leader.follows(last)) {
+            leader.abandonTimeline();
+            throw new IOException(
+                    ("the timeline %s is ahead of this cluster, which must run on an older copy of"
+                                    + " its data; starting a new timeline")
+                            .formatted(timeline.name()));
         }
         this.lastChanges = last;
         this.lastCheckpoint = checkpoint;

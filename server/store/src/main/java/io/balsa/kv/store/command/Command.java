@@ -102,7 +102,7 @@ public sealed interface Command {
     /// `KvStore.VERSION`). Proposed once all members support it. Irreversible.
     record RaiseVersion(int version) implements Command {}
 
-    /// Sets `KvStore.timeline`, unless it is set.
+    /// Sets `KvStore.timeline`, unless it is set. The id 0 clears it.
     record StartTimeline(long id) implements Command {}
 
     /// Creates a lease.

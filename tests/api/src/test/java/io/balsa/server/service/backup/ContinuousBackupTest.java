@@ -35,6 +35,8 @@ import io.grpc.ManagedChannel;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -356,6 +358,33 @@ class ContinuousBackupTest {
         assertThat(objects.objects()).containsAllEntriesOf(original);
         assertThatThrownBy(() -> BackupReader.open(objects))
                 .hasMessageContaining("several clusters");
+    }
+
+    /// The copy repeats revisions, and after restarts also terms.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void aClusterThatIsRolledBackToAVolumeSnapshotStartsANewTimeline(int restarts)
+            throws IOException {
+        var server = members.alone(BACKUP);
+        var kept = put(server, "k", "kept");
+        advanceSeconds(6);
+        var rollBack = server.copyData();
+        put(server, "k", "lost");
+        for (var i = 0; i < restarts; i++) {
+            members.restart(server);
+            advanceSeconds(6);
+        }
+        advanceSeconds(6);
+        var original = new TreeMap<>(objects.objects());
+
+        server.crash();
+        rollBack.run();
+        server.start();
+        advanceSeconds(10);
+
+        assertThat(objects.objects()).containsAllEntriesOf(original);
+        original.keySet().forEach(objects.objects()::remove);
+        assertThat(restore(new Latest()).revision()).isEqualTo(kept);
     }
 
     private void assertRestores(RestoreTarget target, long revision) throws IOException {
