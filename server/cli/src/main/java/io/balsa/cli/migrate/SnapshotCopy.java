@@ -163,7 +163,14 @@ final class SnapshotCopy {
                             .setName(role.name())
                             .setPerm(EtcdMessages.permission(permission))
                             .build();
-            balsa.call(AuthGrpc::newBlockingStub, stub -> stub.roleGrantPermission(grant));
+            try {
+                balsa.call(AuthGrpc::newBlockingStub, stub -> stub.roleGrantPermission(grant));
+            } catch (CommandLineFailure failure) {
+                throw failure.note(
+                        ("A permission of the role %s was not copied. If its range is empty or"
+                                        + " reversed, revoke it in etcd.")
+                                .formatted(role.name()));
+            }
         }
     }
 
