@@ -7,7 +7,10 @@ import io.balsa.wire.etcd.AlarmRequest.AlarmAction;
 import io.balsa.wire.etcd.AlarmType;
 import io.balsa.wire.etcd.HashKVRequest;
 import io.balsa.wire.etcd.HashKVResponse;
+import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
+import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.RangeResponse;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
@@ -44,6 +47,11 @@ final class Migration {
 
     private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(5);
     private static final Duration BETWEEN_RECONCILIATIONS = Duration.ofMinutes(1);
+
+    /// The pages of a comparison grow and shrink towards this size.
+    private static final long PAGE_BYTES = 4 << 20;
+
+    private static final long PAGE_KEYS_MAX = 2_048;
 
     private final EtcdConnection etcd;
     private final EtcdConnection balsa;
@@ -109,8 +117,8 @@ final class Migration {
         }
         if (here == KvStore.FIRST_REVISION) {
             new SnapshotCopy(etcd, balsa, writer, report, this::reportIfDue).run(temporary);
-        } else {
-            verify();
+        } else if (!verify()) {
+            compareKeys();
         }
         writer.reconcileLeases(CopiedLeases.GRACE);
         report.accept(
@@ -169,8 +177,9 @@ final class Migration {
         }
     }
 
-    /// Compares the checksums of both clusters at the revision that has been written.
-    private void verify() {
+    /// Compares the checksums of both clusters at the revision that has been written. Returns false
+    /// if a compaction prevents that.
+    private boolean verify() {
         var revision = writer.revision();
         var there = hash(etcd, revision);
         var here = hash(balsa, revision);
@@ -179,10 +188,46 @@ final class Migration {
                 || there.getCompactRevision() != here.getCompactRevision()) {
             report.accept(
                     "checksums not compared: the clusters are compacted at different revisions");
-        } else if (there.getHash() == here.getHash()) {
-            report.accept("the checksums match at revision " + revision);
-        } else {
+            return false;
+        }
+        if (there.getHash() != here.getHash()) {
             throw differentData();
+        }
+        report.accept("the checksums match at revision " + revision);
+        return true;
+    }
+
+    /// A write to Balsa between two runs has taken the number of one of etcd's revisions, which the
+    /// copy would then skip.
+    private void compareKeys() {
+        var page =
+                RangeRequest.newBuilder()
+                        .setKey(EtcdKeys.FIRST)
+                        .setRangeEnd(EtcdKeys.FIRST)
+                        .setRevision(writer.revision())
+                        .setLimit(1);
+        while (true) {
+            var there = range(etcd, page.build());
+            var here = range(balsa, page.build());
+            if (!there.getKvsList().equals(here.getKvsList())) {
+                throw differentData();
+            }
+            if (there.getKvsCount() == 0) {
+                report.accept("the keys match at revision " + writer.revision());
+                return;
+            }
+            var fitting = page.getLimit() * PAGE_BYTES / there.getSerializedSize();
+            page.setKey(EtcdKeys.after(there.getKvsList().getLast().getKey()))
+                    .setLimit(Math.clamp(fitting, 1, Math.min(2 * page.getLimit(), PAGE_KEYS_MAX)));
+        }
+    }
+
+    private static RangeResponse range(EtcdConnection cluster, RangeRequest request) {
+        try {
+            return cluster.call(KVGrpc::newBlockingStub, keys -> keys.range(request));
+        } catch (CommandLineFailure failure) {
+            var isCompacted = Status.fromThrowable(failure).getCode() == Status.Code.OUT_OF_RANGE;
+            throw isCompacted ? failure.hint(START_OVER) : failure;
         }
     }
 

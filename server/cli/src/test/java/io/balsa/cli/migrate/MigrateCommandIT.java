@@ -143,6 +143,22 @@ class MigrateCommandIT {
         on(old, "put a 3");
     }
 
+    @Test
+    void resumesAfterACompactionOnlyIfTheKeysAreEqual() {
+        IntStream.range(0, 20).forEach(i -> on(old, "put k%d 1".formatted(i)));
+        var migrate = "migrate --switch --from " + old;
+        on(target, migrate);
+        on(old, "alarm disarm", "compact 2", "put a 1");
+        on(target, migrate);
+
+        on(old, "alarm disarm", "put z theirs", "put a 2");
+        on(target, "put z mine");
+
+        assertThat(run(target, migrate).err()).contains("differs from etcd's at revision 23");
+        on(old, "put a 3", "compact 24");
+        assertThat(run(target, migrate).err()).contains("compacted", "Start over");
+    }
+
     /// Returns the output of the last command.
     private static String on(String endpoint, String... commands) {
         var out = "";
