@@ -49,7 +49,7 @@ final class BatchWriter {
         }
     }
 
-    /// @param onRejected receives the writes whose key is not as expected
+    /// @param onRejected receives the writes whose key is not as expected, or whose lease is gone
     BatchWriter(CommandLineClient client, Consumer<Write> onRejected) {
         this.client = client;
         this.onRejected = onRejected;
@@ -79,7 +79,8 @@ final class BatchWriter {
         batchBytes = 0;
     }
 
-    /// Splits a transaction that exceeds the cluster's limits, or has a key twice.
+    /// Splits a transaction that exceeds the cluster's limits, has a key twice, or needs a lease
+    /// that has expired.
     private void commit(List<Write> writes) {
         var transaction =
                 Transaction.of(writes.stream().map(Write::operation).toArray(Operation[]::new));
@@ -90,7 +91,12 @@ final class BatchWriter {
             var isTooMuch =
                     CommandLineClient.isCausedBy(failure, FailureReason.TOO_LARGE)
                             || CommandLineClient.isCausedBy(failure, FailureReason.INVALID);
-            if (!isTooMuch || writes.size() == 1) {
+            var lacksLease = CommandLineClient.isCausedBy(failure, FailureReason.NOT_FOUND);
+            if (lacksLease && writes.size() == 1) {
+                onRejected.accept(writes.getFirst());
+                return;
+            }
+            if (!(isTooMuch || lacksLease) || writes.size() == 1) {
                 throw failure;
             }
             commit(writes.subList(0, writes.size() / 2));

@@ -22,16 +22,25 @@ public sealed interface PointInTime {
 
     /// Reads one of the [#FORMS].
     final class Converter implements ITypeConverter<PointInTime> {
+        /// A time may be from another machine's clock.
+        private static final long CLOCK_SKEW_SECONDS = 300;
+
         @Override
         public PointInTime convert(String text) {
             if (text.matches("[1-9]\\d{0,17}")) {
                 return new Revision(Long.parseLong(text));
             }
+            Instant time;
             try {
-                return new Time(time(text.replace(' ', 'T')));
+                time = time(text.replace(' ', 'T'));
             } catch (DateTimeParseException | TypeConversionException _) {
                 throw new TypeConversionException("'%s' is not %s".formatted(text, FORMS));
             }
+            if (time.isAfter(Instant.now().plusSeconds(CLOCK_SKEW_SECONDS))) {
+                throw new TypeConversionException(
+                        "%s is in the future: check the time zone".formatted(time));
+            }
+            return new Time(time);
         }
 
         private static Instant time(String text) {

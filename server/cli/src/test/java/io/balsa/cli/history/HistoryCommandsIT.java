@@ -162,6 +162,24 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void aLeaseThatExpiresAfterThePlanHoldsUpNoOtherKey() {
+        var expired = new BatchWriter.Write(Bytes.of("a"), Bytes.of("x"), 7, 0);
+        var other = new BatchWriter.Write(Bytes.of("b"), Bytes.of("x"), 0, 0);
+        var settings = new ConnectionOptions().settings(Map.of("BALSA_ENDPOINTS", endpoint));
+        try (var command = CommandLineClient.open(settings, TestCluster.TIMEOUT)) {
+            assertThat(new RevertPlan(List.of(expired, other), List.of()).execute(command))
+                    .isEqualTo(new RevertPlan.Outcome(1, List.of(expired.key())));
+        }
+    }
+
+    @Test
+    void rejectsATimeInTheFuture() {
+        var outcome = run("revert a --to " + Instant.now().plusSeconds(1_000));
+
+        assertThat(outcome.err()).contains("is in the future");
+    }
+
+    @Test
     void revivesNoKeyOfAnEndedLeaseAndDeletesNoneOfANewOne() {
         var live = does("lease grant 1h").split(" ", -1)[1];
         var ended = does("lease grant 1h").split(" ", -1)[1];
