@@ -27,6 +27,10 @@ public interface Hosting {
     /// This member's account in the host's memory budget.
     MemoryBudget.Account memory();
 
+    /// How long this member's work may wait for more, so that both share a round of messages. Zero
+    /// unless the host is so busy that a round spends about as long in its queues.
+    long lingerNanos();
+
     /// A logger that names this member's group.
     Logger logger();
 

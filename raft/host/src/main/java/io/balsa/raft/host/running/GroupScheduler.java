@@ -24,6 +24,9 @@ import java.util.function.BooleanSupplier;
 /// once, every step of every request would wait for 10,000 others. Within each class the order is
 /// first come, first served, and an iteration of a group is bounded, so no group starves.
 ///
+/// **Load.** The more runs a slice has, the longer a round of replication waits in queues, and the
+/// longer groups [linger][#lingerNanos] to put more into each.
+///
 /// Any thread may wake a lane. Everything else happens on the host's lane.
 final class GroupScheduler {
     /// Each slice ends with a write to every connection, so shorter ones make smaller batches.
@@ -34,6 +37,14 @@ final class GroupScheduler {
 
     /// A dormant group gets one in this many runs.
     private static final int DORMANT_SHARE = 16;
+
+    /// A few groups never need more runs in a slice than this. Each further one adds to the linger.
+    private static final int CALM_RUNS_MAX = 4;
+
+    private static final long LINGER_NANOS_PER_RUN = 1_000_000;
+
+    /// The linger is a moving average over about this many slices.
+    private static final int LINGER_SLICES = 8;
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -48,6 +59,7 @@ final class GroupScheduler {
     private final TreeSet<GroupLane> timers = new TreeSet<>(GroupScheduler::compareTimers);
     private long lastTimer;
     private long runs;
+    private double averageRuns;
 
     GroupScheduler(NodeRuntime runtime) {
         this.runtime = runtime;
@@ -73,19 +85,24 @@ final class GroupScheduler {
         while (!timers.isEmpty() && timers.first().timerAt <= begun) {
             timers.removeFirst().onTimer(begun);
         }
-        for (var left = RUNS_PER_SLICE_MAX;
-                left > 0 && runtime.now() - begun < SLICE_NANOS;
-                left--) {
+        var count = 0;
+        for (; count < RUNS_PER_SLICE_MAX && runtime.now() - begun < SLICE_NANOS; count++) {
             var next = takeNext();
             if (next == null) {
                 break;
             }
             next.run();
         }
+        averageRuns += (count - averageRuns) / LINGER_SLICES;
         if (!active.isEmpty() || !dormant.isEmpty()) {
             lane.wake();
         }
         lane.wakeAt(timers.isEmpty() ? NEVER : timers.first().timerAt);
+    }
+
+    /// See [io.balsa.raft.node.Hosting#lingerNanos].
+    long lingerNanos() {
+        return Math.max(0, (long) averageRuns - CALM_RUNS_MAX) * LINGER_NANOS_PER_RUN;
     }
 
     private @Nullable GroupLane takeNext() {

@@ -213,6 +213,11 @@ public final class Replica<R> implements Hosting {
     }
 
     @Override
+    public long lingerNanos() {
+        return shared.scheduler().lingerNanos();
+    }
+
+    @Override
     public Logger logger() {
         return logger;
     }

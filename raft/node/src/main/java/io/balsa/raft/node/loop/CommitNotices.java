@@ -100,10 +100,13 @@ final class CommitNotices implements Transport.Link {
     /// Called at the end of the iteration that began at `now`. Sends the notices that are due.
     ///
     /// @param isMoreDue whether proposals are about to become entries
-    void poll(long now, boolean isMoreDue) {
+    /// @param lingerNanos how long a busy host lets notices wait, even without a streak
+    void poll(long now, boolean isMoreDue, long lingerNanos) {
         countStreak(now);
-        until = held.isEmpty() ? NEVER : Math.min(until, now + HOLD_NANOS_MAX);
-        if (!held.isEmpty() && !isMoreDue && (streak < STREAK_MIN || now >= until)) {
+        var holdNanos = Math.max(HOLD_NANOS_MAX, lingerNanos);
+        var mayWait = streak >= STREAK_MIN || lingerNanos > 0;
+        until = held.isEmpty() ? NEVER : Math.min(until, now + holdNanos);
+        if (!held.isEmpty() && !isMoreDue && (!mayWait || now >= until)) {
             held.forEach(
                     (to, notice) -> link.send(to, PeerMessage.Protocol.withoutEntries(notice)));
             held.clear();

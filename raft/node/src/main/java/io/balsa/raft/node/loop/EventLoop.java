@@ -117,6 +117,11 @@ final class EventLoop<R> {
 
     private long now;
 
+    /// [Hosting#lingerNanos] in this iteration, and its limit, which is well below all timeouts.
+    private long lingerNanos;
+
+    private final long lingerNanosMax;
+
     EventLoop(
             RaftSetup<R> setup,
             RestoredState restoredState,
@@ -154,6 +159,7 @@ final class EventLoop<R> {
                 new DiskMonitor(
                         setup.member(), lanes.writer(), setup.timing().electionMinNanos(), logger);
         host = setup.environment().hosting();
+        lingerNanosMax = setup.timing().heartbeatNanos() / 2;
         quiescence = host == null ? null : new Quiescence(setup, host, raft, link, this::isIdle);
     }
 
@@ -169,7 +175,8 @@ final class EventLoop<R> {
 
     /// Runs one iteration. Returns the time of the next one.
     long runIteration() {
-        proposals.poll();
+        lingerNanos = host == null ? 0 : Math.min(host.lingerNanos(), lingerNanosMax);
+        proposals.poll(lingerNanos);
         inbox.drain(ITERATION_ITEMS_MAX, taken::add);
         now =
                 setup.environment()
@@ -198,7 +205,7 @@ final class EventLoop<R> {
                     statePublisher.state(), new StageTimer.Batch(offeredAt, gatheredAt), now);
         }
         changes.completeAll();
-        link.poll(now, proposals.isGathering());
+        link.poll(now, proposals.isGathering(), lingerNanos);
         if (lanes.applier().hasWork()) {
             lanes.applier().wake();
         }

@@ -156,8 +156,8 @@ final class PendingProposals<R> {
     }
 
     /// Prepares an iteration, before the loop drains new proposals.
-    void poll() {
-        batcher.poll();
+    void poll(long lingerNanos) {
+        batcher.poll(lingerNanos);
     }
 
     /// The time of the next check.

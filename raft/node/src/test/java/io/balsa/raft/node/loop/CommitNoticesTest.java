@@ -47,7 +47,7 @@ class CommitNoticesTest {
     }
 
     private void endIteration() {
-        notices.poll(now, false);
+        notices.poll(now, false, 0);
     }
 
     /// Commits, each followed by entries after a pause.
@@ -131,10 +131,22 @@ class CommitNoticesTest {
     }
 
     @Test
+    void waitsWithoutAStreakForAsLongAsABusyHostLingers() {
+        var linger = 10 * HOLD_NANOS;
+        notices.send(TWO, committed(5));
+        notices.poll(now, false, linger);
+        notices.poll(now + linger - 1, false, linger);
+        assertThat(sent).isEmpty();
+
+        notices.poll(now + linger, false, linger);
+        assertThat(sent).containsExactly(new Sent(TWO, committed(5)));
+    }
+
+    @Test
     void waitsAsLongAsProposalsDoThatWillBeEntriesSoon() {
         notices.send(TWO, committed(5));
         now += HOLD_NANOS;
-        notices.poll(now, true);
+        notices.poll(now, true, 0);
         assertThat(sent).isEmpty();
         assertThat(notices.deadline()).isEqualTo(Long.MAX_VALUE);
 
