@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.balsa.tls.TlsFailures;
 
+import java.nio.channels.ClosedChannelException;
 import java.util.regex.Pattern;
 
 /// Why a stream to another member has ended, or could not be opened.
@@ -44,7 +45,10 @@ public record Disconnect(Kind kind, String reason) {
         var message = requireNonNullElse(failure.getMessage(), failure.toString());
         return TlsFailures.explain(failure)
                 .map(Disconnect::rejection)
-                .orElseGet(() -> network(plain(message)));
+                .orElseGet(() ->
+                        failure instanceof ClosedChannelException
+                                ? CLOSED
+                                : network(plain(message)));
     }
 
     /// Removes the system call and the address that Netty adds to the operating system's message.

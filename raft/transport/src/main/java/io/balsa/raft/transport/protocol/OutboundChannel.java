@@ -99,8 +99,10 @@ public final class OutboundChannel {
         }
         isConnected = true;
         writer.onConnected(connected.channel());
-        early.forEach(this::write);
-        early.clear();
+        // A write that fails closes this channel, which empties the queue.
+        while (isConnected && !early.isEmpty()) {
+            write(early.remove());
+        }
     }
 
     /// The listener for inbound events.
