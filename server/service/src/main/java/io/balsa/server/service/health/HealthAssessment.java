@@ -96,6 +96,32 @@ final class HealthAssessment {
         return verdict.setStatus(status).addAllProblems(problems).addAllMembers(members).build();
     }
 
+    /// Adds a problem for each learner that has caught up, but still waits for its promotion. An
+    /// operator who took that for healthy would replace the next disk, and lose the quorum.
+    static ClusterHealth withPendingPromotions(ClusterHealth verdict, RaftState state) {
+        var all = new ArrayList<>(verdict.getProblemsList());
+        for (var member : verdict.getMembersList()) {
+            if (member.getState() == State.UP
+                    && state.membership().promotable().contains(MemberId.of(member.getId()))) {
+                all.add(
+                        Problem.newBuilder()
+                                .setKind(Kind.MEMBER_LAGGING)
+                                .setMember(member.getId())
+                                .setDescription(
+                                        "Member %d does not count toward the quorum yet."
+                                                .formatted(member.getId()))
+                                .setRemedy("Wait for its promotion before you stop another member.")
+                                .build());
+            }
+        }
+        all.sort(comparing(Problem::getKind));
+        var result = verdict.toBuilder().clearProblems().addAllProblems(all);
+        if (verdict.getStatus() == Status.HEALTHY && !all.isEmpty()) {
+            result.setStatus(Status.DEGRADED);
+        }
+        return result.build();
+    }
+
     /// A follower that is unreachable counts, because the leader steps down if it has no quorum.
     private static boolean canAppend(State member) {
         return member != State.DISK_FULL && member != State.DISK_STALLED;

@@ -118,6 +118,10 @@ public final class HealthMonitor {
     /// The leader's verdict or, without one, this member's own. Never blocks.
     public ClusterHealth verdict() {
         var state = parts.store.state();
+        return HealthAssessment.withPendingPromotions(latestVerdict(state), state);
+    }
+
+    private ClusterHealth latestVerdict(RaftState state) {
         var leader = state.leader();
         if (leader != null && !leader.equals(state.member()) && parts.leader.hasLeader()) {
             var known = peers.of(leader);

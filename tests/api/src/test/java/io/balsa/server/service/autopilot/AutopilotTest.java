@@ -9,6 +9,7 @@ import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.JoinNetwork;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.v1.ClusterHealth;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -115,6 +116,28 @@ class AutopilotTest {
 
         awaitVoters(3);
         assertThat(wiped.id()).isEqualTo(MemberId.of(4));
+    }
+
+    @Test
+    void theClusterIsDegradedUntilAReplacementVotes() {
+        shared.put("autopilot.stabilization_secs", "10");
+        var servers = start(add(3));
+        var wiped = servers.getLast();
+        wipe(wiped);
+        members.await(() -> wiped.isUp() && wiped.state().logTrust() == LogTrust.PROVEN);
+        members.advance(Duration.ofSeconds(3));
+
+        for (var server : servers) {
+            var verdict = server.running().member().health().verdict();
+            assertThat(verdict.getStatus()).isEqualTo(ClusterHealth.Status.DEGRADED);
+            assertThat(verdict.getProblemsList())
+                    .extracting(ClusterHealth.Problem::getDescription)
+                    .containsExactly("Member 4 does not count toward the quorum yet.");
+        }
+
+        awaitVoters(3);
+        members.advance(Duration.ofSeconds(2));
+        assertThat(wiped.running().member().health().verdict().getProblemsList()).isEmpty();
     }
 
     @Test
