@@ -5,7 +5,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.client.Endpoint;
+import io.balsa.client.admin.ClusterHealth.Problem;
 import io.balsa.client.admin.Member;
+import io.balsa.client.admin.MemberAddress;
 import io.balsa.client.admin.MemberStatus;
 import io.balsa.client.admin.MemberStatus.Role;
 
@@ -108,6 +110,44 @@ record ClusterStatus(List<Report> reports) {
             }
         }
         return endpoints;
+    }
+
+    /// Finds two endpoints that both serve requests, although the leader of one is no member for
+    /// the other. No cluster can report this itself.
+    Optional<Problem> separateClusters() {
+        var ready =
+                reports.stream()
+                        .filter(Report.Known.class::isInstance)
+                        .map(Report.Known.class::cast)
+                        .filter(report -> report.status().isReady())
+                        .toList();
+        for (var one : ready) {
+            for (var other : ready) {
+                if (other.status()
+                        .leader()
+                        .filter(each -> isForeign(each, one.status()))
+                        .isPresent()) {
+                    return Optional.of(
+                            new Problem(
+                                    "SEPARATE_CLUSTERS",
+                                    0,
+                                    "The endpoints %s and %s serve separate clusters."
+                                            .formatted(one.endpoint(), other.endpoint()),
+                                    "Correct the endpoints, or stop the wrong cluster."));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// A leader that is removing itself has no address.
+    private static boolean isForeign(MemberAddress leader, MemberStatus status) {
+        return !leader.peerAddress().isEmpty()
+                && status.membership().members().stream()
+                        .map(Member::address)
+                        .noneMatch(each ->
+                                each.id() == leader.id()
+                                        && each.peerAddress().equals(leader.peerAddress()));
     }
 
     /// The leader's status. If two members claim leadership, the higher term wins.

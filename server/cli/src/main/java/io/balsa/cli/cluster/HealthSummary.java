@@ -9,9 +9,11 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.client.Endpoint;
 import io.balsa.client.admin.ClusterHealth;
+import io.balsa.client.admin.ClusterHealth.Status;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -54,6 +56,23 @@ record HealthSummary(ClusterHealth health) {
 
     private static boolean isOfMember(ClusterHealth health) {
         return health.problems().stream().noneMatch(each -> each.kind().equals("NOT_A_MEMBER"));
+    }
+
+    /// With a problem that only this client can see.
+    HealthSummary with(ClusterHealth.Problem problem) {
+        var problems = new ArrayList<>(health.problems());
+        problems.addFirst(problem);
+        return new HealthSummary(
+                new ClusterHealth(
+                        health.status() == Status.HEALTHY ? Status.DEGRADED : health.status(),
+                        health.failuresTolerated(),
+                        problems,
+                        health.computedBy(),
+                        health.leader(),
+                        health.term(),
+                        health.quotaUsedBytes(),
+                        health.quotaBytes(),
+                        health.backupAge()));
     }
 
     int exitCode() {

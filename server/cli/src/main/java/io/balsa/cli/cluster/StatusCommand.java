@@ -55,10 +55,12 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private int report(CommandLineClient client, ClusterStatus clusterStatus) {
-        var health =
+        var verdict =
                 client.await(
                         () -> ProgressBar.Step.of("querying the cluster's health"),
                         HealthSummary.of(client, clusterStatus.responsiveEndpoints()));
+        var health =
+                verdict.map(own -> clusterStatus.separateClusters().map(own::with).orElse(own));
         options.print(json(clusterStatus, health), text(clusterStatus, health));
         return health.orElseThrow(() -> noResponse(clusterStatus)).exitCode();
     }

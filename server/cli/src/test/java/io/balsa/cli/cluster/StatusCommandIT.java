@@ -84,6 +84,20 @@ class StatusCommandIT {
     }
 
     @Test
+    void endpointsOfSeparateClustersAreNotHealthy() throws Exception {
+        var one = cluster.alone();
+        var other = cluster.alone();
+        one.ready().get();
+        other.ready().get();
+        var endpoints = TestCluster.endpoint(one) + "," + TestCluster.endpoint(other);
+
+        TestCluster.await(() -> {
+            var outcome = CliRunner.run("status", "-e", endpoints);
+            return outcome.exitCode() == 1 && outcome.out().contains("serve separate clusters");
+        });
+    }
+
+    @Test
     void exitsWithThreeWhenNoMemberResponds() throws Exception {
         var outcome = CliRunner.run("cluster", "status", "-e", TestCluster.unusedEndpoint());
 
