@@ -1,6 +1,7 @@
 package io.balsa.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
@@ -119,6 +120,28 @@ class JoinIT {
 
         older.ready().get();
         assertThat(older.state().membership().voters()).hasSize(3);
+    }
+
+    @Test
+    void aCloneDoesNotStartWhileItsOriginalIsRunning() throws Exception {
+        var at = FreePorts.choose(2).stream().map(port -> "127.0.0.1:" + port).toList();
+        var data = members.directory();
+        var copy = members.directory();
+        var a = new HashMap<>(Map.of("node.name", "a", "node.data_dir", data.toString()));
+        a.putAll(Map.of("cluster.join_addrs", at.get(0), "cluster.expected_voters", "1"));
+        try (var alone = start(at.get(0), a)) {
+            alone.ready().get();
+        }
+        copyTree(data, copy);
+        var clone = new HashMap<>(a);
+        clone.putAll(Map.of("node.name", "b", "node.data_dir", copy.toString()));
+
+        try (var _ = start(at.get(0), a)) {
+            assertThatThrownBy(() -> start(at.get(1), clone))
+                    .hasMessageContaining("member 1, which is running at " + at.get(0));
+        }
+
+        start(at.get(1), clone).ready().get();
     }
 
     private static void copyTree(Path from, Path to) throws IOException {

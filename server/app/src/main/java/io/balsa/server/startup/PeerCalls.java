@@ -122,6 +122,36 @@ record PeerCalls(PeerClient client, UnaryOperator<JoinResponse> filter) implemen
         }
     }
 
+    /// Fails if a member with join addresses has the data of one that is running at another
+    /// address, as on a cloned machine. The two would keep displacing each other's connections.
+    /// Call it before the peer port is opened, since both addresses may lead to this process.
+    static void rejectClone(ServerConfig config, long cluster, MemberStores stores)
+            throws StartException {
+        var id = config.node().id();
+        var here = config.node().advertised().toString();
+        var there =
+                OlderCopyCheck.latestMembership(stores)
+                        .map(latest -> latest.membership().addresses().getOrDefault(id, here))
+                        .orElse(here);
+        if (config.applicant("") == null || there.equals(here)) {
+            return;
+        }
+        try (var parts = new OpenResources()) {
+            var network = new PeerCalls(new PeerPortOpener(config, parts).openClient());
+            var other =
+                    network.call(Address.parse(there), JoinRequest.getDefaultInstance())
+                            .exceptionally(_ -> JoinResponse.getDefaultInstance())
+                            .join();
+            if (other.getCluster() == cluster && other.getMemberId() == id.value()) {
+                throw new StartException(
+                        ("%s is a copy of the data of member %s, which is running at %s. To add a"
+                                        + " member, start it with an empty data directory")
+                                .formatted(config.node().dataDirectory(), id, there),
+                        null);
+            }
+        }
+    }
+
     /// Replaces the response of a cluster with another name by an error. A process that was given
     /// no name joins any cluster.
     static JoinResponse checkName(ServerConfig config, JoinResponse response) {

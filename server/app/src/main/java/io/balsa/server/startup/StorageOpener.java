@@ -44,7 +44,9 @@ public final class StorageOpener {
             var log = parts.add(stores.log());
             var snapshots = parts.add(stores.snapshots());
             stores.repairs().forEach(repair -> LOG.warn("in {}: {}", dataPath, repair));
-            return new Disks(ClusterId.effective(config), log, snapshots, store, directory.claim());
+            var cluster = ClusterId.effective(config);
+            PeerCalls.rejectClone(config, cluster, stores);
+            return new Disks(cluster, log, snapshots, store, directory.claim());
         } catch (IOException failure) {
             throw StartExceptions.data(dataPath, failure);
         }

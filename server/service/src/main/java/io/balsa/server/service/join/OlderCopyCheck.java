@@ -40,15 +40,20 @@ public final class OlderCopyCheck {
 
     /// Empty unless the member would elect itself with this data.
     public static Optional<OlderCopyCheck> of(Identity member, MemberStores stores) {
+        return latestMembership(stores)
+                .filter(latest -> latest.membership().voters().equals(Set.of(member.member())))
+                .filter(_ -> !stores.log().recovery().ballot().repairing())
+                .map(latest -> new OlderCopyCheck(member, latest.index()));
+    }
+
+    /// The membership that a member starts with; empty if it has none yet.
+    public static Optional<MembershipEntry> latestMembership(MemberStores stores) {
         var recovered = stores.log().recovery();
         var snapshot = stores.snapshots().latest();
         Stream<MembershipEntry> ofSnapshot =
                 snapshot == null ? Stream.empty() : Stream.of(snapshot.membership());
         return Stream.concat(ofSnapshot, recovered.log().memberships().stream())
-                .max(comparingLong(MembershipEntry::index))
-                .filter(latest -> latest.membership().voters().equals(Set.of(member.member())))
-                .filter(_ -> !recovered.ballot().repairing())
-                .map(latest -> new OlderCopyCheck(member, latest.index()));
+                .max(comparingLong(MembershipEntry::index));
     }
 
     /// Calls the join addresses. Never fails.
