@@ -240,6 +240,16 @@ public final class Applier<R> {
         return !queue.isEmpty();
     }
 
+    /// Whether anything is queued other than by [#expect].
+    public boolean hasWorkBesidesCallers() {
+        for (var work : queue) {
+            if (!(work instanceof Work.Expect)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Starts processing the queued work. Separate from enqueuing, because each wake-up is costly.
     public void wake() {
         lane.wake();

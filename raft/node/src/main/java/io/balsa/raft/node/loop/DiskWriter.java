@@ -228,7 +228,7 @@ final class DiskWriter {
         }
         batch.then.forEach(this::send);
         done = batch.sequence;
-        inbox.put(new Inbox.Item.Persisted<>(batch.sequence));
+        inbox.putPersisted(batch.sequence);
     }
 
     /// Stopping the member blocks, which the thread of a shared log must not.

@@ -206,11 +206,17 @@ final class EventLoop<R> {
         }
         changes.completeAll();
         link.poll(now, proposals.isGathering(), lingerNanos);
-        if (lanes.applier().hasWork()) {
-            lanes.applier().wake();
-        }
+        wakeApplier();
         applyMonitor.poll(now);
         return deadline();
+    }
+
+    /// On a busy host, the apply lane learns of a leader's callers together with their commit.
+    private void wakeApplier() {
+        var applier = lanes.applier();
+        if (lingerNanos > 0 && isLeader() ? applier.hasWorkBesidesCallers() : applier.hasWork()) {
+            applier.wake();
+        }
     }
 
     private void beginHostedIteration(Quiescence quiescence) {
@@ -478,7 +484,7 @@ final class EventLoop<R> {
             case Effect.Reject(var proposal, var reason) -> proposals.onReject(proposal, reason);
             case Effect.Forward(var proposal, var leader, var term) ->
                     proposals.onForward(proposal, leader, term, responseDeadline());
-            case Effect.Persist persist -> log.persist(persist);
+            case Effect.Persist persist -> persist(persist);
             case Send send -> log.send(send);
             case Effect.Commit(var index) -> proposals.onCommit(index, log.commit(index));
             case Effect.ReadAt(var read, var index) -> reads.onReadAt(read, index);
@@ -495,6 +501,30 @@ final class EventLoop<R> {
             case Effect.DiscardSnapshot _ -> {} // It holds only committed entries, so it can stay.
             case Effect.ReportRevert revert -> operatorLog.onRevert(revert);
         }
+    }
+
+    private void persist(Effect.Persist persist) {
+        if (lingerNanos > 0 && awaitsPeer(persist)) {
+            inbox.deferPersisted();
+        }
+        log.persist(persist);
+    }
+
+    /// Whether nothing follows from this write until another member sends a message: an
+    /// acknowledgement to a leader, or the commit index to a follower. One iteration can then
+    /// handle both.
+    private boolean awaitsPeer(Effect.Persist persist) {
+        var change = persist.log();
+        return change != null
+                && persist.ballot() == null
+                && persist.snapshot() == null
+                && change.entries().previous().index() == raft.durableIndex()
+                && raft.commitIndex() <= raft.durableIndex()
+                && !(isLeader() && raft.membership().isQuorum(List.of(setup.member())));
+    }
+
+    private boolean isLeader() {
+        return raft.role() instanceof Role.Leader;
     }
 
     private long responseDeadline() {

@@ -96,6 +96,7 @@ public final class Inbox<R> {
     private final Runnable wake;
     private final MemoryBudget.@Nullable Account memory;
     private boolean isCutShort;
+    private volatile boolean defersPersisted;
 
     /// Set when the member stops.
     private volatile RaftException.@Nullable Stopped end;
@@ -186,6 +187,14 @@ public final class Inbox<R> {
         failIfClosed();
     }
 
+    /// Adds the completion of a write.
+    void putPersisted(long sequence) {
+        items.add(new Item.Persisted<>(sequence));
+        if (!defersPersisted) {
+            wake.run();
+        }
+    }
+
     /// Wakes the event loop without adding an item.
     void wake() {
         wake.run();
@@ -216,6 +225,11 @@ public final class Inbox<R> {
         return items.isEmpty() && requestItems.isEmpty();
     }
 
+    /// Until the next drain, the completion of a write does not wake the loop.
+    void deferPersisted() {
+        defersPersisted = true;
+    }
+
     /// Whether the last drain stopped at its limit.
     boolean isCutShort() {
         return isCutShort;
@@ -223,6 +237,9 @@ public final class Inbox<R> {
 
     /// Passes at most `limit` other items to `consumer`, then at most `limit` requests.
     void drain(int limit, Consumer<Item<R>> consumer) {
+        if (defersPersisted) {
+            defersPersisted = false;
+        }
         var leavesOthers = drain(items, limit, consumer);
         var leavesRequests = drain(requestItems, limit, consumer);
         isCutShort = leavesOthers || leavesRequests;
