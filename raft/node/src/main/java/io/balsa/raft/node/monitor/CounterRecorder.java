@@ -1,7 +1,5 @@
 package io.balsa.raft.node.monitor;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.raft.node.metrics.RaftCounters;
@@ -11,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Counts what a member does, on all of its lanes.
+@SuppressWarnings("EnumOrdinal") // One array keeps the counters of a group in few cache lines.
 public final class CounterRecorder {
-    private final EnumMap<RaftCounter, LongAdder> counts = new EnumMap<>(RaftCounter.class);
+    private final AtomicLongArray counts = new AtomicLongArray(RaftCounter.values().length);
     private final Map<String, LongAdder> rejections = new ConcurrentHashMap<>();
 
     /// The limits that can reject requests. Registered up front, so that each metric exists before
@@ -34,9 +34,6 @@ public final class CounterRecorder {
 
     public CounterRecorder() {
         LIMITS.forEach(limit -> rejections.put(limit, new LongAdder()));
-        for (var counter : RaftCounter.values()) {
-            counts.put(counter, new LongAdder());
-        }
     }
 
     public void count(RaftCounter counter) {
@@ -44,11 +41,7 @@ public final class CounterRecorder {
     }
 
     public void count(RaftCounter counter, long times) {
-        adder(counter).add(times);
-    }
-
-    private LongAdder adder(RaftCounter counter) {
-        return requireNonNull(counts.get(counter), "every counter is registered up front");
+        counts.addAndGet(counter.ordinal(), times);
     }
 
     /// Counts `requests` that failed for `reason`, if that is a limit.
@@ -75,7 +68,7 @@ public final class CounterRecorder {
     public RaftCounters counters() {
         var counted = new EnumMap<RaftCounter, Long>(RaftCounter.class);
         for (var counter : RaftCounter.values()) {
-            counted.put(counter, adder(counter).sum());
+            counted.put(counter, counts.get(counter.ordinal()));
         }
         var rejected = new TreeMap<String, Long>();
         rejections.forEach((limit, times) -> rejected.put(limit, times.sum()));
