@@ -13,8 +13,6 @@ spec:
   replicas: {{ .Values.replicaCount }}
   # No member becomes ready without a quorum.
   podManagementPolicy: Parallel
-  # A new member is ready before it is promoted to voter.
-  minReadySeconds: 15
   selector:
     matchLabels: {{- include "balsa.selector" . | nindent 6 }}
   template:
@@ -76,9 +74,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # It can serve a linearizable read.
+          # It can serve a linearizable read, and votes: the disruption budget must not count a learner.
           readinessProbe:
-            httpGet: {path: "/ready?status", port: metrics}
+            httpGet: {path: /readyz, port: metrics}
             periodSeconds: 3
             timeoutSeconds: 2
             failureThreshold: 2

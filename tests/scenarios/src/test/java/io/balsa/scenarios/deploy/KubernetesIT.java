@@ -34,9 +34,9 @@ class KubernetesIT {
     void theChartsProbesUseRoutesThatMembersServe() throws IOException {
         var paths = matches("templates/statefulset.yaml", "httpGet: \\{path: \"?([^\",]+)");
 
-        // Without the parameter, the status of /ready is always 200.
-        assertThat(paths).containsExactly("/livez", "/livez", "/ready?status");
-        assertThat(OpenApiRoutes.all()).contains("/livez", "/ready");
+        // Unlike /ready, /readyz fails on a learner.
+        assertThat(paths).containsExactly("/livez", "/livez", "/readyz");
+        assertThat(OpenApiRoutes.all()).contains("/livez", "/readyz");
     }
 
     @Test
