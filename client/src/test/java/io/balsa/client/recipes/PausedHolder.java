@@ -1,8 +1,10 @@
 package io.balsa.client.recipes;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientOptions;
 import io.balsa.client.Operation;
 import io.balsa.client.Transaction;
+import io.balsa.testkit.TestCluster;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +14,7 @@ final class PausedHolder {
     private PausedHolder() {}
 
     public static void main(String[] endpoints) throws IOException {
-        try (var client = BalsaClient.of(endpoints);
+        try (var client = warmClient(endpoints);
                 var lock = client.recipes().withTtl(Duration.ofSeconds(4)).lock("a").acquire()) {
             System.out.println(lock.state());
             if (System.in.read() < 0) {
@@ -22,5 +24,12 @@ final class PausedHolder {
             var write = Transaction.when(lock.stillHeld()).then(Operation.put("protected", "late"));
             System.out.println(state + ", written: " + client.keys().commit(write).succeeded());
         }
+    }
+
+    /// The first call of a JVM loads gRPC and connects, which may take longer than the short TTL.
+    private static BalsaClient warmClient(String[] endpoints) {
+        var client = BalsaClient.of(ClientOptions.of(endpoints).withTimeout(TestCluster.TIMEOUT));
+        client.recipes().withTtl(Duration.ofMinutes(10)).lock("warm-up").acquire().close();
+        return client;
     }
 }
