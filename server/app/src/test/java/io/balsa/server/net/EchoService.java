@@ -50,6 +50,9 @@ final class EchoService implements BindableService {
     /// Calls of [#NEVER] that stay open.
     final AtomicInteger forgotten = new AtomicInteger();
 
+    /// Streams that the port or the client has aborted.
+    final AtomicInteger aborted = new AtomicInteger();
+
     private final CompletableFuture<?> turn;
 
     EchoService() {
@@ -115,14 +118,22 @@ final class EchoService implements BindableService {
                         Thread::startVirtualThread);
     }
 
-    private record Responses(StreamObserver<String> client) implements StreamObserver<String> {
+    private final class Responses implements StreamObserver<String> {
+        private final StreamObserver<String> client;
+
+        Responses(StreamObserver<String> client) {
+            this.client = client;
+        }
+
         @Override
         public void onNext(String text) {
             client.onNext(text);
         }
 
         @Override
-        public void onError(Throwable gone) {}
+        public void onError(Throwable gone) {
+            aborted.incrementAndGet();
+        }
 
         @Override
         public void onCompleted() {

@@ -253,7 +253,9 @@ class MemoryLimitsIT {
     /// Each message is tiny, and waits in a buffer of its own.
     @Test
     void endsAStreamWhoseClientReadsNoneOfManySmallResponses() throws Exception {
-        var channel = fixture.grpc(port(echo(), new Memory(MIB, MIB)), 1);
+        var service = new EchoService();
+        var limits = ClientPortLimits.defaults().withMemory(new Memory(MIB, MIB));
+        var channel = fixture.grpc(fixture.port(service, echo(), limits), 1);
         var call = channel.newCall(EchoService.FOREVER, CallOptions.DEFAULT);
         var replies = new AtomicInteger();
         var end = new CompletableFuture<Status>();
@@ -273,6 +275,7 @@ class MemoryLimitsIT {
         for (var i = 0; i < 2_000; i++) {
             call.sendMessage("x");
         }
+        await("the port aborts the stream", () -> service.aborted.get() == 1);
         assertThat(EchoService.say(channel, "small")).isEqualTo("small");
 
         call.request(2_000);
