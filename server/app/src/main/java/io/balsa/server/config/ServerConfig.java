@@ -144,6 +144,17 @@ public record ServerConfig(
                         adminToken);
     }
 
+    /// How this member would start after the loss of its disk; null if that is left to an operator
+    /// or to other initial members. Bootstrapping alone is like expecting one voter and calling no
+    /// one.
+    public @Nullable Applicant applicantAfterDiskLoss() {
+        var applicant = applicant("");
+        var foundsAlone = cluster.discovery != null && cluster.bootstrap && cluster.peers.isEmpty();
+        return applicant == null && foundsAlone && autopilot.isEnabled()
+                ? new Applicant(name(), node.advertised, List.of(), 1, "")
+                : applicant;
+    }
+
     /// The member's name.
     public String name() {
         return advertised.name().isEmpty() ? "member-" + node.id : advertised.name();

@@ -250,9 +250,8 @@ public final class StartupSequence {
         return handlers;
     }
 
-    private @Nullable LoneBootstrapCheck loneBootstrapCheck(PeerPortOpener peerPort)
-            throws StartException {
-        var applicant = MemberIdentity.applicant(config);
+    private @Nullable LoneBootstrapCheck loneBootstrapCheck(PeerPortOpener peerPort) {
+        var applicant = config.applicantAfterDiskLoss();
         return applicant == null
                 ? null
                 : new LoneBootstrapCheck(new PeerCalls(peerPort.openClient()), applicant);

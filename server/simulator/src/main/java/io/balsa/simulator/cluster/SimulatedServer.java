@@ -380,7 +380,7 @@ public final class SimulatedServer {
     }
 
     private JoinRequests joinRequests(Member member) {
-        var self = config.applicant("");
+        var self = config.applicantAfterDiskLoss();
         return member.joinRequests(
                 self == null ? null : new LoneBootstrapCheck(peerNetwork(), self));
     }

@@ -78,7 +78,7 @@ public final class JoinRequests {
     public record Services(
             ReplicatedStore store, ClusterAdmin admin, Autopilot autopilot, Scheduler clock) {}
 
-    /// @param loneBootstrap null if the member has no join addresses
+    /// @param loneBootstrap null if its cluster may always grow
     public JoinRequests(
             long cluster,
             Services services,

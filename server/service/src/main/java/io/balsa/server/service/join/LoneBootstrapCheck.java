@@ -11,8 +11,8 @@ import io.balsa.wire.v1.JoinRequest;
 import java.util.concurrent.CompletableFuture;
 
 /// Keeps a cluster of one from growing while its member would found another cluster after the loss
-/// of its disk. That is the case if it expects one voter, and its join addresses lead only to
-/// itself: without data, it could not tell that start from its first.
+/// of its disk. That is the case if it expects one voter, and has no join address that leads to
+/// another process: without data, it could not tell that start from its first.
 public record LoneBootstrapCheck(PeerNetwork network, Applicant self) {
     /// Fails with the remedy if the cluster of this sole voter must not grow.
     CompletableFuture<?> permitGrowth(Identity member) {
@@ -28,11 +28,14 @@ public record LoneBootstrapCheck(PeerNetwork network, Applicant self) {
     }
 
     private RequestFailure rejection() {
+        var remedy =
+                self.joinAddresses().isEmpty()
+                        ? "in place of cluster.bootstrap or the list of initial members"
+                        : "or with --expect set to the new size";
         return RequestFailure.rejected(
                 FailureCategory.CHANGE_REJECTED,
                 ("%s would found a second cluster if it lost its disk. Restart it with --join"
-                                + " that lists the other machines, or with --expect set to the new"
-                                + " size")
-                        .formatted(self));
+                                + " that lists the other machines, %s")
+                        .formatted(self, remedy));
     }
 }

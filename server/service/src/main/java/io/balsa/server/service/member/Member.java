@@ -402,7 +402,7 @@ public final class Member implements AutoCloseable {
 
     /// Creates what serves new members on the peer port. Call it once.
     ///
-    /// @param loneBootstrap null if it has no join addresses
+    /// @param loneBootstrap null if its cluster may always grow
     public JoinRequests joinRequests(@Nullable LoneBootstrapCheck loneBootstrap) {
         var access = settings.access();
         var policy =
