@@ -124,7 +124,7 @@ public final class ClusterDiscovery {
     }
 
     private void decide(PeerSurvey survey) {
-        var cluster = survey.prevailing();
+        var cluster = survey.prevailing(self.name());
         if (cluster != null) {
             join(cluster, survey);
         } else if (!survey.isComplete()) {

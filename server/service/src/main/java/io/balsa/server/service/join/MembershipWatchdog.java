@@ -139,7 +139,7 @@ public final class MembershipWatchdog {
                             },
                             clock);
         }
-        var other = survey.prevailing();
+        var other = survey.prevailing(self.name());
         if (other != null && other.getCluster() != member.cluster) {
             onOtherCluster(other, state);
         } else if (isBlank(state) && survey.isComplete() && lacksInitialMembers(survey, state)) {
@@ -168,7 +168,7 @@ public final class MembershipWatchdog {
     /// addresses anymore.
     private boolean lacksInitialMembers(PeerSurvey survey, RaftState state) {
         if (state.membership().isEmpty()) {
-            return survey.prevailing() == null;
+            return survey.prevailing(self.name()) == null;
         }
         var missing = new TreeMap<>(state.membership().addresses());
         missing.remove(state.member());

@@ -99,15 +99,27 @@ record PeerSurvey(List<JoinResponse> responses, SortedMap<String, String> proble
                 .collect(joining("; "));
     }
 
-    /// A response from the cluster that prevails: one that has formed, or else the one with the
-    /// lowest id. Null if no member knows the members of its cluster.
-    @Nullable JoinResponse prevailing() {
+    /// A response from the cluster that prevails for the process with this name. Null if no member
+    /// knows the members of its cluster.
+    ///
+    /// Clusters that have formed come first: one that lists the name, so that an election does not
+    /// send a returning member to another cluster, and then one with a leader. Those that are
+    /// forming rank by id alone, because all their members must agree on which one to dissolve.
+    @Nullable JoinResponse prevailing(String name) {
         return responses.stream()
                 .filter(response -> response.getMembersCount() > 0)
                 .min(
                         comparing(JoinResponse::getIsForming)
+                                .thenComparing(each -> each.getIsForming() || !lists(each, name))
+                                .thenComparing(
+                                        each -> each.getIsForming() || each.getLeaderId() == 0)
                                 .thenComparingLong(JoinResponse::getCluster))
                 .orElse(null);
+    }
+
+    private static boolean lists(JoinResponse response, String name) {
+        return !name.isEmpty()
+                && response.getMembersList().stream().anyMatch(each -> each.getName().equals(name));
     }
 
     /// The responses of the members of one cluster.
