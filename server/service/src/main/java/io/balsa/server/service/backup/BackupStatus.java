@@ -8,7 +8,8 @@ import java.time.Instant;
 /// How far the continuous backup is, as the leader knows it.
 ///
 /// @param age every write that was acknowledged longer ago than this can be restored. If nothing is
-///   known to be restorable, how long this member has led
+///   known to be restorable, the time since an earlier leader had caught up or, if no member
+///   remembers that, since the attempts began
 /// @param span null if nothing is known to be restorable
 public record BackupStatus(Duration age, @Nullable Span span) {
     /// What can be restored.

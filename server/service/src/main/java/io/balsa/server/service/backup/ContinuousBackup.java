@@ -1,5 +1,6 @@
 package io.balsa.server.service.backup;
 
+import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -57,6 +58,9 @@ public final class ContinuousBackup {
     private volatile BackupSettings settings;
     private volatile @Nullable Term term;
 
+    /// When the backup was last known to be current, under any leader; null if that is unknown.
+    private volatile @Nullable Long caughtUpNanos;
+
     // Confined to the scheduler thread.
     private final RecentMarks marks = new RecentMarks();
     private long markedIndex;
@@ -104,12 +108,31 @@ public final class ContinuousBackup {
         if (current == null) {
             return null;
         }
-        var backup = current.backup;
-        var restorable = backup == null ? null : backup.restorable();
-        var since = restorable == null ? current.startNanos : restorable.nanos();
+        var restorable = current.restorable();
+        long since =
+                restorable == null
+                        ? requireNonNullElse(caughtUpNanos, current.startNanos)
+                        : restorable.nanos();
         return new BackupStatus(
                 Duration.ofNanos(scheduler.nanoTime() - since),
                 restorable == null ? null : restorable.span());
+    }
+
+    /// The age that this member would continue with as leader; zero if it knows none.
+    public Duration knownAge() {
+        var since = caughtUpNanos;
+        return since == null ? Duration.ZERO : Duration.ofNanos(scheduler.nanoTime() - since);
+    }
+
+    /// Takes the age from a leader that has caught up or, after a restart, from any member that
+    /// knows it. Call it on the scheduler thread.
+    public void inheritAge(Backups report, long receivedNanosAgo) {
+        if (report.getRevision() > 0 || (caughtUpNanos == null && report.getAgeSeconds() > 0)) {
+            caughtUpNanos =
+                    scheduler.nanoTime()
+                            - receivedNanosAgo
+                            - SECONDS.toNanos(report.getAgeSeconds());
+        }
     }
 
     /// Takes the marks that this member lacks from the latest reports of the others, and adds its
@@ -179,7 +202,16 @@ public final class ContinuousBackup {
             this.leader = leader;
         }
 
+        TermBackup.@Nullable Restorable restorable() {
+            var connected = backup;
+            return connected == null ? null : connected.restorable();
+        }
+
         void poll() {
+            var restorable = restorable();
+            if (restorable != null) {
+                caughtUpNanos = restorable.nanos();
+            }
             var now = scheduler.nanoTime();
             if (now - uploadedNanos > settings.interval().toNanos() + PIN_NANOS_MAX) {
                 replacePin(null);

@@ -230,7 +230,8 @@ final class HealthAssessment {
                     null,
                     isRestorable
                             ? "the backup is %s behind".formatted(duration(backups.getAgeSeconds()))
-                            : "the backup is incomplete, or its destination is unreachable",
+                            : "the backup has been incomplete or unreachable for "
+                                    + duration(backups.getAgeSeconds()),
                     "Check the leader's log, and the destination in backup.url.");
         }
     }

@@ -188,10 +188,19 @@ public final class HealthMonitor {
                 report.setVerdict(verdict);
             }
             if (parts.backups != null) {
+                inheritBackupAge(parts.backups, state);
                 parts.backups.exchangeMarks(backupsOfPeers(state), report.getBackupsBuilder());
             }
             transport.broadcast(state, report.build());
         }
+    }
+
+    private void inheritBackupAge(ContinuousBackup backups, RaftState state) {
+        state.membership().members().stream()
+                .map(peers::of)
+                .filter(Known::isFresh)
+                .forEach(
+                        known -> backups.inheritAge(known.report().getBackups(), known.ageNanos()));
     }
 
     private List<HealthReport.Backups> backupsOfPeers(RaftState state) {
@@ -255,8 +264,8 @@ public final class HealthMonitor {
         var report = HealthReport.Backups.newBuilder();
         report.setIntervalSeconds(backups.interval().toSeconds());
         var status = backups.status();
+        report.setAgeSeconds((status == null ? backups.knownAge() : status.age()).toSeconds());
         if (status != null) {
-            report.setAgeSeconds(status.age().toSeconds());
             var span = status.span();
             if (span != null) {
                 report.setOldestUnixSeconds(span.oldest().getEpochSecond());

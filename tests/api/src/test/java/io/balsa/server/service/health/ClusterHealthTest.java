@@ -257,6 +257,26 @@ class ClusterHealthTest {
     }
 
     @Test
+    void electionsDoNotHideAnOutageOfTheBackup() {
+        var servers = members.three(Map.of("backup.url", "backups"));
+        members.advance(Duration.ofSeconds(60));
+        members.cluster().objectStore().setConditions(Conditions.DOWN);
+
+        for (var seconds = 20; seconds <= 100; seconds += 20) {
+            members.restart(members.leader(servers));
+            members.advance(Duration.ofSeconds(20));
+            var leader = members.leader(servers);
+            assertThat(summary(health(leader)))
+                    .isEqualTo(seconds == 20 ? "HEALTHY 1" : "DEGRADED 1, BACKUP_OVERDUE 0");
+            assertThat(leader.running().member().backups().status().age().toSeconds())
+                    .isBetween(seconds - 5L, seconds + 20L);
+        }
+
+        members.cluster().objectStore().setConditions(Conditions.GOOD);
+        assertThat(summary(healthAfter(3, members.leader(servers)))).isEqualTo("HEALTHY 1");
+    }
+
+    @Test
     void aLeaderWithoutABackupIsReported() {
         var settings = VirtualMembers.settingsOfThree(Map.of());
         settings.getLast().put("backup.url", "backups");
