@@ -62,6 +62,17 @@ public final class AsyncMaintenance {
                         response.getMembersList().stream().map(AdminMessages::etcdMember).toList());
     }
 
+    /// The ID of the cluster, as in the header of each response.
+    public CompletableFuture<Long> clusterId() {
+        var request = MemberListRequest.getDefaultInstance();
+        return callContext
+                .call(
+                        CallRequest.anyMember(
+                                ClusterGrpc.getMemberListMethod(), request, RetryPolicy.READ),
+                        time)
+                .thenApply(response -> response.getHeader().getClusterId());
+    }
+
     /// The raised alarms.
     public CompletableFuture<List<Alarm>> alarms() {
         return alarm(AlarmRequest.newBuilder().setAction(AlarmAction.GET), RetryPolicy.READ)

@@ -32,6 +32,11 @@ public final class Maintenance {
         return BlockingCalls.read(maintenance.members());
     }
 
+    /// See [AsyncMaintenance#clusterId].
+    public long clusterId() {
+        return BlockingCalls.read(maintenance.clusterId());
+    }
+
     /// See [AsyncMaintenance#alarms].
     public List<Alarm> alarms() {
         return BlockingCalls.read(maintenance.alarms());

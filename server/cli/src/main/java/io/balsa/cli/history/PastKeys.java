@@ -11,6 +11,7 @@ import io.balsa.client.KeyValue;
 import io.balsa.server.service.backup.archive.BackupReader;
 import io.balsa.server.service.backup.archive.RestorePoint;
 import io.balsa.server.service.backup.archive.RestoreTarget;
+import io.balsa.server.service.backup.archive.Timeline;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -54,9 +55,10 @@ record PastKeys(long revision, Iterator<KeyValue> keyValues) {
 
     /// Reads them from a continuous backup, into memory.
     ///
+    /// @param cluster whose timeline to read, unless the URL names one
     /// @param err receives progress
     static PastKeys inBackup(
-            BackupSource backup, Bytes prefix, PointInTime point, PrintWriter err) {
+            BackupSource backup, long cluster, Bytes prefix, PointInTime point, PrintWriter err) {
         RestoreTarget target =
                 switch (point) {
                     case PointInTime.Revision(var revision) -> new RestoreTarget.Revision(revision);
@@ -67,7 +69,7 @@ record PastKeys(long revision, Iterator<KeyValue> keyValues) {
                         "read",
                         err,
                         (store, progress) ->
-                                BackupReader.open(store)
+                                BackupReader.open(Timeline.findOwn(store, cluster))
                                         .read(
                                                 target,
                                                 progress,

@@ -16,6 +16,7 @@ import io.balsa.cli.terminal.Table;
 import io.balsa.cli.terminal.Terminal;
 import io.balsa.client.Bytes;
 import io.balsa.client.KeyRange;
+import io.balsa.client.admin.AsyncMaintenance;
 
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +88,9 @@ public final class RevertCommand implements Callable<Integer> {
     public Integer call() {
         var bytes = KeyValueArguments.text("PREFIX", prefix);
         try (var client = options.openClient(spec.commandLine().getErr())) {
-            var past = PastKeys.inHistory(client, bytes, point).orElseGet(() -> inBackup(bytes));
+            var past =
+                    PastKeys.inHistory(client, bytes, point)
+                            .orElseGet(() -> inBackup(client, bytes));
             var present = new PagedRange(client, KeyRange.startingWith(bytes), 0);
             var leases = new HashMap<Long, Boolean>();
             var plan =
@@ -109,12 +112,13 @@ public final class RevertCommand implements Callable<Integer> {
         }
     }
 
-    private PastKeys inBackup(Bytes bytes) {
+    private PastKeys inBackup(CommandLineClient client, Bytes bytes) {
         if (backupUrl == null || backupUrl.isEmpty()) {
             throw PastKeys.notInHistory(point).note("To revert from a backup, pass --backup URL.");
         }
         var backup = new BackupSource(backupUrl, keyFile);
-        return PastKeys.inBackup(backup, bytes, point, spec.commandLine().getErr());
+        long cluster = client.maintenance("reading", AsyncMaintenance::clusterId);
+        return PastKeys.inBackup(backup, cluster, bytes, point, spec.commandLine().getErr());
     }
 
     private static boolean isLive(CommandLineClient client, long lease) {

@@ -142,6 +142,35 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void revertsFromTheBackupOfAnotherClusterOnlyIfItsTimelineIsNamed() throws Exception {
+        var backup = Files.createDirectory(directory.resolve("backup"));
+        endpoint =
+                TestCluster.endpoint(
+                        cluster.alone(
+                                Map.of(
+                                        "cluster.name",
+                                        "other",
+                                        "backup.url",
+                                        "" + backup,
+                                        "backup.interval_secs",
+                                        "1")));
+        does("put a old");
+        TestCluster.await(() ->
+                CliRunner.run("backup", "verify", "--from", "" + backup, "--revision", "2")
+                                .exitCode()
+                        == 0);
+        var timeline = backup.toFile().list()[0];
+        Files.createDirectories(backup.resolve("%016x-%016x/changes".formatted(1, 1)));
+        var revert = "revert a --to 2 --yes --backup ";
+        assertThat(does("put a new", "compact 3", revert + backup, "get a")).isEqualTo("old\n");
+
+        endpoint = TestCluster.endpoint(server);
+        does("put a 1", "put a 2", "compact 3");
+        assertThat(run(revert + backup).err()).contains("no backup of this cluster", timeline);
+        assertThat(does(revert + backup.resolve(timeline), "get a")).isEqualTo("old\n");
+    }
+
+    @Test
     void leavesKeysThatChangeAfterThePlan() {
         does("put a/1 old", "put a/2 old", "put a/3 old", "del a/1", "put a/2 new", "put a/3 new");
         var settings = new ConnectionOptions().settings(Map.of("BALSA_ENDPOINTS", endpoint));

@@ -59,7 +59,11 @@ public final class BackupReader {
     /// @throws IOException if there is none, or several. The newest would be a bad guess: it may be
     ///   that of an empty cluster that was started in place of the lost one
     public static BackupReader open(ObjectStore store) throws IOException {
-        var timelines = Timeline.findAll(store);
+        return open(Timeline.findAll(store));
+    }
+
+    /// Like [#open(ObjectStore)], among the timelines that were found.
+    public static BackupReader open(List<Timeline> timelines) throws IOException {
         if (timelines.size() > 1) {
             throw new IOException(
                     ("it contains the backups of several clusters: %s. Compare them with 'balsa"

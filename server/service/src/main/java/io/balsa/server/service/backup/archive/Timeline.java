@@ -1,5 +1,7 @@
 package io.balsa.server.service.backup.archive;
 
+import static java.util.stream.Collectors.joining;
+
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.server.service.backup.archive.ValueObject.Address;
@@ -51,6 +53,26 @@ public record Timeline(ObjectStore store, String directory) {
             throw new IOException("it contains no backup");
         }
         return timelines;
+    }
+
+    /// Those of [#findAll] that a cluster has written, or the one that the URL leads into.
+    ///
+    /// @throws IOException if there is none
+    public static List<Timeline> findOwn(ObjectStore store, long cluster) throws IOException {
+        var all = findAll(store);
+        var id = "%016x".formatted(cluster);
+        var own =
+                all.stream()
+                        .filter(each -> each.directory.isEmpty() || each.directory.startsWith(id))
+                        .toList();
+        if (own.isEmpty()) {
+            throw new IOException(
+                    ("it contains no backup of this cluster, %s. To use that of another one,"
+                                    + " append its timeline to the path of the URL: %s")
+                            .formatted(
+                                    id, all.stream().map(Timeline::name).collect(joining(", "))));
+        }
+        return own;
     }
 
     /// The name of its directory.
