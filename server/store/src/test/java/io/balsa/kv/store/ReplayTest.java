@@ -11,6 +11,7 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.kv.store.model.Problem;
@@ -80,6 +81,35 @@ class ReplayTest {
             var query = RangeQuery.of(KeyRange.ALL).at(revision);
             assertThat(one.store.read(query)).isEqualTo(original.store.read(query));
         }
+    }
+
+    @Test
+    void aRevisionMayDeleteAndPutAKeyInEitherOrder() throws Exception {
+        copy.put("a", "1");
+        copy.put("b", "1");
+        var all = RangeQuery.of(KeyRange.ALL);
+        var before = ((RangeResult) copy.store.read(all)).keyValues();
+        copy.checkpointAndClean();
+        var changes =
+                List.of(
+                        KeyValue.deleted(Bytes.of("a"), 4),
+                        created("a", 4, 0),
+                        new KeyValue(Bytes.of("b"), Bytes.of("2"), 3, 4, 2),
+                        created("c", 4, 0),
+                        KeyValue.deleted(Bytes.of("b"), 4),
+                        KeyValue.deleted(Bytes.of("c"), 4));
+
+        assertThat(apply(new Replay(3, 4, false, List.of(), changes))).isEqualTo(applied(4));
+
+        var restored = new LoggedStore().store;
+        restored.restore(copy.store.content());
+        var installed = Snapshots.install(copy.store, new LoggedStore().store);
+        for (var store : List.of(copy.store, restored, installed)) {
+            assertThat(((RangeResult) store.read(all.at(3))).keyValues()).isEqualTo(before);
+            assertThat(((RangeResult) store.read(all)).keyValues())
+                    .containsExactly(created("a", 4, 0).withSubRevision(1));
+        }
+        assertIsIntact();
     }
 
     @Test

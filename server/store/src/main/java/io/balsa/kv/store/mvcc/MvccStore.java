@@ -159,7 +159,11 @@ public final class MvccStore implements LeaseCommands.Keys {
             leases.move(keyValue.key(), oldLease, keyValue.lease());
         }
         if (old != null) {
-            history.add(old, keyValue.modRevision());
+            // etcd can end a version in the revision that wrote it. No read sees that version, and
+            // it would hide its predecessor, which has the same end.
+            if (old.modRevision() < keyValue.modRevision()) {
+                history.add(old, keyValue.modRevision());
+            }
             historySize.add(old, keyValue.modRevision(), keyValue.version() == 0);
         }
         changes.add(new KeyChange(keyValue, old));

@@ -67,9 +67,11 @@ public record ReplayExecution(MvccStore store, Replay command) {
         return command.isCompacted() ? last <= command.through() : last == command.through();
     }
 
+    /// A revision of etcd may both put and delete a key, in either order.
+    ///
     /// @param old the last change of its key, if there is one
     private static boolean isValid(KeyValue change, @Nullable KeyValue old) {
-        if (change.key().isEmpty() || (old != null && old.modRevision() == change.modRevision())) {
+        if (change.key().isEmpty()) {
             return false;
         }
         var exists = old != null && old.version() > 0;
@@ -77,7 +79,8 @@ public record ReplayExecution(MvccStore store, Replay command) {
             return exists && change.lease() == 0;
         }
         if (old != null && exists) {
-            return change.version() == old.version() + 1
+            return change.modRevision() > old.modRevision()
+                    && change.version() == old.version() + 1
                     && change.createRevision() == old.createRevision();
         }
         return change.createRevision() > 0
