@@ -108,6 +108,7 @@ final class Migration {
     }
 
     private void begin(Path temporary) {
+        writer.requireBalsa();
         var version = etcd.status().getVersion();
         var there = etcd.revision();
         var here = writer.revision();

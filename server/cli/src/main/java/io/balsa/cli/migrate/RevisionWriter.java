@@ -11,6 +11,7 @@ import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.v1.KVServiceGrpc;
 import io.balsa.wire.v1.LeaseCopy;
 import io.balsa.wire.v1.ReplayRequest;
+import io.grpc.Status;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,19 @@ final class RevisionWriter {
         this.target = target;
         this.leases = leases;
         this.written = written;
+    }
+
+    /// Fails unless the target accepts revisions. Changes nothing.
+    void requireBalsa() {
+        try {
+            write(written, List.of());
+        } catch (CommandLineFailure failure) {
+            if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
+                throw failure;
+            }
+            throw CommandLineFailure.failed("--endpoints is not a Balsa cluster", failure)
+                    .hint("Pass the members of etcd as --from, and those of Balsa as --endpoints.");
+        }
     }
 
     /// The last revision that was added.

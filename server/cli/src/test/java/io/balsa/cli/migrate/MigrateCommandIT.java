@@ -9,12 +9,19 @@ import io.balsa.client.KeyRange;
 import io.balsa.testkit.TestCluster;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.AuthUserAddRequest;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.RangeResponse;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
 
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -129,6 +136,31 @@ class MigrateCommandIT {
 
         assertThat(on(target, "migrate --switch --from " + old))
                 .contains("Balsa at 3", "the checksums match at revision 2505");
+    }
+
+    @Test
+    void rejectsATargetThatIsNotBalsaBeforeItCopiesAnything() throws Exception {
+        var keys =
+                new KVGrpc.KVImplBase() {
+                    @Override
+                    public void range(
+                            RangeRequest request, StreamObserver<RangeResponse> responses) {
+                        var empty = RangeResponse.newBuilder();
+                        empty.getHeaderBuilder().setRevision(1);
+                        responses.onNext(empty.build());
+                        responses.onCompleted();
+                    }
+                };
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var etcd = NettyServerBuilder.forAddress(address).addService(keys).build().start();
+        try {
+            var outcome = run("127.0.0.1:" + etcd.getPort(), "migrate --switch --from " + old);
+
+            assertThat(outcome.err()).contains("--endpoints is not a Balsa cluster");
+            assertThat(outcome.out()).doesNotContain("snapshot");
+        } finally {
+            etcd.shutdownNow();
+        }
     }
 
     @Test
