@@ -27,13 +27,14 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /// A connection to a cluster with etcd's API: etcd, or Balsa. Fails over to the next endpoint.
 /// Thread-safe.
 final class EtcdConnection implements AutoCloseable {
     /// The timeout of one attempt.
-    private static final Duration CALL_TIME = Duration.ofSeconds(10);
+    static final Duration CALL_TIME = Duration.ofSeconds(10);
 
     /// Pings end the calls without a deadline if their member falls silent.
     private static final long KEEP_ALIVE_SECONDS = 10;
@@ -57,6 +58,7 @@ final class EtcdConnection implements AutoCloseable {
     private final @Nullable AdminToken adminToken;
     private final @Nullable Login login;
     private final Duration timeout;
+    private volatile long firstAttemptNanos = CALL_TIME.toNanos();
 
     // Guarded by this.
     private int turn;
@@ -88,7 +90,17 @@ final class EtcdConnection implements AutoCloseable {
     /// @throws CommandLineFailure if it is rejected, or no member responds in time
     <S extends AbstractBlockingStub<S>, T> T call(
             Function<Channel, S> stub, Function<S, T> request) {
-        return retry(member -> request.apply(stub.apply(member).withDeadlineAfter(CALL_TIME)));
+        var next = new AtomicLong(firstAttemptNanos);
+        return retry(member -> {
+            var nanos = next.getAndUpdate(last -> Math.min(2 * last, CALL_TIME.toNanos()));
+            return request.apply(stub.apply(member).withDeadlineAfter(Duration.ofNanos(nanos)));
+        });
+    }
+
+    /// Makes [#call] leave a silent member after `first`. Each further attempt gets twice the time,
+    /// so a cluster that is merely slow still responds.
+    void shortenAttempts(Duration first) {
+        firstAttemptNanos = Math.min(TimeUnit.NANOSECONDS.convert(first), CALL_TIME.toNanos());
     }
 
     /// Like [#call], without a deadline. Tries the members in turn until one responds.

@@ -265,6 +265,8 @@ final class Migration {
                         .setMemberID(member)
                         .setAlarm(AlarmType.NOSPACE)
                         .build();
+        etcd.shortenAttempts(pause.dividedBy(2));
+        balsa.shortenAttempts(pause.dividedBy(2));
         var start = System.nanoTime();
         etcd.call(MaintenanceGrpc::newBlockingStub, stub -> stub.alarm(alarm));
         report.accept("etcd now rejects puts (to roll back, run `etcdctl alarm disarm`)");

@@ -165,7 +165,13 @@ final class RevisionWriter {
         }
         var deletion =
                 DeleteRangeRequest.newBuilder().setKey(keys.getFirst()).setRangeEnd(end).build();
-        var response = target.call(KVGrpc::newBlockingStub, all -> all.deleteRange(deletion));
+        // No short attempts: it has no condition, so one that is abandoned could take effect later.
+        var response =
+                target.call(
+                        KVGrpc::newBlockingStub,
+                        all ->
+                                all.withDeadlineAfter(EtcdConnection.CALL_TIME)
+                                        .deleteRange(deletion));
         requireOwn(response.getHeader().getRevision() == changes.getFirst().getModRevision());
         written++;
         return true;

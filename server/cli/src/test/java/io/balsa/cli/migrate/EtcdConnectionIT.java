@@ -11,11 +11,41 @@ import io.balsa.wire.etcd.LeaseLeasesRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 class EtcdConnectionIT {
     @RegisterExtension final TestCluster cluster = new TestCluster();
+
+    @Test
+    void shortAttemptsLeaveASilentMemberAndGrowUntilAnotherResponds() throws Exception {
+        var address = TestCluster.endpoint(cluster.alone());
+        var silent = cluster.keep(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+        var endpoints = "127.0.0.1:%d,%s".formatted(silent.getLocalPort(), address);
+        var settings = new ConnectionOptions().settings(Map.of("BALSA_ENDPOINTS", endpoints));
+        var connection =
+                cluster.keep(new EtcdConnection("etcd", settings, null, TestCluster.TIMEOUT));
+        var millis = new ArrayList<Long>();
+
+        connection.shortenAttempts(Duration.ofMillis(1));
+        connection.call(
+                LeaseGrpc::newBlockingStub,
+                leases -> {
+                    millis.add(
+                            leases.getCallOptions()
+                                    .getDeadline()
+                                    .timeRemaining(TimeUnit.MILLISECONDS));
+                    return leases.leaseLeases(LeaseLeasesRequest.getDefaultInstance());
+                });
+
+        assertThat(millis).hasSizeGreaterThan(1);
+        assertThat(millis.getFirst()).isLessThanOrEqualTo(1);
+    }
 
     @Test
     void logsInAtTheNextMemberIfTheFirstIsDown() throws Exception {
