@@ -1,5 +1,6 @@
 package io.balsa.cli.history;
 
+import io.balsa.cli.keys.PrintableBytes;
 import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.client.Bytes;
@@ -96,7 +97,11 @@ final class BatchWriter {
                 onRejected.accept(writes.getFirst());
                 return;
             }
-            if (!(isTooMuch || lacksLease) || writes.size() == 1) {
+            if (isTooMuch && writes.size() == 1) {
+                var key = PrintableBytes.text(writes.getFirst().key);
+                throw failure.note("Rejected key: %.200s".formatted(key));
+            }
+            if (!(isTooMuch || lacksLease)) {
                 throw failure;
             }
             commit(writes.subList(0, writes.size() / 2));

@@ -45,6 +45,8 @@ public final class ImportCommand implements Callable<Integer> {
     /// The conflicting keys to name.
     private static final int CONFLICTS_SHOWN = 50;
 
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "FILE", description = "JSON lines; - reads standard input.")
@@ -78,8 +80,9 @@ public final class ImportCommand implements Callable<Integer> {
             var number = 1L;
             for (var line = lines.readLine(); line != null; line = lines.readLine(), number++) {
                 try {
-                    if (!line.isBlank()) {
-                        writer.add(write(Json.parse(line)));
+                    var text = line.startsWith(BYTE_ORDER_MARK) ? line.substring(1) : line;
+                    if (!text.isBlank()) {
+                        writer.add(write(Json.parse(text)));
                     }
                 } catch (JsonProcessingException | IllegalArgumentException invalid) {
                     var why =

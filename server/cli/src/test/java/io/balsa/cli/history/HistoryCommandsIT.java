@@ -244,6 +244,15 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void importSkipsAByteOrderMarkAndNamesAnOversizedKey() throws Exception {
+        var line = "{\"key\":\"%s\",\"value\":\"%s\"}\n";
+        var lines = line.formatted("a", "1") + line.formatted("huge", "x".repeat(3 << 20));
+        var file = Files.writeString(directory.resolve("keys"), "\uFEFF" + lines);
+
+        assertThat(run("import " + file).err()).contains("Rejected key: huge", "before: 1.");
+    }
+
+    @Test
     void importsAKeyTwiceAndNamesAnInvalidLine() throws Exception {
         var twice = "{\"key\":\"a\",\"value\":\"1\"}\n{\"key\":\"a\",\"value\":\"2\"}\n";
         var file = Files.writeString(directory.resolve("keys"), twice);
