@@ -161,6 +161,17 @@ class BackupCommandIT {
     }
 
     @Test
+    void offersTheCheckpointOfATimelineThatHasLostItsChanges() throws Exception {
+        backUp(Map.of("backup.url", directory.toString()));
+        var timeline = directory.resolve(directory.toFile().list()[0]);
+        Files.move(timeline.resolve("changes"), directory.resolve("lost"));
+
+        assertThat(fail("backup", "verify", "--from", timeline.toString()))
+                .contains("the changes after revision 1 are missing", "before it is revision 1,");
+        run("backup", "verify", "--from", timeline.toString(), "--revision", "1");
+    }
+
+    @Test
     void rejectsWhatIsNoBackup() {
         assertThat(fail("backup", "list", "--from", directory.toString()))
                 .contains("contains no backup");

@@ -116,7 +116,8 @@ public final class BackupReader {
     private @Nullable String interruption(ObjectName last) {
         var later = changesAfter(last);
         if (later.isEmpty()) {
-            return checkpoints.getLast().compareTo(last) > 0
+            // Expiry never deletes all change objects.
+            return changes.isEmpty() || checkpoints.getLast().compareTo(last) > 0
                     ? "the changes after revision %d are missing".formatted(last.revision())
                     : null;
         }

@@ -41,7 +41,8 @@ public record Timeline(ObjectStore store, String directory) {
     /// @throws IOException if there is none
     public static List<Timeline> findAll(ObjectStore store) throws IOException {
         var names = store.list("");
-        if (names.contains(Kind.CHANGES.directory())) {
+        if (names.contains(Kind.CHANGES.directory())
+                || names.contains(Kind.CHECKPOINTS.directory())) {
             return List.of(new Timeline(store, ""));
         }
         var timelines =
