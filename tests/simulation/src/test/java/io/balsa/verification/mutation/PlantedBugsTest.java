@@ -74,8 +74,8 @@ class PlantedBugsTest {
                 "DiskWriter",
                 new Change("            write(batch);\n", ""),
                 new Change(
-                        "inbox.put(new Inbox.Item.Persisted<>(batch.sequence));",
-                        "inbox.put(new Inbox.Item.Persisted<>(batch.sequence)); write(batch);")),
+                        "inbox.putPersisted(batch.sequence);",
+                        "inbox.putPersisted(batch.sequence); write(batch);")),
         PlantedBug.inCore(
                         "a read is served without a quorum",
                         "LeaderReads",
