@@ -6,6 +6,7 @@ import io.balsa.raft.host.RaftHost;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.simulation.FaultInjector;
+import io.balsa.raft.testkit.simulation.FileCorruption;
 import io.balsa.raft.testkit.simulation.Report;
 import io.balsa.raft.testkit.simulation.Scenario;
 
@@ -20,10 +21,13 @@ import java.util.concurrent.CompletableFuture;
 
 /// Simulates three to five hosts with several groups, under all faults of the simulation of one
 /// group. Requests are rare enough that groups keep becoming quiescent. An operator creates groups,
-/// moves, stops and starts replicas, and drains hosts. Every safety property is checked for each
-/// group.
+/// deletes one, moves, stops and starts replicas, and drains and closes hosts. Every safety
+/// property is checked for each group.
 public final class HostSimulation {
     private static final int VOTERS = 3;
+
+    /// The group that some seeds delete.
+    private static final GroupId DELETED = new GroupId(1);
 
     private final long seed;
     private final SplittableRandom random;
@@ -80,6 +84,9 @@ public final class HostSimulation {
         faults.begin();
         var stepsPerTask = random.nextInt(1, 20);
         var requestsPerStepMax = random.nextInt(1, 4);
+        var stepsPerRestart = 5 << random.nextInt(6);
+        var hasBusyHosts = random.nextBoolean();
+        var deleteAt = cluster.scenario().faultyNanos() * random.nextInt(5, 15) / 10;
         while (cluster.time().now() < cluster.scenario().faultyNanos()) {
             createGroups();
             for (var left = random.nextInt(requestsPerStepMax + 1); left > 0; left--) {
@@ -88,8 +95,52 @@ public final class HostSimulation {
             if (random.nextInt(stepsPerTask) == 0) {
                 pick(cluster.members()).reach(process -> operate(process.host()));
             }
+            if (random.nextInt(stepsPerRestart) == 0) {
+                restart(pick(cluster.members()));
+            }
+            if (hasBusyHosts) {
+                var nanos = random.nextInt(4) * cluster.scenario().timing().heartbeatNanos() / 4;
+                pick(cluster.members()).setLinger(_ -> nanos);
+            }
+            if (cluster.time().now() >= deleteAt && random.nextInt(8) == 0) {
+                deleteOn(pick(cluster.members()));
+            }
             cluster.step();
         }
+    }
+
+    private void restart(SimulatedHost host) {
+        if (random.nextInt(4) == 0) {
+            host.close();
+        }
+        if (cluster.canSpareDiskOf(host.id())) {
+            var directory = random.nextInt(3) == 0 ? "log" : "snapshots/" + pickGroup().value();
+            host.corrupt(directory, pick(List.of(FileCorruption.values())));
+            host.startAndFail(random.nextInt(20));
+        }
+        var outage = random.nextLong(cluster.scenario().timing().electionMaxNanos());
+        cluster.time().after(outage, host::start);
+    }
+
+    private void deleteOn(SimulatedHost host) {
+        cluster.markDeleted(DELETED);
+        host.reach(process -> track("delete", process.host().delete(DELETED)));
+    }
+
+    private boolean isDeletedEverywhere() {
+        return cluster.members().stream().noneMatch(it -> it.host().groups().contains(DELETED));
+    }
+
+    /// A move that was in progress may create one more replica.
+    private void finishDeletion() {
+        cluster.runUntil(
+                "the group is deleted",
+                10,
+                () -> {
+                    cluster.members().forEach(this::deleteOn);
+                    cluster.run(3);
+                    return isDeletedEverywhere();
+                });
     }
 
     /// Repeats the creation on any of a group's hosts until it has succeeded.
@@ -145,11 +196,16 @@ public final class HostSimulation {
                     return cluster.groups().stream()
                             .noneMatch(group -> cluster.membership(group).isEmpty());
                 });
-        new HostLivenessCheck(cluster, clients).run(pick(cluster.members()), random.nextBoolean());
-        for (var group : cluster.groups()) {
-            cluster.group(group).durability().checkEveryoneHasAll();
-            cluster.group(group).checkLinearizability();
+        var isDeleting = !cluster.groups().contains(DELETED);
+        if (isDeleting) {
+            finishDeletion();
         }
+        new HostLivenessCheck(cluster, clients).run(pick(cluster.members()), random.nextBoolean());
+        if (isDeleting && !isDeletedEverywhere()) {
+            throw new Violation("DeletedStaysDeleted", DELETED + " has a replica again");
+        }
+        cluster.groups().forEach(group -> cluster.group(group).durability().checkEveryoneHasAll());
+        initialHosts.keySet().forEach(group -> cluster.group(group).checkLinearizability());
     }
 
     private GroupId pickGroup() {

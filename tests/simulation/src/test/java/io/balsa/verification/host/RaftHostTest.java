@@ -18,6 +18,7 @@ import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.raft.testkit.history.Register;
+import io.balsa.raft.testkit.simulation.FileCorruption;
 import io.balsa.raft.testkit.simulation.RegisterMap;
 import io.balsa.raft.testkit.simulation.Scenario;
 import io.balsa.raft.testkit.world.Delay;
@@ -30,12 +31,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// The operations of hosts, in virtual time and without faults.
@@ -257,6 +262,67 @@ class RaftHostTest {
     }
 
     @Test
+    void theGroupsOfABusyHostNeedFewerMessagesPerWrite() {
+        assertThat(messagesUnderLoad(true)).isLessThan(messagesUnderLoad(false) * 3 / 4);
+    }
+
+    /// Each of 40 groups gets a write every 5 ms, on hosts whose lanes wait 2 ms for a thread.
+    private static long messagesUnderLoad(boolean lingers) {
+        var hosts =
+                new SimulatedHosts(
+                        calm(), 3, HostOptions.DEFAULT.withoutBalancing(), new SplittableRandom(1));
+        var delay = new Delay(2 * MILLISECOND, MILLISECOND / 10);
+        for (var host : hosts.members()) {
+            host.machine().setProcessingDelays(new ProcessingDelays(delay, delay));
+            host.setLinger(nanos -> lingers ? nanos : 0);
+            host.start();
+        }
+        var first = hosts.hostOf(id(1)).host();
+        var nodes =
+                LongStream.rangeClosed(1, 40)
+                        .mapToObj(number -> first.create(new GroupId(number), VOTERS))
+                        .toList();
+        hosts.run(5);
+        var before = hosts.messagesOfMembers();
+        var writes = new ArrayList<CompletableFuture<?>>();
+        for (var round = 0; round < 30; round++) {
+            nodes.forEach(node -> writes.add(node.resultNow().propose(put(1))));
+            hosts.time().runUntil(hosts.time().now() + 5 * MILLISECOND);
+        }
+        hosts.step();
+        assertThat(writes).allMatch(write -> write.isDone() && !write.isCompletedExceptionally());
+        return hosts.messagesOfMembers() - before;
+    }
+
+    @Test
+    void anIdleHostDelaysNoCommit() {
+        create(12);
+        var leader = cluster.leaderOf(GROUP).orElseThrow();
+        var busy = cluster.coverage().of("iterations on a busy host");
+
+        var _ = clients.write(cluster.hostOf(leader.member()), GROUP);
+        runMillis(5);
+
+        assertThat(cluster.states(GROUP)).allMatch(it -> it.appliedIndex() > leader.commitIndex());
+        assertThat(cluster.coverage().of("iterations on a busy host")).isEqualTo(busy);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aSingleWriteDoesNotLingerOnABusyHost(int voters) {
+        create(0);
+        await(host(1).create(GROUP, new TreeSet<>(cluster.ids().subList(0, voters))));
+        liveness.awaitSilence();
+        cluster.members().forEach(host -> host.setLinger(_ -> 50 * MILLISECOND));
+
+        for (var host = 1; host <= voters; host++) {
+            var written = node(host, GROUP).propose(put(1));
+            runMillis(10);
+            assertThat(written).isCompleted();
+        }
+    }
+
+    @Test
     void rejectsWhatIsNotPossibleAndSaysWhy() {
         create(12);
 
@@ -281,6 +347,14 @@ class RaftHostTest {
         assertThat(registry.get("raft.host.groups").gauge().value()).isEqualTo(6);
         assertThat(registry.get("raft.host.leaders").gauge().value()).isEqualTo(2);
         assertThat(registry.get("raft.host.elections.won").functionCounter().count()).isEqualTo(2);
+    }
+
+    private static ByteBuffer put(int bytes) {
+        return new RegisterMap().command("key", new Register.Action.Put("v".repeat(bytes)));
+    }
+
+    private void runMillis(long millis) {
+        cluster.time().runUntil(cluster.time().now() + millis * MILLISECOND);
     }
 
     private void assertFails(CompletableFuture<?> operation, String reason) {

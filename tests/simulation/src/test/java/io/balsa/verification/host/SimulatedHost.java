@@ -22,6 +22,7 @@ import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.history.Register.Result;
 import io.balsa.raft.testkit.simulation.FaultTarget;
+import io.balsa.raft.testkit.simulation.FileCorruption;
 import io.balsa.raft.testkit.simulation.RegisterMap;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedMachine;
@@ -30,6 +31,7 @@ import io.balsa.raft.testkit.world.SimulatedRuntime;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 
 /// One host, through all its restarts.
 final class SimulatedHost implements FaultTarget {
@@ -52,6 +55,7 @@ final class SimulatedHost implements FaultTarget {
     private RaftOptions options;
     private @Nullable Incarnation incarnation;
     private boolean hasBadReads;
+    private LongUnaryOperator linger = LongUnaryOperator.identity();
 
     SimulatedHost(
             SimulatedHosts cluster,
@@ -78,6 +82,19 @@ final class SimulatedHost implements FaultTarget {
     /// Takes effect at the next start.
     void setPriority(int priority) {
         options = options.withPriority(priority);
+    }
+
+    /// Replaces the linger that the host derives from its load.
+    void setLinger(LongUnaryOperator linger) {
+        this.linger = linger;
+    }
+
+    private long lingerNanos(long measured) {
+        var nanos = linger.applyAsLong(measured);
+        if (nanos > 0) {
+            cluster.coverage().count("iterations on a busy host");
+        }
+        return nanos;
     }
 
     boolean isUp() {
@@ -159,6 +176,31 @@ final class SimulatedHost implements FaultTarget {
         cluster.onDiskLost(id);
     }
 
+    /// Closes the host gracefully, and ends its process.
+    void close() {
+        if (incarnation != null) {
+            incarnation.host.close();
+            cluster.note("host closes");
+            crash();
+        }
+    }
+
+    /// Crashes the host, and corrupts a file in `directory`. Its next start has to repair that.
+    void corrupt(String directory, FileCorruption corruption) {
+        crash();
+        restoreReads();
+        machine.disk().cancelPowerFailure();
+        machine.disk().powerOn();
+        try {
+            if (corruption.inflict(machine.disk().directory(directory), random) != null) {
+                cluster.note(corruption + " in " + directory.replaceAll("/.*", ""));
+                cluster.onCorrupted(id);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     @Override
     public void pause() {
         if (incarnation != null) {
@@ -190,6 +232,7 @@ final class SimulatedHost implements FaultTarget {
         private final SimulatedRuntime process;
         private final Map<GroupId, RegisterMap> registers = new HashMap<>();
         private final Set<RaftNode<Result>> watched = new HashSet<>();
+        private final Set<GroupId> opened = new HashSet<>();
         private final RaftHost<Result> host;
 
         Incarnation(SimulatedRuntime process) throws IOException {
@@ -236,6 +279,10 @@ final class SimulatedHost implements FaultTarget {
             return host;
         }
 
+        void stall(String lane, long nanos) {
+            process.stall(lane, nanos);
+        }
+
         boolean isAlive() {
             return process.isAlive();
         }
@@ -256,8 +303,16 @@ final class SimulatedHost implements FaultTarget {
             if (!cluster.isChecked(group)) {
                 return setup;
             }
-            cluster.onReplicaStarts(group, setup.member());
-            return cluster.group(group).observe(setup, registers(group), () -> onTurn(group));
+            cluster.onReplicaStarts(group, setup.member(), setup.environment().store().recovery());
+            var lingering = LingerOverride.install(setup, SimulatedHost.this::lingerNanos);
+            var checked = cluster.group(group);
+            var log = checked.checker().groupLogs().of(setup.member());
+            var durableBase = log.base();
+            var observed = checked.observe(lingering, registers(group), () -> onTurn(group));
+            if (!opened.add(group)) {
+                log.allowBase(durableBase);
+            }
+            return observed;
         }
 
         @Override

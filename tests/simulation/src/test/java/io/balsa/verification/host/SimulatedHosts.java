@@ -1,10 +1,12 @@
 package io.balsa.verification.host;
 
+import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.host.HostOptions;
 import io.balsa.raft.host.RaftHost;
+import io.balsa.raft.log.RecoveredLog;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftState;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,8 +55,15 @@ final class SimulatedHosts implements FaultTarget.Cluster {
     private final Map<GroupId, Set<MemberId>> started = new LinkedHashMap<>();
 
     private final Set<GroupId> unchecked = new HashSet<>();
+    private final Set<GroupId> deleted = new HashSet<>();
+
+    /// The replicas that have not started since a file of their host was corrupted.
+    private final Set<Placement> suspects = new HashSet<>();
+
     private long messagesOfMembers;
     private @Nullable Violation violation;
+
+    private record Placement(GroupId group, MemberId host) {}
 
     SimulatedHosts(Scenario scenario, int count, HostOptions options, SplittableRandom random) {
         this.scenario = scenario;
@@ -132,8 +142,16 @@ final class SimulatedHosts implements FaultTarget.Cluster {
         return !unchecked.contains(group);
     }
 
+    /// From now on the group only has to be safe.
+    void markDeleted(GroupId group) {
+        deleted.add(group);
+    }
+
+    /// The groups that are not being deleted.
     Set<GroupId> groups() {
-        return groups.keySet();
+        var remaining = new LinkedHashSet<>(groups.keySet());
+        remaining.removeAll(deleted);
+        return remaining;
     }
 
     /// The last membership that is known to be committed.
@@ -159,7 +177,22 @@ final class SimulatedHosts implements FaultTarget.Cluster {
                 .max(Comparator.comparingLong(RaftState::term));
     }
 
-    void onReplicaStarts(GroupId group, MemberId member) {
+    void onCorrupted(MemberId host) {
+        groups.keySet().forEach(group -> suspects.add(new Placement(group, host)));
+    }
+
+    /// After corruption, a replica must either know of its loss or have everything that it wrote.
+    void onReplicaStarts(GroupId group, MemberId member, RecoveredLog found) {
+        if (suspects.remove(new Placement(group, RaftHost.hostOf(member)))
+                && found.ballot().unproven()
+                && found.log().lastIndex() == 0) {
+            if (found.ballot().repairing()) {
+                note("corrupt logs replaced");
+                group(group).checker().onLogReplaced(member, found.ballot());
+            } else if (found.ballot().equals(Ballot.NONE)) {
+                group(group).checker().onDiskLost(member);
+            }
+        }
         if (started.computeIfAbsent(group, _ -> new TreeSet<>()).add(member)
                 && !RaftHost.hostOf(member).equals(member)) {
             note("replicas that returned to a host");
@@ -168,13 +201,16 @@ final class SimulatedHosts implements FaultTarget.Cluster {
 
     @Override
     public boolean canSpareDiskOf(MemberId host) {
-        return groups().stream().allMatch(this::hasAllCopies);
+        return groups.keySet().stream().allMatch(this::hasAllCopies);
     }
 
     private boolean hasAllCopies(GroupId group) {
         var logs = group(group).checker().groupLogs();
         var members = membership(group).members();
         return members.size() >= 3
+                && members.stream()
+                        .map(member -> new Placement(group, RaftHost.hostOf(member)))
+                        .noneMatch(suspects::contains)
                 && members.stream().noneMatch(member -> logs.of(member).ballotOnDisk().unproven());
     }
 

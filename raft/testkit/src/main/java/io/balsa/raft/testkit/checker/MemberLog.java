@@ -79,6 +79,12 @@ public final class MemberLog {
         return purged;
     }
 
+    /// The log on disk may still begin after `earlier`. A member that restarts within its process
+    /// sees purges that are not durable yet.
+    public void allowBase(EntryId earlier) {
+        base = earlier;
+    }
+
     /// A snapshot that is ahead of the log replaces it at once.
     void start(RecoveredLog recovery, @Nullable SnapshotMetadata snapshot, GroupLogs groupLogs) {
         base = recovery.log().previous();

@@ -2,7 +2,7 @@ package io.balsa.raft.testkit.simulation;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.balsa.raft.testkit.world.SimulatedDisk;
+import io.balsa.raft.log.disk.Disk;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +35,7 @@ public enum FileCorruption {
     }
 
     /// Corrupts a non-empty sector. Returns its file, or null if there is none.
-    public @Nullable String inflict(SimulatedDisk disk, SplittableRandom random)
-            throws IOException {
+    public @Nullable String inflict(Disk disk, SplittableRandom random) throws IOException {
         var sectors = sectors(disk);
         if (sectors.isEmpty()) {
             return null;
@@ -66,7 +65,7 @@ public enum FileCorruption {
         return sectors.get(random.nextInt(sectors.size()));
     }
 
-    private static void read(SimulatedDisk disk, Sector sector, byte[] target) throws IOException {
+    private static void read(Disk disk, Sector sector, byte[] target) throws IOException {
         try (var file = disk.open(sector.file)) {
             file.read(sector.position, ByteBuffer.wrap(target));
         }
@@ -74,7 +73,7 @@ public enum FileCorruption {
 
     /// Grouped by file. The last frame of the log loses no sector: that is indistinguishable from a
     /// torn write (docs/internals/log-format.md, "What cannot be detected").
-    private List<List<Sector>> sectors(SimulatedDisk disk) throws IOException {
+    private List<List<Sector>> sectors(Disk disk) throws IOException {
         var files = new ArrayList<List<Sector>>();
         var sparesAFrame = this != BIT_ROT;
         for (var name : disk.list().reversed()) {
@@ -98,7 +97,7 @@ public enum FileCorruption {
         return files;
     }
 
-    private static String content(SimulatedDisk disk, String name) throws IOException {
+    private static String content(Disk disk, String name) throws IOException {
         try (var file = disk.open(name)) {
             var bytes = new byte[Math.toIntExact(file.size())];
             file.read(0, ByteBuffer.wrap(bytes));
