@@ -323,6 +323,45 @@ class RaftHostTest {
     }
 
     @Test
+    void aSoleReplicaWithACorruptSnapshotKeepsItsData() throws IOException {
+        create(0);
+        await(host(1).create(GROUP, Set.of(id(1))));
+        writeUntilPurged();
+        var sole = cluster.hostOf(id(1));
+        var disk = sole.machine().disk();
+        var snapshot = "snapshots/1/" + disk.directory("snapshots/1").list().getFirst();
+
+        disk.flipBit(snapshot, 200);
+        sole.crash();
+        sole.start();
+        cluster.run(3);
+        assertThat(host(1).status().stopped()).isOne();
+
+        disk.flipBit(snapshot, 200);
+        await(host(1).start(GROUP));
+        liveness.awaitSilence();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aCorruptSnapshotIsRepairedFromTheOtherReplicas(int host) {
+        create(1);
+        writeUntilPurged();
+
+        cluster.hostOf(id(host)).corrupt("snapshots/1", FileCorruption.LOST_WRITE);
+        cluster.hostOf(id(host)).start();
+        liveness.awaitSilence();
+
+        assertThat(cluster.coverage().of("corrupt logs replaced")).isOne();
+    }
+
+    private void writeUntilPurged() {
+        for (var i = 0; i < 10; i++) {
+            await(node(1, GROUP).propose(put(1)));
+        }
+    }
+
+    @Test
     void rejectsWhatIsNotPossibleAndSaysWhy() {
         create(12);
 

@@ -6,8 +6,10 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
 import io.balsa.raft.host.HostSetup;
 import io.balsa.raft.host.RaftHost;
+import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.shared.SharedLog;
+import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
@@ -44,6 +46,10 @@ import java.util.stream.Stream;
 /// **Threads.** Replicas are added and removed on the [ControlLane] only. Any thread may look them
 /// up.
 ///
+/// **Corruption.** A repair discards the replica's log, which may be the only one, and the corrupt
+/// snapshot may have the only copy of the membership. So a corrupt replica stays stopped and
+/// unchanged until a leader or a candidate calls it.
+///
 /// **Crashes.** A deletion begins with its tombstone, and is repeated after a crash until the
 /// tombstone says that it has finished. Only then can the next replica of the group start.
 public final class Replicas<R> {
@@ -57,6 +63,9 @@ public final class Replicas<R> {
     private final SplittableRandom random;
     private final Map<GroupId, Running<R>> running = new ConcurrentHashMap<>();
     private final Set<GroupId> stopped = ConcurrentHashMap.newKeySet();
+
+    /// The stopped replicas that are repaired on demand.
+    private final Set<GroupId> corrupt = ConcurrentHashMap.newKeySet();
 
     /// The groups whose replica is about to be created on demand.
     private final Set<GroupId> demanded = ConcurrentHashMap.newKeySet();
@@ -152,7 +161,8 @@ public final class Replicas<R> {
         var group = routed.group();
         var order = routed.to().compareTo(tombstones.memberOf(group));
         return createsReplica(routed.message())
-                && (order > 0 || (order == 0 && !stopped.contains(group)))
+                && (order > 0
+                        || (order == 0 && (!stopped.contains(group) || corrupt.contains(group))))
                 && (exists(group) || hasRoom());
     }
 
@@ -251,6 +261,9 @@ public final class Replicas<R> {
     }
 
     private CompletableFuture<Void> startAndDeliver(PeerMessage.Routed routed) throws IOException {
+        if (corrupt.contains(routed.group())) {
+            repair(routed.group());
+        }
         ensureRunning(routed.group()).receive(routed);
         return completedFuture(null);
     }
@@ -294,11 +307,23 @@ public final class Replicas<R> {
     }
 
     private MemberStores openStores(GroupId group) throws IOException {
+        corrupt.remove(group);
         var snapshots = setup.environment().disk().directory(snapshotDirectory(group));
-        var stores =
-                MemberStores.open(log.files(group.value()), snapshots, setup.hosts().size() > 1);
-        stores.repairs().forEach(repair -> LOG.warn("group {}: {}", group.value(), repair));
-        return stores;
+        try {
+            return MemberStores.openIntact(log.files(group.value()), snapshots);
+        } catch (CorruptLogException | CorruptSnapshotException e) {
+            corrupt.add(group);
+            throw e;
+        }
+    }
+
+    /// A repair that fails is not repeated until the replica is started again.
+    private void repair(GroupId group) throws IOException {
+        corrupt.remove(group);
+        var snapshots = setup.environment().disk().directory(snapshotDirectory(group));
+        try (var stores = MemberStores.open(log.files(group.value()), snapshots, true)) {
+            stores.repairs().forEach(repair -> LOG.warn("group {}: {}", group.value(), repair));
+        }
     }
 
     private static String snapshotDirectory(GroupId group) {
@@ -322,6 +347,7 @@ public final class Replicas<R> {
     }
 
     private CompletableFuture<Void> shutDown(GroupId group) {
+        corrupt.remove(group);
         var replica = running(group);
         if (replica == null) {
             return completedFuture(null);

@@ -55,6 +55,14 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                 : openVerified(log, snapshots, files);
     }
 
+    /// Opens and [verifies][#verify] both, for a caller that decides later whether to repair them.
+    /// Deletes what an earlier repair has quarantined, once the member has recovered.
+    public static MemberStores openIntact(LogFiles log, Disk snapshots) throws IOException {
+        var stores = openVerified(log, snapshots, null);
+        stores.deleteQuarantinedIfRecovered(log, snapshots);
+        return stores;
+    }
+
     private static MemberStores openUnchanged(LogFiles log, Disk snapshots) throws IOException {
         var opened = log.open();
         try {
