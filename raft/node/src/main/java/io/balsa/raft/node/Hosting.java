@@ -18,6 +18,9 @@ public interface Hosting {
     /// the event loop when it is granted.
     Permits.Permit electionPermit();
 
+    /// Takes the place of [#electionPermit] after several campaigns in a row have failed.
+    Permits.Permit retryPermit();
+
     /// Limits how many groups at a time send snapshots.
     Permits transfers();
 

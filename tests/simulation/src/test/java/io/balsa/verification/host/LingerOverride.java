@@ -54,6 +54,11 @@ record LingerOverride(Hosting host, LongUnaryOperator linger) implements Hosting
     }
 
     @Override
+    public Permits.Permit retryPermit() {
+        return host.retryPermit();
+    }
+
+    @Override
     public Permits transfers() {
         return host.transfers();
     }

@@ -362,6 +362,49 @@ class RaftHostTest {
     }
 
     @Test
+    void groupsThatCannotElectALeaderDoNotSuspendBalancing() {
+        cluster.hostOf(id(2)).setPriority(50);
+        create(12);
+        for (var number = 2; number <= 12; number++) {
+            var group = new GroupId(number);
+            await(host(1).stop(group));
+            await(host(3).stop(group));
+            var _ = clients.write(cluster.hostOf(id(2)), group);
+        }
+        cluster.run(20);
+
+        var leader = cluster.leaderOf(GROUP).orElseThrow().member();
+        await(node((int) leader.value(), GROUP).membership().transferLeadership(id(2)));
+        cluster.run(3);
+        assertThat(host(2).status().leaders()).isZero();
+
+        cluster.groups().forEach(group -> await(host(1).start(group)));
+        cluster.groups().forEach(group -> await(host(3).start(group)));
+        liveness.awaitSilence();
+    }
+
+    @Test
+    void leadersStayWhileCreationsWait() {
+        create(0);
+        for (var number = 1; number <= 4; number++) {
+            var _ = host(1).create(new GroupId(number), VOTERS);
+        }
+        cluster.hostOf(id(4)).crash();
+        cluster.network().resetConnectionsOf(id(4));
+        var slow =
+                LongStream.rangeClosed(5, 12)
+                        .mapToObj(
+                                number -> host(1).create(new GroupId(number), Set.of(id(1), id(4))))
+                        .toList();
+
+        runMillis(1_200);
+        assertThat(slow.getLast()).isNotDone();
+        assertThat(host(1).status().leaders()).isEqualTo(4);
+
+        cluster.runUntil("leaders are balanced", 5, () -> host(1).status().leaders() == 2);
+    }
+
+    @Test
     void rejectsWhatIsNotPossibleAndSaysWhy() {
         create(12);
 

@@ -89,7 +89,7 @@ public final class LeaderBalancer {
 
     private void run() {
         var now = shared.runtime().now();
-        var isCalm = shared.elections().waiting() == 0;
+        var isCalm = shared.elections().waiting() == 0 && shared.creations().waiting() == 0;
         if (isDraining || (setup.options().balancesLeaders() && isCalm)) {
             new Round(now).run();
         }

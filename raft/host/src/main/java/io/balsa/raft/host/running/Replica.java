@@ -38,6 +38,7 @@ public final class Replica<R> implements Hosting {
     private final Consumer<Replica<R>> onRemoved;
     private final MemoryBudget.Account memory;
     private final Permits.Permit electionPermit;
+    private final Permits.Permit retryPermit;
     private final Logger logger;
     private final GroupLink link = new GroupLink();
     private final InitialVoters initialVoters = new InitialVoters();
@@ -64,6 +65,7 @@ public final class Replica<R> implements Hosting {
         this.onRemoved = onRemoved;
         memory = shared.memory().openAccount();
         electionPermit = shared.elections().permit(this::expediteLoop);
+        retryPermit = shared.electionRetries().permit(this::expediteLoop);
         logger = new GroupLogger(group);
     }
 
@@ -195,6 +197,11 @@ public final class Replica<R> implements Hosting {
     @Override
     public Permits.Permit electionPermit() {
         return electionPermit;
+    }
+
+    @Override
+    public Permits.Permit retryPermit() {
+        return retryPermit;
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.Transport;
-import io.balsa.raft.node.hosting.Permits;
 import io.balsa.raft.node.runtime.FailFastRuntime;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.NodeRuntime;
@@ -62,7 +61,6 @@ public final class RunningHost<R> {
     private final Shared shared;
     private final Replicas<R> replicas;
     private final LeaderBalancer balancer;
-    private final Permits creations;
     private final SplittableRandom random;
     private final long incarnation;
     private final AtomicBoolean isClosing = new AtomicBoolean();
@@ -81,7 +79,6 @@ public final class RunningHost<R> {
         runtime = new FailFastRuntime(environment.runtime(), this::fail);
         random = environment.random().split();
         incarnation = random.nextLong();
-        creations = new Permits(setup.options().electionsMax());
         logLane = environment.resources().add(runtime.lane("log", this::flush));
         peersLane = runtime.nonBlockingLane("peers", this::runPeers);
         var link = environment.transport().join(HOSTS, new MessageReceiver());
@@ -171,7 +168,8 @@ public final class RunningHost<R> {
     private CompletableFuture<RaftNode<R>> withPermit(
             Supplier<CompletableFuture<RaftNode<R>>> creation) {
         var granted = new CompletableFuture<Void>();
-        var permit = creations.permit(() -> runtime.callBack(() -> granted.complete(null)));
+        var permit =
+                shared.creations().permit(() -> runtime.callBack(() -> granted.complete(null)));
         if (permit.tryAcquire()) {
             granted.complete(null);
         }

@@ -19,10 +19,13 @@ record Shared(
         Transport.Link link,
         Peers peers,
         Permits elections,
+        Permits electionRetries,
+        Permits creations,
         Permits transfers,
         RateLimiter transferRate,
         MemoryBudget memory,
         AtomicInteger leaders) {
+    private static final int ELECTIONS_PER_RETRY = 4;
 
     static Shared of(HostSetup<?> setup, NodeRuntime runtime, Transport.Link link, Peers peers) {
         var transfer = setup.groups().snapshots().transfer();
@@ -31,6 +34,8 @@ record Shared(
                 new GroupScheduler(runtime),
                 link,
                 peers,
+                new Permits(setup.options().electionsMax()),
+                new Permits(Math.ceilDiv(setup.options().electionsMax(), ELECTIONS_PER_RETRY)),
                 new Permits(setup.options().electionsMax()),
                 new Permits(transfer.transfersMax()),
                 new RateLimiter(transfer.bytesPerSecondMax(), transfer.windowBytes()),

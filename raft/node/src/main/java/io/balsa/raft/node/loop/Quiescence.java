@@ -13,6 +13,7 @@ import io.balsa.raft.node.Hosting;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.hosting.Permits;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,12 +43,16 @@ import java.util.function.Consumer;
 /// **Pacing.** When a host starts or fails, thousands of groups need an election. If all began at
 /// once, their messages would queue for longer than the election timeout, and none would finish. So
 /// a member without a leader campaigns only with a permit, and only if a quorum of hosts is live.
+/// One whose campaigns keep failing waits in a separate, slower queue, where it delays no failover.
 final class Quiescence {
     private static final long NEVER = Long.MAX_VALUE;
     private static final long LONG_AGO = Long.MIN_VALUE;
 
     /// How long members on live hosts may be silent, in maximum election timeouts.
     private static final int SILENT_ELECTIONS_MAX = 3;
+
+    /// After this many failed campaigns in a row, a member needs a [Hosting#retryPermit].
+    private static final int FAILED_CAMPAIGNS_MAX = 3;
 
     private final MemberId self;
     private final Timing timing;
@@ -87,6 +92,9 @@ final class Quiescence {
 
     /// Since when the member has used its permit; [#NEVER] if it has none.
     private long permittedAt = NEVER;
+
+    /// Selects the permit, so it changes only while none is held or requested.
+    private long failedCampaigns;
 
     /// The leader's request in this iteration, unless an event has overtaken it.
     private PeerMessage.@Nullable Quiesce requested;
@@ -321,8 +329,12 @@ final class Quiescence {
         }
     }
 
+    private Permits.Permit permit() {
+        return failedCampaigns < FAILED_CAMPAIGNS_MAX ? host.electionPermit() : host.retryPermit();
+    }
+
     private boolean acquirePermit(long now) {
-        if (!host.electionPermit().tryAcquire()) {
+        if (!permit().tryAcquire()) {
             return false;
         }
         permittedAt = Math.min(permittedAt, now);
@@ -384,8 +396,10 @@ final class Quiescence {
                         : now >= permitExpiry()
                                 || (raft.leader() != null && raft.heardAt() >= permittedAt);
         if (isDone) {
-            host.electionPermit().release();
+            var campaigns = failedCampaigns + (permittedAt == NEVER ? 0 : 1);
+            permit().release();
             permittedAt = NEVER;
+            failedCampaigns = raft.leader() == null ? campaigns : 0;
         }
     }
 
@@ -448,7 +462,7 @@ final class Quiescence {
 
     /// Only call this after the event loop has stopped.
     void close() {
-        host.electionPermit().release();
+        permit().release();
         if (isLeader()) {
             resign();
         }
