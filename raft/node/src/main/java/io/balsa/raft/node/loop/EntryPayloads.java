@@ -204,10 +204,14 @@ final class EntryPayloads {
     /// Charges the cache and `otherBytes` to a host's budget, and shrinks the cache if that is
     /// exhausted.
     void charge(MemoryBudget.Account memory, long otherBytes) {
+        setCharge(memory, cache.bytes() + otherBytes);
         if (memory.isExhausted()) {
             shrinkCache();
+            setCharge(memory, cache.bytes() + otherBytes);
         }
-        var bytes = cache.bytes() + otherBytes;
+    }
+
+    private void setCharge(MemoryBudget.Account memory, long bytes) {
         memory.add(bytes - chargedBytes);
         chargedBytes = bytes;
     }
