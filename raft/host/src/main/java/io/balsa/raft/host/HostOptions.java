@@ -2,8 +2,9 @@ package io.balsa.raft.host;
 
 /// The limits and the behavior of a host as a whole.
 ///
-/// @param memoryBytesMax the budget for unapplied commands and cached entries of all groups. Above
-///   it, groups that hold more than an equal share reject proposals
+/// @param memoryBytesMax the budget for unapplied commands, queued messages and cached entries of
+///   all groups. Above it, groups that hold more than an equal share reject proposals and drop
+///   messages
 /// @param groupsMax the maximum number of replicas
 /// @param electionsMax the maximum number of groups that campaign at the same time
 /// @param balancesLeaders whether the host transfers leadership to hosts that have a higher

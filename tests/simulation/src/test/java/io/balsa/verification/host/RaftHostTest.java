@@ -405,6 +405,22 @@ class RaftHostTest {
     }
 
     @Test
+    void queuedMessagesAreLimitedByTheMemoryBudget() {
+        create(1);
+        cluster.hostOf(id(3)).reach(process -> process.stall("groups", 200 * MILLISECOND));
+
+        for (var i = 0; i < 10; i++) {
+            var written = node(1, GROUP).propose(put(6_000));
+            runMillis(10);
+            assertThat(written).isCompleted();
+        }
+
+        assertThat(host(3).status().memoryBytes()).isBetween(20_000L, 30_000L);
+        liveness.awaitSilence();
+        assertThat(host(3).status().memoryBytes()).isZero();
+    }
+
+    @Test
     void rejectsWhatIsNotPossibleAndSaysWhy() {
         create(12);
 

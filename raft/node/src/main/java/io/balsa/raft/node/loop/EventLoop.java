@@ -356,11 +356,11 @@ final class EventLoop<R> {
     /// Whether a member with a host has deferred or dropped `item`.
     private boolean isHeldBack(Inbox.Item<R> item, Quiescence quiescence) {
         if (item instanceof Inbox.Item.ChangeGroup
-                || item instanceof Inbox.Item.Receive<R>(_, PeerMessage.ChangeRequest _, _)) {
+                || item instanceof Inbox.Item.Receive<R>(_, PeerMessage.ChangeRequest _, _, _)) {
             return quiescence.defersChange(now) && deferred.add(item);
         }
         // More entries would only queue for the disk. The leader resends them.
-        return item instanceof Inbox.Item.Receive<R>(_, PeerMessage.Protocol _, var bytes)
+        return item instanceof Inbox.Item.Receive<R>(_, PeerMessage.Protocol _, var bytes, _)
                 && bytes > 0
                 && host != null
                 && host.memory().isExhausted()
@@ -387,7 +387,7 @@ final class EventLoop<R> {
                 timeouts.add(query);
             }
             case Inbox.Item.ExpireLater<R>(var request) -> timeouts.add(request);
-            case Inbox.Item.Receive<R>(var from, var message, _) -> receive(from, message);
+            case Inbox.Item.Receive<R>(var from, var message, _, _) -> receive(from, message);
             case Inbox.Item.Unreachable<R>(var member) -> {
                 proposals.onUnreachable(member, now);
                 step(new Event.Unreachable(member));

@@ -52,7 +52,11 @@ public final class Inbox<R> {
         /// A request that another lane completes, and whose timeout the loop enforces.
         record ExpireLater<R>(PendingRequest request) implements Item<R> {}
 
-        record Receive<R>(MemberId from, PeerMessage message, long bytes) implements Item<R> {}
+        /// A peer message.
+        ///
+        /// @param isCharged whether it counts towards the host's memory budget
+        record Receive<R>(MemberId from, PeerMessage message, long bytes, boolean isCharged)
+                implements Item<R> {}
 
         record Unreachable<R>(MemberId member) implements Item<R> {}
 
@@ -170,12 +174,19 @@ public final class Inbox<R> {
     }
 
     /// Adds a peer message. Returns false if the queue is full.
+    ///
+    /// Only a backlog is subject to the host's budget. The first payload is always accepted,
+    /// because the group may need it to complete the commands that hold its memory.
     boolean offerMessage(MemberId from, PeerMessage message) {
         var bytes = message.bytes();
-        if (messages.add(1, bytes) != null) {
+        var account = memory != null && bytes > 0 && messages.hasBytes() ? memory : null;
+        if ((account != null && account.isExhausted()) || messages.add(1, bytes) != null) {
             return false;
         }
-        items.add(new Item.Receive<>(from, message, bytes));
+        if (account != null) {
+            account.add(bytes);
+        }
+        items.add(new Item.Receive<>(from, message, bytes, account != null));
         wake.run();
         return true;
     }
@@ -252,8 +263,11 @@ public final class Inbox<R> {
             if (item == null) {
                 return false;
             }
-            if (item instanceof Item.Receive<R>(_, _, var bytes)) {
+            if (item instanceof Item.Receive<R>(_, _, var bytes, var isCharged)) {
                 messages.remove(1, bytes);
+                if (isCharged) {
+                    charge(-bytes);
+                }
             } else if (itemCount(item) > 0) {
                 requests.remove(itemCount(item), bytes(item));
                 charge(-bytes(item));

@@ -53,6 +53,10 @@ public final class QueueBudget {
         return exceeded;
     }
 
+    boolean hasBytes() {
+        return (packed.get() & BYTES_MASK) > 0;
+    }
+
     public void remove(int itemCount, long size) {
         packed.getAndAdd(-packed(itemCount, size));
     }
