@@ -11,6 +11,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.RaftOptions;
 import io.balsa.raft.core.Timing;
 import io.balsa.raft.node.Applied;
+import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.StateView;
@@ -20,6 +21,8 @@ import io.balsa.raft.testkit.network.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,8 +39,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Hosts with real sockets, disks and threads. `HostSimulationTest` covers faults.
 class RaftHostIT {
@@ -159,6 +164,46 @@ class RaftHostIT {
 
         assertThat(wasBehind).isTrue();
         assertThat(backlog.getLast().get(30, SECONDS).result()).isEqualTo(500);
+    }
+
+    /// The other group's read is queued from the only apply thread, so the order is certain.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFewSlowCommandsOrReadsEndTheTurnOfTheirGroup(boolean reads) throws Exception {
+        var steps = new AtomicInteger();
+        var queued = new CountDownLatch(1);
+        var stepsBeforeOther = new CompletableFuture<Integer>();
+        Supplier<Integer> step =
+                () -> {
+                    await(queued, 30_000);
+                    var other = host(1).node(new GroupId(2)).orElseThrow();
+                    var _ =
+                            other.read(
+                                    Consistency.LOCAL,
+                                    () -> stepsBeforeOther.complete(steps.get()));
+                    await(new CountDownLatch(1), 15);
+                    return steps.incrementAndGet();
+                };
+        var host =
+                openAlone(_ ->
+                        new Counter(() -> {
+                            var _ = step.get();
+                        }));
+        var slow = host.create(new GroupId(1), Set.of(id(1))).get(30, SECONDS);
+        host.create(new GroupId(2), Set.of(id(1))).get(30, SECONDS);
+
+        List<? extends CompletableFuture<?>> backlog =
+                reads
+                        ? Stream.generate(() -> slow.read(Consistency.LINEARIZABLE, step))
+                                .limit(12)
+                                .toList()
+                        : slow.proposeAll(Collections.nCopies(12, ByteBuffer.allocate(1)));
+        queued.countDown();
+
+        assertThat(stepsBeforeOther.get(30, SECONDS)).isLessThan(6);
+        for (var request : backlog) {
+            request.get(30, SECONDS);
+        }
     }
 
     @Test

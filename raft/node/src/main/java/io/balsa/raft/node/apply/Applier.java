@@ -81,7 +81,7 @@ public final class Applier<R> {
     /// On a host, a run gives its thread to other groups after this time.
     private static final long SLICE_NANOS = 10_000_000;
 
-    /// The clock is read once in this many entries.
+    /// While entries are fast, the clock is read only once in this many.
     private static final int ENTRIES_PER_SLICE_CHECK = 16;
 
     /// Work for the apply lane.
@@ -127,6 +127,7 @@ public final class Applier<R> {
     private Consumer<PeerMessage.AppliedDigest> onSpan = _ -> {};
     private volatile Runnable onRun = () -> {};
     private final BiConsumer<EntryId, R> onResult = this::completeCaller;
+    private final Consumer<List<PendingRequest.Read<?>>> readRunner = this::runReads;
     private long appliedCommands;
 
     /// The work in progress and its thread; null while the lane is idle.
@@ -138,6 +139,13 @@ public final class Applier<R> {
     private volatile @Nullable Work<R> interrupted;
 
     private long sliceEnd;
+    private long checkedAt;
+    private int entriesPerCheck = 1;
+    private int uncheckedEntries;
+
+    /// The time that reads have taken in this run. They have a slice of their own, so that slow
+    /// commands do not starve them.
+    private long readNanos;
 
     /// Set at shutdown; true once the grace period has expired and remaining work must be
     /// abandoned.
@@ -337,10 +345,17 @@ public final class Applier<R> {
     /// One run of the lane.
     public void run() {
         thread = Thread.currentThread();
-        sliceEnd = hasHost ? runtime.now() + SLICE_NANOS : Long.MAX_VALUE;
+        if (hasHost) {
+            checkedAt = runtime.now();
+            sliceEnd = checkedAt + SLICE_NANOS;
+            readNanos = 0;
+        }
         try {
             for (var done = 0; !isClosed && !mustAbandon(); done++) {
-                var mustYield = done == ITEMS_PER_RUN_MAX || (done > 0 && interrupted != null);
+                var mustYield =
+                        done == ITEMS_PER_RUN_MAX
+                                || (done > 0 && interrupted != null)
+                                || readNanos >= SLICE_NANOS;
                 if (mustYield && isLate == null) {
                     lane.wake();
                     return;
@@ -399,7 +414,7 @@ public final class Applier<R> {
             }
             applyAll(index, more);
         }
-        reads.runThrough(state.index());
+        reads.runThrough(state.index(), readRunner);
         considerNow();
     }
 
@@ -418,7 +433,15 @@ public final class Applier<R> {
     }
 
     private boolean isSliceOver() {
-        return state.index() % ENTRIES_PER_SLICE_CHECK == 0 && runtime.now() >= sliceEnd;
+        if (++uncheckedEntries < entriesPerCheck) {
+            return false;
+        }
+        var now = runtime.now();
+        var isFast = now - checkedAt < SLICE_NANOS / ENTRIES_PER_SLICE_CHECK;
+        entriesPerCheck = isFast ? Math.min(2 * entriesPerCheck, ENTRIES_PER_SLICE_CHECK) : 1;
+        uncheckedEntries = 0;
+        checkedAt = now;
+        return now >= sliceEnd;
     }
 
     /// Earlier entries may have been replaced by a snapshot.
@@ -463,7 +486,7 @@ public final class Applier<R> {
         if (snapshots != null) {
             snapshots.resetCounts();
         }
-        reads.runThrough(state.index());
+        reads.runThrough(state.index(), readRunner);
     }
 
     private void apply(Entry entry) {
@@ -493,9 +516,26 @@ public final class Applier<R> {
 
     private void onRead(long index, List<PendingRequest.Read<?>> queries) {
         if (index <= state.index()) {
-            queries.forEach(PendingRequest.Read::run);
+            runReads(queries);
         } else {
             reads.add(index, queries);
+        }
+    }
+
+    /// On a host, the reads that do not fit into the slice are queued again.
+    private void runReads(List<PendingRequest.Read<?>> queries) {
+        if (!hasHost || isLate != null) {
+            queries.forEach(PendingRequest.Read::run);
+            return;
+        }
+        var begun = runtime.now() - readNanos;
+        for (var next = 0; next < queries.size(); next++) {
+            if (readNanos >= SLICE_NANOS) {
+                queue.add(new Work.Read<>(0, queries.subList(next, queries.size())));
+                return;
+            }
+            queries.get(next).run();
+            readNanos = runtime.now() - begun;
         }
     }
 

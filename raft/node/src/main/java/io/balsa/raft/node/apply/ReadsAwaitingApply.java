@@ -4,6 +4,7 @@ import io.balsa.raft.node.RaftException;
 
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
 
 /// Reads whose read index is not applied yet. Runs on the apply lane only.
 final class ReadsAwaitingApply {
@@ -35,10 +36,10 @@ final class ReadsAwaitingApply {
         all.forEach(reads -> add(reads.index(), reads.queries()));
     }
 
-    /// Runs the reads whose read index is at most `appliedIndex`.
-    void runThrough(long appliedIndex) {
+    /// Passes the reads whose read index is at most `appliedIndex` to `runner`.
+    void runThrough(long appliedIndex, Consumer<List<PendingRequest.Read<?>>> runner) {
         while (!waiting.isEmpty() && waiting.peek().index() <= appliedIndex) {
-            waiting.remove().queries().forEach(PendingRequest.Read::run);
+            runner.accept(waiting.remove().queries());
         }
     }
 
