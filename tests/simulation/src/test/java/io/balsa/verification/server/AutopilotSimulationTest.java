@@ -54,6 +54,12 @@ class AutopilotSimulationTest {
 
     @Test
     @Tag("nightly")
+    void twoRemovalsWithinMillisecondsAreSeparateChanges() {
+        assertThat(ServerSimulation.run(Plan.ofAutopilot(977)).violation()).isNull();
+    }
+
+    @Test
+    @Tag("nightly")
     void aSeedAlwaysGivesTheSameRun() {
         assertThat(ServerSimulation.narrate(Plan.ofAutopilot(1)).digest())
                 .isEqualTo(ServerSimulation.run(Plan.ofAutopilot(1)).digest());

@@ -57,20 +57,27 @@ public final class AutomaticChanges {
         cluster.ledger()
                 .listenToReplicas(
                         (member, _, _) -> clusterId = requireNonNull(member.identity()).cluster());
+        cluster.world().afterEachEvent(this::recordChange);
         poll();
     }
 
     private void poll() {
         var now = cluster.world().now();
         var leader = cluster.leader();
-        var latest = cluster.memberships().latest();
-        for (var id : latest.members()) {
+        for (var id : cluster.memberships().latest().members()) {
             var follower = leader == null ? null : leader.state().followers().get(id);
             var isLeader = leader != null && leader.id().equals(id);
             if (!isLeader && (follower == null || follower.contactAgeNanos() > SILENCE_NANOS)) {
                 silentAt.put(id, now);
             }
         }
+        cluster.world().time().after(POLL_NANOS, this::poll);
+    }
+
+    /// Two changes can be closer together than two polls.
+    private void recordChange() {
+        var now = cluster.world().now();
+        var latest = cluster.memberships().latest();
         if (clusterId != null && !latest.isJoint() && !latest.equals(before)) {
             var gone = new TreeSet<>(before.members());
             gone.removeAll(latest.members());
@@ -78,7 +85,6 @@ public final class AutomaticChanges {
                     new Change(now, before, latest, gone.stream().map(this::departure).toList()));
             before = latest;
         }
-        cluster.world().time().after(POLL_NANOS, this::poll);
     }
 
     private Departure departure(MemberId id) {
