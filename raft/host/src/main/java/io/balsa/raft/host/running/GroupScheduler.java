@@ -60,6 +60,7 @@ final class GroupScheduler {
     private long lastTimer;
     private long runs;
     private double averageRuns;
+    private long lastSliceAt;
 
     GroupScheduler(NodeRuntime runtime) {
         this.runtime = runtime;
@@ -85,6 +86,10 @@ final class GroupScheduler {
         while (!timers.isEmpty() && timers.first().timerAt <= begun) {
             timers.removeFirst().onTimer(begun);
         }
+        if (begun - lastSliceAt > LINGER_SLICES * SLICE_NANOS) {
+            averageRuns = 0; // The load has ended.
+        }
+        lastSliceAt = begun;
         var count = 0;
         for (; count < RUNS_PER_SLICE_MAX && runtime.now() - begun < SLICE_NANOS; count++) {
             var next = takeNext();
