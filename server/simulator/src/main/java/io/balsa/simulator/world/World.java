@@ -10,6 +10,8 @@ import io.balsa.server.service.request.FailureCauses;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -29,7 +31,7 @@ public final class World implements AutoCloseable {
     private final Trace story;
     private long second;
     private int eventsInSecond;
-    private Runnable afterEachEvent = () -> {};
+    private final List<Runnable> eventObservers = new ArrayList<>();
     private @Nullable Violation violation;
 
     /// @param isNarrated whether to keep the [#story] as text
@@ -102,7 +104,7 @@ public final class World implements AutoCloseable {
 
     /// Runs `observer` after every event from now on. It must change nothing.
     public void afterEachEvent(Runnable observer) {
-        afterEachEvent = observer;
+        eventObservers.add(observer);
     }
 
     /// Advances time.
@@ -127,7 +129,7 @@ public final class World implements AutoCloseable {
                 return condition.getAsBoolean();
             }
             countEvent();
-            afterEachEvent.run();
+            eventObservers.forEach(Runnable::run);
         }
         throw violation;
     }
