@@ -1,7 +1,7 @@
 # Many Raft groups on three processes: idle cost, start, failover, and writes compared with SOFAJRaft
 #
 # For each number of idle groups, it prints their cost and the time of a start and a failover. A table then compares the
-# throughput of durable writes that are spread over the groups. Takes about five minutes. An empty list skips its part.
+# throughput of durable writes that are spread over the groups. Takes about ten minutes. An empty list skips its part.
 
 option idle 100,10000 'numbers of idle groups'
 option settle 10.0 'seconds before the idle measurement, and of it'
@@ -10,8 +10,10 @@ option clients 1024 'writes in flight, on all groups together'
 option value-bytes 256 'size of a value'
 option rounds 3 'rounds'
 option seconds 3.0 'length of a round, per contender'
-option warmup 30.0 'seconds of warm-up per contender'
-option java-options -Xmx1g 'JVM options of each process'
+option warmup 45.0 'seconds of warm-up per contender'
+# With the default inlining limits, three JVMs on two cores are still compiling when the warm-up ends.
+option java-options "-Xms1g -Xmx1g -XX:+UseParallelGC -XX:+UseTransparentHugePages -XX:+UseCompactObjectHeaders \
+-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5" 'JVM options of each process'
 
 main() {
   local peers=()
