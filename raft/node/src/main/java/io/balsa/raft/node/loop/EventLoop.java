@@ -214,7 +214,8 @@ final class EventLoop<R> {
     /// On a busy host, the apply lane learns of a leader's callers together with their commit.
     private void wakeApplier() {
         var applier = lanes.applier();
-        if (lingerNanos > 0 && isLeader() ? applier.hasWorkBesidesCallers() : applier.hasWork()) {
+        var callersWait = lingerNanos > 0 && isLeader();
+        if (callersWait ? applier.hasWorkBesidesCallers() : applier.hasWork()) {
             applier.wake();
         }
     }
