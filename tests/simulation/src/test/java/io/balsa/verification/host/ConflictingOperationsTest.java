@@ -150,6 +150,22 @@ class ConflictingOperationsTest {
         assertThat(node(3).state().member()).isEqualTo(id(1_000_003));
     }
 
+    @Test
+    void aLearnerWhoseAdditionIsOverwrittenLeavesNoReplicaBehind() {
+        create();
+        var leader = cluster.leaderOf(GROUP).orElseThrow().member();
+        VOTERS.forEach(voter -> cluster.network().cut(leader, voter));
+
+        var membership = cluster.hostOf(leader).host().node(GROUP).orElseThrow().membership();
+        var _ = membership.addLearner(id(4), "host-4", true);
+        cluster.run(10);
+        cluster.network().heal();
+        cluster.run(10);
+
+        assertThat(cluster.membership(GROUP).members()).isEqualTo(VOTERS);
+        assertThat(host(4).groups()).isEmpty();
+    }
+
     // ---- Moves ----
 
     @Test

@@ -313,23 +313,28 @@ public final class Replica<R> implements Hosting {
             var host = ReplicaIds.hostOf(to);
             if (receiver != null
                     && !host.equals(ReplicaIds.hostOf(member))
-                    && !erasesVoter(to, message)) {
+                    && !isPremature(to, message)) {
                 var voters = initialVoters.digestFor(message);
                 shared.link()
                         .send(host, new PeerMessage.Routed(group, member, to, message, voters));
             }
         }
 
-        /// A host deletes its replica to create one with a later id. So a learner is not called
-        /// until the removal of the voter on its host is committed.
-        private boolean erasesVoter(MemberId to, PeerMessage message) {
+        /// Whether `message` would create the replica of a learner too early. Its addition must be
+        /// committed, because nothing would delete the replica if that entry were overwritten. So
+        /// must the removal of the voter on its host, whose data the new replica replaces.
+        private boolean isPremature(MemberId to, PeerMessage message) {
             var latest = state;
-            if (ReplicaIds.isHost(to) || latest == null || latest.membership().isVoter(to)) {
+            if (latest == null
+                    || !Replicas.createsReplica(message)
+                    || latest.membership().isEmpty()
+                    || latest.membership().isVoter(to)) {
                 return false;
             }
+            var committed = latest.committed().membership();
             var host = ReplicaIds.hostOf(to);
-            return Replicas.createsReplica(message)
-                    && latest.committed().membership().voters().stream()
+            return !(committed.isMember(to) || committed.retired().contains(to))
+                    || committed.voters().stream()
                             .filter(voter -> voter.compareTo(to) < 0)
                             .anyMatch(voter -> ReplicaIds.hostOf(voter).equals(host));
         }
