@@ -70,6 +70,14 @@ class RecipesIT {
                 () -> client.keys().range(KeyRange.startingWith(prefix)).count() == count);
     }
 
+    /// Debian's etcd 3.4.23 reports progress ahead of the events of a watcher that is catching up,
+    /// so there a cache's revision does not prove that it has a key. See docs/use/recipes/cache.md.
+    private void awaitKeyWithEtcd(CachedPrefix cache, String key) {
+        if (kind == ServerKind.ETCD) {
+            TestCluster.await(() -> cache.get(key).isPresent());
+        }
+    }
+
     @Test
     void aLocksKeyNamesItsHolder() throws Exception {
         var client = client();
@@ -285,6 +293,7 @@ class RecipesIT {
 
         var large = Stream.of("a/x", "a/y", "a/z").map(it -> Operation.put(it, "x".repeat(20_000)));
         client.keys().commit(Transaction.of(large.toArray(Operation[]::new)));
+        awaitKeyWithEtcd(cache, "a/z");
         assertThat(cache.refresh(TestCluster.TIMEOUT)).isTrue();
         assertThat(cache.state().keyValues()).hasSize(13);
     }
@@ -394,9 +403,7 @@ class RecipesIT {
         keys.compact(last);
         proxy.heal();
 
-        if (kind == ServerKind.ETCD) { // Old etcd versions report progress ahead of their changes.
-            TestCluster.await(() -> cache.get("a/2").isPresent());
-        }
+        awaitKeyWithEtcd(cache, "a/2");
         assertThat(cache.await(last, TestCluster.TIMEOUT)).isTrue();
         var state = cache.state();
         assertThat(state.revision()).isGreaterThanOrEqualTo(last);
