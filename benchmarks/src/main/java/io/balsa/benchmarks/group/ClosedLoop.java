@@ -43,7 +43,9 @@ final class ClosedLoop {
         for (var client = 0; client < clients; client++) {
             new Client(client, begin + forNanos, finished).put(System.nanoTime());
         }
-        finished.await();
+        if (!finished.await(forNanos + LATENCY_NANOS_MAX, TimeUnit.NANOSECONDS)) {
+            throw new IllegalStateException(finished.getCount() + " puts got no response");
+        }
         var cause = failure.get();
         if (cause != null) {
             throw new IllegalStateException("a put failed", cause);
@@ -71,7 +73,7 @@ final class ClosedLoop {
         @Override
         public void accept(@Nullable Object response, @Nullable Throwable reason) {
             var now = System.nanoTime();
-            nanos.recordValue(now - sentAt);
+            nanos.recordValue(Math.min(now - sentAt, LATENCY_NANOS_MAX));
             if (reason != null) {
                 failure.compareAndSet(null, reason);
             }

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -102,13 +103,18 @@ final class HostMain {
         }
         Contender.Target byKey =
                 (command, done) ->
-                        put(leaders.get(hash(command) % leaders.size()), command, 1, done);
+                        put(attempt -> target(leaders, hash(command), attempt), command, 1, done);
         var result = new ClosedLoop(byKey, turn.valueBytes()).run(turn.clients(), turn.nanos());
         return LongStream.of(
                 result.nanos().getTotalCount(),
                 result.elapsedNanos(),
                 result.nanos().getValueAtPercentile(99),
                 cpuNanos() - cpuBefore);
+    }
+
+    /// A retry goes to the next group, because not every contender forwards to a new leader.
+    private static Replica target(List<Replica> leaders, int hash, int attempt) {
+        return leaders.get(Math.floorMod(hash + attempt, leaders.size()));
     }
 
     private static int hash(byte[] command) {
@@ -121,24 +127,29 @@ final class HostMain {
         for (var replica : host.replicas()) {
             var write = new CompletableFuture<Boolean>();
             writes.add(write);
-            put(replica, new byte[ClosedLoop.KEY_BYTES], 1, (_, e) -> write.complete(e == null));
+            put(
+                    _ -> replica,
+                    new byte[ClosedLoop.KEY_BYTES],
+                    1,
+                    (_, e) -> write.complete(e == null));
         }
         return (int) writes.stream().filter(CompletableFuture::join).count();
     }
 
     /// Retries while the group changes its leader.
     private static void put(
-            Replica replica,
+            IntFunction<Replica> targets,
             byte[] command,
             int attempt,
             BiConsumer<@Nullable Object, @Nullable Throwable> done) {
+        var replica = targets.apply(attempt);
         replica.put(
                 command,
                 (result, failure) -> {
                     if (failure == null || attempt == ATTEMPTS_MAX) {
                         done.accept(result, failure);
                     } else {
-                        RETRIES.execute(() -> put(replica, command, attempt + 1, done));
+                        RETRIES.execute(() -> put(targets, command, attempt + 1, done));
                     }
                 });
     }
