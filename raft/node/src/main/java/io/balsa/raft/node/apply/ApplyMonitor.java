@@ -4,7 +4,6 @@ import io.balsa.raft.core.MemberId;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -23,8 +22,6 @@ public final class ApplyMonitor {
     private static final long POLL_NANOS = 1_000_000_000L;
 
     private static final int FRAMES_MAX = 4;
-    private static final Logger LOG = LoggerFactory.getLogger("io.balsa.raft");
-
     private final MemberId self;
     private final Applier<?> applier;
     private final Logger log;
@@ -34,10 +31,6 @@ public final class ApplyMonitor {
     private long pollAt;
     private long directPollAt = Long.MIN_VALUE;
     private long silentUntil = Long.MIN_VALUE;
-
-    public ApplyMonitor(MemberId self, Applier<?> applier) {
-        this(self, applier, LOG);
-    }
 
     public ApplyMonitor(MemberId self, Applier<?> applier, Logger log) {
         this.self = self;

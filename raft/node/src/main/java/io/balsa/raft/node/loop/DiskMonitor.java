@@ -4,14 +4,11 @@ import io.balsa.raft.core.DiskState;
 import io.balsa.raft.core.MemberId;
 
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import java.util.Locale;
 
 /// Detects a stalled or full disk from the progress of writes. Runs on the event loop only.
 final class DiskMonitor {
-    private static final Logger LOG = LoggerFactory.getLogger("io.balsa.raft");
-
     private final MemberId self;
     private final DiskWriter writer;
     private final long timeoutNanos;
@@ -25,10 +22,6 @@ final class DiskMonitor {
     private boolean isWaiting;
 
     /// @param timeoutNanos how long a write may take before the disk counts as stalled
-    DiskMonitor(MemberId self, DiskWriter writer, long timeoutNanos) {
-        this(self, writer, timeoutNanos, LOG);
-    }
-
     DiskMonitor(MemberId self, DiskWriter writer, long timeoutNanos, Logger log) {
         this.self = self;
         this.writer = writer;
