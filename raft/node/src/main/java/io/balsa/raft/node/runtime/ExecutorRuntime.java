@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,8 +21,16 @@ import java.util.concurrent.locks.ReentrantLock;
 /// deadlock.
 ///
 /// @param executor must run until the members are closed
-public record ExecutorRuntime(ScheduledExecutorService executor) implements NodeRuntime {
+/// @param timers wakes lanes at their deadlines, and must run as long
+public record ExecutorRuntime(Executor executor, ScheduledExecutorService timers)
+        implements NodeRuntime {
     private static final Logger LOG = LoggerFactory.getLogger(ExecutorRuntime.class);
+
+    /// Uses one executor for lanes and timers. With thousands of members, two are faster, because a
+    /// scheduled executor sorts each task among all pending timers.
+    public ExecutorRuntime(ScheduledExecutorService executor) {
+        this(executor, executor);
+    }
 
     @Override
     public long now() {
@@ -35,11 +44,10 @@ public record ExecutorRuntime(ScheduledExecutorService executor) implements Node
 
     @Override
     public Lane lane(String name, Runnable task) {
-        return new SharedLane(executor, name, task);
+        return new SharedLane(name, task);
     }
 
-    private static final class SharedLane implements Lane {
-        private final ScheduledExecutorService executor;
+    private final class SharedLane implements Lane {
         private final String name;
         private final Runnable task;
         private final ReentrantLock running = new ReentrantLock();
@@ -51,8 +59,7 @@ public record ExecutorRuntime(ScheduledExecutorService executor) implements Node
         private volatile @Nullable Future<?> timer;
         private long timerNanos;
 
-        SharedLane(ScheduledExecutorService executor, String name, Runnable task) {
-            this.executor = executor;
+        SharedLane(String name, Runnable task) {
             this.name = name;
             this.task = task;
         }
@@ -90,7 +97,7 @@ public record ExecutorRuntime(ScheduledExecutorService executor) implements Node
             if (nanos != Long.MAX_VALUE && !isEarlyEnough) {
                 cancelTimer();
                 timerNanos = nanos;
-                timer = executor.schedule(this::wake, nanos - now, NANOSECONDS);
+                timer = timers.schedule(this::wake, nanos - now, NANOSECONDS);
             }
         }
 
