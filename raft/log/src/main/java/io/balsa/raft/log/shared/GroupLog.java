@@ -141,9 +141,18 @@ final class GroupLog implements LogStore {
         }
     }
 
+    /// A state machine or a callback may have left the interrupt status set, with which a read
+    /// would close the file for all groups.
     @Override
     public List<Entry> read(long firstIndex, long lastIndex, long bytesMax) throws IOException {
-        return journal.read(group, firstIndex, lastIndex, bytesMax);
+        var wasInterrupted = Thread.interrupted();
+        try {
+            return journal.read(group, firstIndex, lastIndex, bytesMax);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     @Override
