@@ -295,6 +295,27 @@ class RaftHostTest {
     }
 
     @Test
+    void aSaturatedHostSendsOnlyEntriesBetweenSparseWrites() {
+        create(1);
+        cluster.members().forEach(host -> host.setLinger(_ -> 50 * MILLISECOND));
+        var leader = cluster.leaderOf(GROUP).orElseThrow();
+        var node = cluster.hostOf(leader.member()).host().node(GROUP).orElseThrow();
+        var before = cluster.messagesOfMembers();
+
+        for (var write = 0; write < 2; write++) {
+            var written = node.propose(put(1));
+            runMillis(200); // Two heartbeat intervals.
+            assertThat(written).isCompleted();
+        }
+
+        assertThat(cluster.messagesOfMembers() - before).isEqualTo(2 * 4);
+        runMillis(100);
+        assertThat(cluster.states(GROUP))
+                .allMatch(it -> it.appliedIndex() == leader.commitIndex() + 2);
+        liveness.awaitSilence();
+    }
+
+    @Test
     void anIdleHostDelaysNoCommit() {
         create(12);
         var leader = cluster.leaderOf(GROUP).orElseThrow();

@@ -64,6 +64,7 @@ final class CommitNotices implements Transport.Link {
             case PeerMessage.Protocol(AppendEntries append, _) -> onAppend(to, append);
             case PeerMessage.Protocol(ReadIndex _, _) -> flush(to);
             case PeerMessage.ProposalAccepted(_, var first) -> awaited.put(to, first.index());
+            case PeerMessage.Quiesce _ -> held.remove(to); // It implies the commit index.
             default -> {}
         }
         link.send(to, message);

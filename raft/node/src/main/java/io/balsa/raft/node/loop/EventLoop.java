@@ -90,6 +90,7 @@ final class EventLoop<R> {
     private final RequestTimeouts timeouts;
     private final StatePublisher statePublisher;
     private final CoreTimer timer;
+    private final Linger linger;
     private final DiskMonitor diskMonitor;
     private final ApplyMonitor applyMonitor;
     private final List<Inbox.Item<R>> taken = new ArrayList<>();
@@ -116,11 +117,6 @@ final class EventLoop<R> {
     private long firstLedTerm = Long.MAX_VALUE;
 
     private long now;
-
-    /// [Hosting#lingerNanos] in this iteration, and its limit, which is well below all timeouts.
-    private long lingerNanos;
-
-    private final long lingerNanosMax;
 
     EventLoop(
             RaftSetup<R> setup,
@@ -159,8 +155,8 @@ final class EventLoop<R> {
                 new DiskMonitor(
                         setup.member(), lanes.writer(), setup.timing().electionMinNanos(), logger);
         host = setup.environment().hosting();
-        lingerNanosMax = setup.timing().heartbeatNanos() / 2;
-        quiescence = host == null ? null : new Quiescence(setup, host, raft, link, this::isIdle);
+        linger = new Linger(host, setup.timing());
+        quiescence = host == null ? null : new Quiescence(setup, linger, raft, link, this::isIdle);
     }
 
     /// Whether a small batch of proposals is waiting for more; the loop then wakes up shortly on
@@ -175,8 +171,8 @@ final class EventLoop<R> {
 
     /// Runs one iteration. Returns the time of the next one.
     long runIteration() {
-        lingerNanos = host == null ? 0 : Math.min(host.lingerNanos(), lingerNanosMax);
-        proposals.poll(lingerNanos);
+        linger.poll();
+        proposals.poll(linger.proposalNanos());
         inbox.drain(ITERATION_ITEMS_MAX, taken::add);
         now =
                 setup.environment()
@@ -205,7 +201,7 @@ final class EventLoop<R> {
                     statePublisher.state(), new StageTimer.Batch(offeredAt, gatheredAt), now);
         }
         changes.completeAll();
-        link.poll(now, proposals.isGathering(), lingerNanos);
+        link.poll(now, proposals.isGathering(), linger.commitNanos());
         wakeApplier();
         applyMonitor.poll(now);
         return deadline();
@@ -214,7 +210,7 @@ final class EventLoop<R> {
     /// On a busy host, the apply lane learns of a leader's callers together with their commit.
     private void wakeApplier() {
         var applier = lanes.applier();
-        var callersWait = lingerNanos > 0 && isLeader();
+        var callersWait = linger.isOn() && isLeader();
         if (callersWait ? applier.hasWorkBesidesCallers() : applier.hasWork()) {
             applier.wake();
         }
@@ -228,7 +224,7 @@ final class EventLoop<R> {
 
     private void publish() {
         if (host == null || quiescence == null) {
-            statePublisher.publish(now, operatorLog);
+            statePublisher.publish(now, linger.quietNanos(), operatorLog);
             return;
         }
         if (quiescence.endIteration(now)) {
@@ -237,11 +233,28 @@ final class EventLoop<R> {
         }
         var waitingBytes = proposals.waitingBytes();
         log.charge(host.memory(), waitingBytes);
-        chargeAt = waitingBytes == 0 ? Long.MAX_VALUE : now + setup.timing().heartbeatNanos();
+        chargeAt = waitingBytes == 0 ? Long.MAX_VALUE : now + chargeIntervalNanos(host);
         timeouts.dropCompleted();
-        statePublisher.publish(now, operatorLog);
+        statePublisher.publish(now, linger.quietNanos(), operatorLog);
         host.onIteration(statePublisher.published(), quiescence.isQuiescent());
         monitorsApplier = false; // Before the monitor polls, so that it misses no local read.
+        if (linger.isSaturated() && !quiescence.isQuiescent() && needsNoAcknowledgement()) {
+            inbox.deferAcknowledgementsOf(raft.commitIndex());
+        }
+    }
+
+    private long chargeIntervalNanos(Hosting host) {
+        return host.memory().isExhausted() ? setup.timing().heartbeatNanos() : linger.quietNanos();
+    }
+
+    /// Whether a quorum has the whole log, and nothing waits for the remaining followers.
+    private boolean needsNoAcknowledgement() {
+        return isLeader()
+                && raft.commitIndex() == raft.lastEntry().index()
+                && changes.isEmpty()
+                && deferred.isEmpty()
+                && reads.isEmpty()
+                && !statePublisher.isFollowed();
     }
 
     private boolean isIdle() {
@@ -505,7 +518,7 @@ final class EventLoop<R> {
     }
 
     private void persist(Effect.Persist persist) {
-        if (lingerNanos > 0 && awaitsPeer(persist)) {
+        if (linger.isOn() && awaitsPeer(persist)) {
             inbox.deferPersisted();
         }
         log.persist(persist);

@@ -4,6 +4,7 @@ import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.core.Message;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
@@ -91,6 +92,8 @@ public final class Inbox<R> {
         record Start<R>() implements Item<R> {}
     }
 
+    private static final long NO_INDEX = -1;
+
     private final Queue<Item<R>> items = new ConcurrentLinkedQueue<>();
     private final Queue<Item<R>> requestItems = new ConcurrentLinkedQueue<>();
     private final QueueBudget requests;
@@ -101,6 +104,9 @@ public final class Inbox<R> {
     private final MemoryBudget.@Nullable Account memory;
     private boolean isCutShort;
     private volatile boolean defersPersisted;
+
+    /// Acknowledgements of this index do not wake the loop.
+    private volatile long deferredIndex = NO_INDEX;
 
     /// Set when the member stops.
     private volatile RaftException.@Nullable Stopped end;
@@ -187,8 +193,15 @@ public final class Inbox<R> {
             account.add(bytes);
         }
         items.add(new Item.Receive<>(from, message, bytes, account != null));
-        wake.run();
+        if (!isDeferred(message)) {
+            wake.run();
+        }
         return true;
+    }
+
+    private boolean isDeferred(PeerMessage message) {
+        return message instanceof PeerMessage.Protocol(Message.Appended appended, _)
+                && appended.matched() == deferredIndex;
     }
 
     /// Adds an item without checking limits.
@@ -241,6 +254,11 @@ public final class Inbox<R> {
         defersPersisted = true;
     }
 
+    /// Until the next drain, a follower that acknowledges `index` does not wake the loop.
+    void deferAcknowledgementsOf(long index) {
+        deferredIndex = index;
+    }
+
     /// Whether the last drain stopped at its limit.
     boolean isCutShort() {
         return isCutShort;
@@ -250,6 +268,9 @@ public final class Inbox<R> {
     void drain(int limit, Consumer<Item<R>> consumer) {
         if (defersPersisted) {
             defersPersisted = false;
+        }
+        if (deferredIndex != NO_INDEX) {
+            deferredIndex = NO_INDEX;
         }
         var leavesOthers = drain(items, limit, consumer);
         var leavesRequests = drain(requestItems, limit, consumer);

@@ -1,5 +1,7 @@
 package io.balsa.raft.node.loop;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.core.DiskState;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.FollowerProgress;
@@ -23,7 +25,7 @@ import java.util.function.Consumer;
 /// The timers of a member that has a host ([Hosting]). The liveness of hosts takes the place of
 /// most heartbeats, and of all of them while the group is idle. Runs on the event loop only.
 ///
-/// **Protocol.** A leader that has been idle for a heartbeat interval, and whose followers on live
+/// **Protocol.** A leader that has been idle for [Linger#quietNanos], and whose followers on live
 /// hosts have its whole log, sends them [PeerMessage.Quiesce] and becomes *quiescent*. A follower
 /// that is in the same state becomes quiescent too; any other responds with [PeerMessage.Wake].
 /// Every request and every message with news wakes a member. A follower also wakes when its
@@ -57,6 +59,7 @@ final class Quiescence {
     private final MemberId self;
     private final Timing timing;
     private final Hosting host;
+    private final Linger linger;
     private final Raft raft;
     private final Transport.Link link;
     private final BooleanSupplier isIdle;
@@ -102,13 +105,14 @@ final class Quiescence {
     /// @param isIdle whether no request and no write is pending on this member
     Quiescence(
             RaftSetup<?> setup,
-            Hosting host,
+            Linger linger,
             Raft raft,
             Transport.Link link,
             BooleanSupplier isIdle) {
         self = setup.member();
         timing = setup.timing();
-        this.host = host;
+        host = requireNonNull(setup.environment().hosting());
+        this.linger = linger;
         this.raft = raft;
         this.link = link;
         this.isIdle = isIdle;
@@ -262,7 +266,7 @@ final class Quiescence {
     void pollTimers(long now, Consumer<Event> core) {
         noteLeadership(now);
         isElectionDelayed = false;
-        if (isLeader() && !isQuiescent && now - activeAt >= timing.heartbeatNanos()) {
+        if (isLeader() && !isQuiescent && now - activeAt >= linger.quietNanos()) {
             isQuiescent = isSettled() && quiesceFollowers();
         }
         if (isQuiescent) {
@@ -282,9 +286,9 @@ final class Quiescence {
         if (!isLeader() || !sendsHeartbeats) {
             return NEVER;
         }
-        var whenQuiet = Math.max(heartbeatAt, activeAt) + timing.heartbeatNanos();
+        var whenQuiet = Math.max(heartbeatAt, activeAt) + linger.quietNanos();
         var interval = Math.max(timing.heartbeatNanos(), timing.electionMinNanos() / 2);
-        return Math.min(whenQuiet, heartbeatAt + interval);
+        return Math.min(whenQuiet, heartbeatAt + (linger.isSaturated() ? 2 * interval : interval));
     }
 
     private long coreDeadline() {

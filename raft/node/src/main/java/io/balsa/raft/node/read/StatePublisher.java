@@ -89,9 +89,11 @@ public final class StatePublisher {
     }
 
     /// Called at the end of an iteration: publishes the new state and logs what has changed.
-    public void publish(long now, OperatorLog operatorLog) {
+    ///
+    /// @param followersNanos how old the status of the followers may be
+    public void publish(long now, long followersNanos, OperatorLog operatorLog) {
         heardAt = raft.heardAt();
-        noteFollowers(now, operatorLog);
+        noteFollowers(now, followersNanos, operatorLog);
         var previous = state;
         var isOfSameGroup = true;
         if (hasChanged(previous)) {
@@ -131,9 +133,9 @@ public final class StatePublisher {
                 || !shown.followers().equals(followers);
     }
 
-    /// Too costly for every iteration of a busy leader, so it runs once per heartbeat interval
-    /// unless a waiter or listener needs every change.
-    private void noteFollowers(long now, OperatorLog operatorLog) {
+    /// Too costly for every iteration of a busy leader, so it runs once per interval unless a
+    /// waiter or listener needs every change.
+    private void noteFollowers(long now, long intervalNanos, OperatorLog operatorLog) {
         var isLeader = raft.role() instanceof Role.Leader;
         if (!isLeader) {
             if (!followers.isEmpty()) {
@@ -143,7 +145,7 @@ public final class StatePublisher {
             followersNotedAt = NEVER;
         } else if (isFollowed()
                 || followersNotedAt == NEVER
-                || now - followersNotedAt >= setup.timing().heartbeatNanos()) {
+                || now - followersNotedAt >= intervalNanos) {
             var noted = new TreeMap<MemberId, FollowerStatus>();
             var progresses = raft.followers();
             progresses.forEach((member, progress) ->
