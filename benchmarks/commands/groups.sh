@@ -5,7 +5,7 @@
 
 option idle 100,10000 'numbers of idle groups'
 option settle 10.0 'seconds before the idle measurement, and of it'
-option contenders member:1,host:1,host:100,host:1000,jraft:100 'implementations to compare, with their numbers of groups'
+option contenders member:1,jraft:100,host:1,host:100,host:1000 'implementations to compare, with their numbers of groups'
 option clients 1024 'writes in flight, on all groups together'
 option value-bytes 256 'size of a value'
 option rounds 3 'rounds'

@@ -1,13 +1,17 @@
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftGroupService;
+import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 
 import io.balsa.benchmarks.group.HostContender;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /// SOFAJRaft as its own key-value store runs many groups: one RPC server and shared timers, and a
@@ -18,6 +22,9 @@ public final class JraftHosts implements HostContender {
 
     /// Each group preallocates four queues. With their default size, they would fill the heap.
     private static final int QUEUE_ENTRIES = 2_048;
+
+    /// During an overloaded warm-up, a few of its tasks never complete.
+    private static final Status TIMED_OUT = new Status(RaftError.ETIMEDOUT, "no response");
 
     @Override
     public String name() {
@@ -55,7 +62,10 @@ public final class JraftHosts implements HostContender {
 
         @Override
         public void put(byte[] command, BiConsumer<Object, Throwable> done) {
-            node.apply(new Task(ByteBuffer.wrap(command), new JraftGroup.Done(done)));
+            var status = new CompletableFuture<Status>();
+            status.completeOnTimeout(TIMED_OUT, 2 * ELECTION_MILLIS, TimeUnit.MILLISECONDS)
+                    .thenAccept(new JraftGroup.Done(done)::run);
+            node.apply(new Task(ByteBuffer.wrap(command), status::complete));
         }
     }
 }

@@ -45,6 +45,7 @@ final class HostMain {
     public static void main(String[] words) throws Exception {
         var responses = System.out;
         System.setOut(System.err); // Keeps library output out of the results.
+        Thread.currentThread().setUncaughtExceptionHandler(HostMain::exit);
         var placement =
                 new HostContender.Placement(
                         Integer.parseInt(words[1]),
@@ -58,6 +59,12 @@ final class HostMain {
             responses.println(numbers.mapToObj(Long::toString).collect(Collectors.joining(" ")));
         }
         System.exit(0);
+    }
+
+    /// A contender's threads would keep the process alive, and the benchmark waiting.
+    private static void exit(Thread thread, Throwable failure) {
+        thread.getThreadGroup().uncaughtException(thread, failure);
+        Runtime.getRuntime().halt(1);
     }
 
     private LongStream execute(String[] request) throws InterruptedException {
@@ -90,6 +97,9 @@ final class HostMain {
     }
 
     /// Each write goes to the group that its key hashes to. A process that leads none only follows.
+    ///
+    /// Each client's last write completes after the turn, and does not count. Otherwise one
+    /// straggler would determine the throughput.
     private LongStream load(GroupMain.Turn turn) throws InterruptedException {
         var cpuBefore = cpuNanos();
         var leaders = leaders();
@@ -102,8 +112,8 @@ final class HostMain {
                         put(attempt -> target(leaders, hash(command), attempt), command, 1, done);
         var result = new ClosedLoop(byKey, turn.valueBytes()).run(turn.clients(), turn.nanos());
         return LongStream.of(
-                result.nanos().getTotalCount(),
-                result.elapsedNanos(),
+                result.nanos().getTotalCount() - turn.clients(),
+                turn.nanos(),
                 result.nanos().getValueAtPercentile(99),
                 cpuNanos() - cpuBefore);
     }
