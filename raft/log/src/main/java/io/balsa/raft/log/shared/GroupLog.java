@@ -141,18 +141,9 @@ final class GroupLog implements LogStore {
         }
     }
 
-    /// A state machine or a callback may have left the interrupt status set, with which a read
-    /// would close the file for all groups.
     @Override
     public List<Entry> read(long firstIndex, long lastIndex, long bytesMax) throws IOException {
-        var wasInterrupted = Thread.interrupted();
-        try {
-            return journal.read(group, firstIndex, lastIndex, bytesMax);
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        return journal.read(group, firstIndex, lastIndex, bytesMax);
     }
 
     @Override

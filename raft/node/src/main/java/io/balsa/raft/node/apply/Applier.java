@@ -398,9 +398,17 @@ public final class Applier<R> {
                 reads.end(index);
             }
         }
+        clearInterrupt();
         if (!inDoubt.isEmpty()) {
             inDoubt.resolve(state.last());
+            clearInterrupt();
         }
+    }
+
+    /// A state machine or a callback may have restored the interrupt status. With it, the next read
+    /// of the log or of a snapshot would close the file.
+    private static void clearInterrupt() {
+        var _ = Thread.interrupted();
     }
 
     private void onApply(long index, @Nullable List<Entry> entries) throws IOException {
@@ -498,6 +506,7 @@ public final class Applier<R> {
             awaited.enter(id.term());
         }
         state.apply(entry, onResult);
+        clearInterrupt();
         if (EntriesDigest.isEnd(id.index())) {
             onSpan.accept(digest());
         }

@@ -15,17 +15,14 @@ import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.LogWrite;
-import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.shared.SharedLog;
 import io.balsa.raft.testkit.world.PowerFailure;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,21 +95,6 @@ class SharedLogTest {
 
         assertThat(disk.writes() - writesBefore).isEqualTo(1);
         assertThat(results).hasSize(10_000).containsOnly(Optional.empty());
-    }
-
-    @Test
-    void aReaderWithItsInterruptStatusSetDoesNotCloseTheLog(@TempDir Path directory)
-            throws IOException {
-        try (var onFiles = SharedLog.open(FileDisk.open(directory), SEGMENT_BYTES, false)) {
-            shared = onFiles;
-            var entries = append(1, 2);
-
-            Thread.currentThread().interrupt();
-            assertHolds(1, entries);
-
-            assertThat(Thread.interrupted()).isTrue();
-            assertHolds(2, append(2, 1));
-        }
     }
 
     @Test
