@@ -138,7 +138,8 @@ public record RaftState(
         }
     }
 
-    /// What a leader knows about one follower. At most one heartbeat interval old.
+    /// What a leader knows about one follower. At most one heartbeat interval old, or a minimum
+    /// election timeout on a saturated host.
     ///
     /// @param progress its log, and what is in flight to it
     /// @param contactAgeNanos the time since its last response, in nanoseconds, when this was

@@ -295,24 +295,32 @@ class RaftHostTest {
     }
 
     @Test
-    void aSaturatedHostSendsOnlyEntriesBetweenSparseWrites() {
+    void aSaturatedHostAnnouncesTheLastCommitWithQuiescence() {
         create(1);
         cluster.members().forEach(host -> host.setLinger(_ -> 50 * MILLISECOND));
         var leader = cluster.leaderOf(GROUP).orElseThrow();
         var node = cluster.hostOf(leader.member()).host().node(GROUP).orElseThrow();
         var before = cluster.messagesOfMembers();
 
-        for (var write = 0; write < 2; write++) {
-            var written = node.propose(put(1));
-            runMillis(200); // Two heartbeat intervals.
-            assertThat(written).isCompleted();
-        }
+        var written = node.propose(put(1));
+        runMillis(150); // More than a heartbeat interval.
 
-        assertThat(cluster.messagesOfMembers() - before).isEqualTo(2 * 4);
-        runMillis(100);
-        assertThat(cluster.states(GROUP))
-                .allMatch(it -> it.appliedIndex() == leader.commitIndex() + 2);
-        liveness.awaitSilence();
+        assertThat(written).isCompleted();
+        assertThat(cluster.messagesOfMembers() - before).as("entries and responses").isEqualTo(4);
+        runMillis(50);
+        assertThat(cluster.states(GROUP)).allMatch(it -> it.appliedIndex() > leader.commitIndex());
+        runMillis(1_000);
+        assertThat(cluster.messagesOfMembers() - before).as("with two Quiesce").isEqualTo(6);
+    }
+
+    /// The next read of the log would close its file, for all groups.
+    @Test
+    void aCallbackLeavesNoInterruptStatusOnTheApplyThread() {
+        create(1);
+
+        await(node(1, GROUP).propose(put(1)).thenRun(Thread.currentThread()::interrupt));
+
+        assertThat(Thread.interrupted()).isFalse();
     }
 
     @Test

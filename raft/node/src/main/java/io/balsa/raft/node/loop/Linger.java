@@ -52,6 +52,6 @@ final class Linger {
     /// How long a group must be without work to count as idle, and the interval of its bookkeeping.
     /// At least a heartbeat interval.
     long quietNanos() {
-        return Math.max(timing.heartbeatNanos(), isSaturated() ? timing.electionMinNanos() / 2 : 0);
+        return Math.max(timing.heartbeatNanos(), isSaturated() ? timing.electionMinNanos() / 3 : 0);
     }
 }

@@ -203,8 +203,11 @@ final class Quiescence {
         };
     }
 
-    /// Whether `event` occurs in an idle group too.
-    private static boolean isRoutine(Event event) {
+    /// Whether `event` occurs in an idle group too, or only confirms a commit.
+    private boolean isRoutine(Event event) {
+        if (event instanceof Event.Received(_, Message.Appended appended)) {
+            return isLeader() && appended.matched() == raft.commitIndex();
+        }
         return event instanceof Event.TimePassed
                 || event instanceof Event.HeartbeatRequested
                 || event instanceof Event.Unreachable
@@ -288,7 +291,7 @@ final class Quiescence {
         }
         var whenQuiet = Math.max(heartbeatAt, activeAt) + linger.quietNanos();
         var interval = Math.max(timing.heartbeatNanos(), timing.electionMinNanos() / 2);
-        return Math.min(whenQuiet, heartbeatAt + (linger.isSaturated() ? 2 * interval : interval));
+        return Math.min(whenQuiet, heartbeatAt + interval);
     }
 
     private long coreDeadline() {
