@@ -143,22 +143,25 @@ public final class MemberCommand {
                         "--set=http.listen_addr=127.0.0.1:0",
                         "--set=cluster.bootstrap=true"));
         var process = new ProcessBuilder(serve).redirectErrorStream(true).start();
-        CompletableFuture.delayedExecutor(TRAINING_SECONDS_MAX, SECONDS)
-                .execute(() -> kill(process));
+        CompletableFuture.delayedExecutor(TRAINING_SECONDS_MAX, SECONDS).execute(new Kill(process));
         try {
             writeOnce(process);
             return process.waitFor() == 0;
         } catch (IOException timedOut) {
             return false;
         } finally {
-            kill(process);
+            new Kill(process).run();
         }
     }
 
-    /// Kills the process, and the child that writes its cache.
-    private static void kill(Process process) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
+    /// Kills the process, and the child that writes its cache. A lambda would wait for this class's
+    /// initializer, which waits for the process.
+    private record Kill(Process process) implements Runnable {
+        @Override
+        public void run() {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
     }
 
     /// Writes as soon as the member listens, then closes its standard input to stop it.
