@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// One process of the store: a host with replicas of some of the shards. Its methods block, so call
@@ -91,16 +92,27 @@ final class ShardedStore implements AutoCloseable {
     int moveShards(MemberId to, int count) {
         var moved = 0;
         for (var group : host.groups()) {
-            var state = host.node(group).map(RaftNode::state).orElse(null);
-            if (moved < count
-                    && state != null
-                    && state.committed().membership().voters().stream()
-                            .noneMatch(voter -> RaftHost.hostOf(voter).equals(to))) {
-                host.move(group, RaftHost.hostOf(state.member()), to).join();
+            var node = host.node(group).orElse(null);
+            if (moved >= count || node == null || hasVoterOn(to, node)) {
+                continue;
+            }
+            try {
+                host.move(group, RaftHost.hostOf(node.state().member()), to).join();
                 moved++;
+            } catch (CompletionException failure) {
+                // This replica may only now have learned of another host's move.
+                if (!(failure.getCause() instanceof IllegalStateException
+                        && hasVoterOn(to, node))) {
+                    throw failure;
+                }
             }
         }
         return moved;
+    }
+
+    private static boolean hasVoterOn(MemberId host, RaftNode<?> node) {
+        return node.state().committed().membership().voters().stream()
+                .anyMatch(voter -> RaftHost.hostOf(voter).equals(host));
     }
 
     static GroupId shardOf(String key) {
