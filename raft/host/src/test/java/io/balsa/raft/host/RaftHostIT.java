@@ -54,6 +54,9 @@ class RaftHostIT {
     private final Map<Integer, RaftHost<Long>> hosts = new TreeMap<>();
     private final String addresses = FreePorts.members(4);
 
+    /// Including retries, which may apply an increment twice.
+    private long proposals;
+
     @TempDir Path directory;
 
     private static final class Counter implements StateMachine<Long> {
@@ -102,7 +105,9 @@ class RaftHostIT {
                 () ->
                         hosts.values().stream()
                                 .allMatch(host -> host.status().quiescent() == GROUPS));
-        assertThat(incrementAll(2)).containsOnly(1L);
+        var counts = incrementAll(2);
+        assertThat(counts).hasSize(GROUPS).allMatch(count -> count >= 1);
+        assertThat(counts.stream().mapToLong(Long::longValue).sum()).isLessThanOrEqualTo(proposals);
 
         host(1).close();
         assertThat(incrementAll(3)).allMatch(count -> count >= 2);
@@ -352,7 +357,10 @@ class RaftHostIT {
     private long increment(int host, GroupId group) {
         Polling.until("the replica", () -> host(host).node(group).isPresent());
         var node = host(host).node(group).orElseThrow();
-        return retry(() -> node.propose(ByteBuffer.allocate(1)).thenApply(Applied::result));
+        return retry(() -> {
+            proposals++;
+            return node.propose(ByteBuffer.allocate(1)).thenApply(Applied::result);
+        });
     }
 
     /// Leaders change while hosts start and balance them.
