@@ -36,9 +36,12 @@ class EtcdContractIT {
 
     @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
+    /// With one member, a slow attempt is not worth retrying, and a grant would leave two leases.
     private BalsaClient client(ServerKind kind) throws Exception {
         return cluster.client(
-                ClientOptions.of(kind.start(cluster)).withTimeout(LiveCluster.TIMEOUT));
+                ClientOptions.of(kind.start(cluster))
+                        .withTimeout(LiveCluster.TIMEOUT)
+                        .withAttemptTimeout(LiveCluster.TIMEOUT));
     }
 
     /// etcd would apply it twice. `ExactlyOnceIT` shows what happens with Balsa.
@@ -167,24 +170,30 @@ class EtcdContractIT {
     @EnumSource
     void keepsLeases(ServerKind kind) throws Exception {
         var client = client(kind);
-        var lease = client.leases().keepAlive(Duration.ofSeconds(2));
+        var lease = client.leases().keepAlive(Duration.ofMinutes(10));
         client.keys().put("a", "1", lease.id());
         var status = client.leases().status(lease.id(), true).orElseThrow();
         assertThat(status.keys()).containsExactly(Bytes.of("a"));
         assertThat(client.leases().list()).containsExactly(lease.id());
 
-        var end = System.nanoTime() + 2 * status.ttl().toNanos();
-        LiveCluster.await(() -> System.nanoTime() > end);
-        if (client.keys().text("a").isEmpty()) { // This machine may have paused for that long.
-            assertThat(lease.state()).isEqualTo(LeaseState.LOST);
-        }
-        var isLost = lease.state() == LeaseState.LOST;
         lease.close();
-        if (isLost) { // Then it is not revoked, but expires.
-            LiveCluster.await(() -> client.keys().text("a").isEmpty());
-        }
         assertThat(client.keys().text("a")).isEmpty();
         assertThat(client.leases().status(lease.id(), false)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void renewsLeases(ServerKind kind) throws Exception {
+        var leases = client(kind).leases();
+        var ttl = Duration.ofSeconds(2);
+        var lease = leases.keepAlive(ttl);
+
+        var end = System.nanoTime() + 2 * ttl.toNanos();
+        LiveCluster.await(() -> System.nanoTime() > end);
+
+        if (leases.status(lease.id(), false).isEmpty()) { // This machine may have paused.
+            assertThat(lease.state()).isEqualTo(LeaseState.LOST);
+        }
     }
 
     @ParameterizedTest

@@ -36,7 +36,11 @@ class LeasesIT {
 
     @Test
     void grantsShowsAndRevokesLeases() throws Exception {
-        var client = cluster.client(List.of(cluster.alone()));
+        var options =
+                ClientOptions.of(LiveCluster.endpoint(cluster.alone()))
+                        .withTimeout(LiveCluster.TIMEOUT);
+        // The retry of a slow grant would leave a second lease.
+        var client = cluster.client(options.withAttemptTimeout(LiveCluster.TIMEOUT));
         var leases = client.leases();
         var id = leases.grant(LONG).id();
         client.keys().put("a", "1", id);

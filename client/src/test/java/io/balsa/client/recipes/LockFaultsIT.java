@@ -136,7 +136,7 @@ class LockFaultsIT {
     @Test
     void aHolderWithARevokedLeaseDoesNotReleaseItsSuccessor() throws Exception {
         var client = client(TestCluster.endpoint(cluster.alone()));
-        var lock = client.recipes().withTtl(SHORT).lock("a");
+        var lock = client.recipes().withTtl(LONG).lock("a");
         var first = get(lock.acquireAsync());
         var second = lock.acquireAsync();
         var lease = client.keys().get(first.key()).orElseThrow().lease();
@@ -175,9 +175,9 @@ class LockFaultsIT {
         var proxy = proxy(server);
         var cutOff = client("127.0.0.1:" + proxy.port());
         var other = client(TestCluster.endpoint(server));
-        try (var first = run(cutOff, "first")) {
+        try (var first = run(cutOff, "first", SHORT)) {
             TestCluster.await(first::isLeading);
-            try (var second = run(other, "second")) {
+            try (var second = run(other, "second", LONG)) {
                 proxy.cut();
                 TestCluster.await(second::isLeading);
                 assertThat(first.isLeading()).isFalse();
@@ -233,9 +233,9 @@ class LockFaultsIT {
         proxy.heal();
     }
 
-    private static Candidacy run(BalsaClient client, String name) {
+    private static Candidacy run(BalsaClient client, String name, Duration ttl) {
         return client.recipes()
-                .withTtl(SHORT)
+                .withTtl(ttl)
                 .election("e")
                 .run(
                         name,

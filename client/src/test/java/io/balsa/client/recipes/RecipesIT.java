@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
+import io.balsa.client.FailureReason;
 import io.balsa.client.KeyRange;
 import io.balsa.client.LeaseState;
 import io.balsa.client.Operation;
@@ -321,19 +323,29 @@ class RecipesIT {
     }
 
     @Test
-    void servicesAreFoundWhileTheyAreHealthy() throws Exception {
-        var client = client();
-        var registry = client.recipes().withTtl(Duration.ofSeconds(2)).registry("services");
-        var isHealthy = new AtomicBoolean(true);
+    void servicesAreFoundInTurnWhileTheyAreRegistered() throws Exception {
+        var registry = client().recipes().withTtl(LONG).registry("services");
         var found = cluster.keep(registry.discover("web"));
         assertThat(found.next()).isEmpty();
-        var one = cluster.keep(registry.register("web", "10.0.0.1:80", isHealthy::get));
+        var one = cluster.keep(registry.register("web", "10.0.0.1:80", () -> true));
         var metadata = Map.of("zone", "b", "version", "2.1");
         try (var two = registry.register("web", "10.0.0.2:80", metadata, () -> true)) {
             TestCluster.await(() -> found.all().size() == 2);
             assertThat(List.of(found.next().orElseThrow(), found.next().orElseThrow()))
                     .containsExactlyInAnyOrder(one.instance(), two.instance());
         }
+        TestCluster.await(() -> found.all().equals(List.of(one.instance())));
+    }
+
+    /// Health checks need a short TTL, so a pause may expire the lease at any point.
+    @Test
+    void servicesAreFoundWhileTheyAreHealthy() throws Exception {
+        var client = client();
+        var registry = client.recipes().withTtl(Duration.ofSeconds(2)).registry("services");
+        var isHealthy = new AtomicBoolean();
+        var found = cluster.keep(registry.discover("web"));
+        var one = cluster.keep(registry.register("web", "10.0.0.1:80", isHealthy::get));
+        isHealthy.set(true);
         TestCluster.await(() -> found.all().equals(List.of(one.instance())));
 
         isHealthy.set(false);
@@ -342,8 +354,12 @@ class RecipesIT {
         TestCluster.await(() -> found.all().equals(List.of(one.instance())));
 
         // As after a long pause of the process.
-        var lease = client.keys().range(KeyRange.startingWith("services/")).first();
-        client.leases().revoke(lease.orElseThrow().lease());
+        try {
+            var key = client.keys().range(KeyRange.startingWith("services/")).first();
+            key.ifPresent(registered -> client.leases().revoke(registered.lease()));
+        } catch (CallFailure expired) {
+            assertThat(expired.reason()).isEqualTo(FailureReason.NOT_FOUND);
+        }
         awaitKeys(client, "services/", 1);
         TestCluster.await(() -> found.all().equals(List.of(one.instance())));
     }
