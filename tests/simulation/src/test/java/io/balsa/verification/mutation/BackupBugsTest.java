@@ -2,6 +2,7 @@ package io.balsa.verification.mutation;
 
 import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.backup.BackupsEqualTheStore;
+import io.balsa.simulator.property.backup.NoObjectIsOverwritten;
 import io.balsa.simulator.property.backup.NoPartialBackups;
 import io.balsa.simulator.property.backup.RestorePointsEqualTheStore;
 import io.balsa.simulator.property.backup.RestoresServeTheBackup;
@@ -24,6 +25,17 @@ class BackupBugsTest {
                         "backup/ChangeUploader",
                         new Change("var object = unsent;", "var object = unsent; unsent = null;")),
                 RestorePointsEqualTheStore.class);
+    }
+
+    @Test
+    void aNameIsReservedWithAnEmptyObject() throws Exception {
+        var put = "timeline.store().put(timeline.path(Kind.CHANGES, object.name), ";
+        CONTINUOUS.assertFound(
+                PlantedBug.inService(
+                        "an empty object precedes the real one",
+                        "backup/ChangeUploader",
+                        new Change(put, put + "new byte[0]); " + put)),
+                NoObjectIsOverwritten.class);
     }
 
     @Test
