@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 @Order(1) // The slowest class starts first.
 @Tag("nightly")
 class PlantedBugsTest {
-    /// Each bug must be found within this many seeds, which is fewer than every build runs.
+    /// Each bug must be found within this many seeds.
     private static final int SEEDS_MAX = 200;
 
     /// Few, because `SimulationTest` runs hundreds of seeds where nothing is wrong.

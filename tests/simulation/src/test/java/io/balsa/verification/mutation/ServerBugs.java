@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 /// Plants a bug in the source of the server or the client, and lets the simulation search for it.
 ///
 /// @param runner runs a seed, and returns its violation or an empty string
-/// @param seeds the seeds of a normal build, in the order in which they are tried
+/// @param seeds in the order in which they are tried
 record ServerBugs(Class<? extends LongFunction<String>> runner, List<Long> seeds) {
     /// Tries the seeds that have one of these workloads first, which saves most of the time.
     static ServerBugs likelyIn(WorkloadKind... kinds) {
