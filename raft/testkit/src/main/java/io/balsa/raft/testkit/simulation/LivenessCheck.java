@@ -118,7 +118,8 @@ final class LivenessCheck<R> {
 
     /// One follower that loses its connections to the leader does not depose it. If all do, because
     /// its process is killed, they elect another before any election timeout could have expired;
-    /// with lease reads, as soon after the lease.
+    /// with lease reads, as soon after the lease, and not during it: they cannot know that the
+    /// leader no longer serves reads.
     void runWithLostConnections() {
         await("a stable leader", () -> isAgreed() && isEqual() && allVotersProven());
         var voters = votersFromLeader();
@@ -147,9 +148,17 @@ final class LivenessCheck<R> {
     private void killLeader(SimulatedMember<R> leader) {
         var timing = scenario.timing();
         var lease = scenario.options().hasLease() ? timing.electionMinNanos() : 0;
+        var deadline = time.now() + lease + timing.electionMinNanos() - timing.heartbeatNanos();
+        var leaseLeft = lease - leader.state().leaderContactAgeNanos();
         leader.crash();
         group.network().resetConnectionsOf(leader.id());
-        time.runUntil(time.now() + lease + timing.electionMinNanos() - timing.heartbeatNanos());
+        if (leaseLeft > 0) {
+            time.runUntil(time.now() + leaseLeft / 2); // The rest allows for drift and delays.
+            if (group.leader() != null) {
+                throw new Violation("FailoverAwaitsTheLease", "there is a new leader: " + states());
+            }
+        }
+        time.runUntil(deadline);
         if (group.leader() == null) {
             throw new Violation("FailoverNeedsNoTimeout", "there is no leader yet: " + states());
         }
