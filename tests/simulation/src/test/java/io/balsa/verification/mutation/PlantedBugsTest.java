@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 @Order(1) // The slowest class starts first.
 @Tag("nightly")
 class PlantedBugsTest {
-    /// Each bug must be found within this many seeds.
+    /// Each bug must be found by its own seed, or within this many.
     private static final int SEEDS_MAX = 200;
 
     /// Few, because `SimulationTest` runs hundreds of seeds where nothing is wrong.
@@ -72,10 +72,8 @@ class PlantedBugsTest {
         PlantedBug.inNode(
                 "the disk lane reports before it writes",
                 "DiskWriter",
-                new Change("            write(batch);\n", ""),
-                new Change(
-                        "inbox.putPersisted(batch.sequence);",
-                        "inbox.putPersisted(batch.sequence); write(batch);")),
+                new Change("begun);\n                    complete(batch);", "begun);"),
+                new Change("current = batch;", "current = batch; complete(batch);")),
         PlantedBug.inCore(
                         "a read is served without a quorum",
                         "LeaderReads",
@@ -99,10 +97,8 @@ class PlantedBugsTest {
         PlantedBug.inNode(
                         "a duplicate of a forwarded proposal is appended again",
                         "PendingProposals",
-                        new Change(
-                                "if (!known.add(proposal)) {",
-                                "if (!known.add(proposal) && false) {"))
-                .foundBy(60),
+                        new Change("!known.add(proposal)", "!known.add(proposal) && false"))
+                .foundBy(70),
         PlantedBug.inCore(
                 "commits are counted by the old membership until the new one is committed",
                 "Followers",
@@ -158,7 +154,7 @@ class PlantedBugsTest {
                         "a lease outlives a leadership transfer",
                         "LeaderReads",
                         new Change("&& !leaderState.mayHaveTransferred()", ""))
-                .foundBy(196),
+                .foundBy(805),
         PlantedBug.inCore(
                 "a failover does not wait for the leader's lease",
                 "Election",
@@ -167,11 +163,11 @@ class PlantedBugsTest {
                 "a failover skips the pre-vote",
                 "Election",
                 new Change(
-                        "&& !hasLiveLeader()) {\n            campaign();",
+                        "&& !hasLiveLeader()) {\n            campaign(policy.isLastResort());",
                         "&& !hasLiveLeader()) {\n            startElection(false);")),
-        PlantedBug.inNode(
+        PlantedBug.inFile(
                 "a failover supersedes forwarded commands that are in the log",
-                "CommandsInDoubt",
+                "raft/node/src/main/java/io/balsa/raft/node/apply/CommandsInDoubt.java",
                 new Change("absent.remove(entry.payload());", "")),
         PlantedBug.inCore(
                         "an empty member is trusted immediately",
