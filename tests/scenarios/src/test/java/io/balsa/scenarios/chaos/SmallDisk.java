@@ -3,6 +3,7 @@ package io.balsa.scenarios.chaos;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.scenarios.ShellCommand;
 
 import java.io.IOException;
@@ -45,10 +46,9 @@ final class SmallDisk implements AutoCloseable {
             while (true) {
                 ballast.write(ZEROS);
             }
-        } catch (IOException full) {
-            // Other processes may use or free some space at the same time.
-            if (Files.getFileStore(directory).getUsableSpace() > ZEROS.length) {
-                throw full;
+        } catch (IOException failure) {
+            if (!FileDisk.isFull(failure)) {
+                throw failure;
             }
         }
     }
