@@ -1,16 +1,16 @@
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftGroupService;
-import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
-import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 
 import io.balsa.benchmarks.group.HostContender;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -23,8 +23,10 @@ public final class JraftHosts implements HostContender {
     /// Each group preallocates four queues. With their default size, they would fill the heap.
     private static final int QUEUE_ENTRIES = 2_048;
 
-    /// During an overloaded warm-up, a few of its tasks never complete.
-    private static final Status TIMED_OUT = new Status(RaftError.ETIMEDOUT, "no response");
+    /// Its default pool rejects tasks when it is busy, after which a group never replicates again
+    /// (https://github.com/sofastack/sofa-jraft/issues/1271). This one queues them.
+    private static final ThreadPoolExecutor POOL =
+            new ThreadPoolExecutor(16, 16, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
 
     @Override
     public String name() {
@@ -48,6 +50,7 @@ public final class JraftHosts implements HostContender {
             options.setSharedVoteTimer(true);
             options.setSharedStepDownTimer(true);
             options.setSharedSnapshotTimer(true);
+            ThreadPoolsFactory.registerThreadPool("group-" + group, POOL);
             var service = new RaftGroupService("group-" + group, self, options, server, true);
             replicas.add(new JraftReplica(service.start(false)));
         }
@@ -62,10 +65,7 @@ public final class JraftHosts implements HostContender {
 
         @Override
         public void put(byte[] command, BiConsumer<Object, Throwable> done) {
-            var status = new CompletableFuture<Status>();
-            status.completeOnTimeout(TIMED_OUT, 2 * ELECTION_MILLIS, TimeUnit.MILLISECONDS)
-                    .thenAccept(new JraftGroup.Done(done)::run);
-            node.apply(new Task(ByteBuffer.wrap(command), status::complete));
+            node.apply(new Task(ByteBuffer.wrap(command), new JraftGroup.Done(done)));
         }
     }
 }
