@@ -27,7 +27,7 @@ class SeamsTest {
 
     /// These calls inspect the current thread or interrupt it, and do not depend on time.
     private static final Set<String> HARMLESS =
-            Set.of("currentThread", "interrupt", "getName", "getStackTrace");
+            Set.of("currentThread", "interrupt", "interrupted", "getName", "getStackTrace");
 
     /// Part of the real disk: zero-fills the next file in the background.
     private static final String PREALLOCATION = "io.balsa.raft.log.disk.PreallocatedFile";
