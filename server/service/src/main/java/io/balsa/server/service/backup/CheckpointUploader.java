@@ -46,7 +46,8 @@ final class CheckpointUploader {
         this.objectBytes = objectBytes;
     }
 
-    /// Reads the latest checkpoint, and returns whether all its objects exist.
+    /// Reads the latest checkpoint, and returns whether all its objects exist. It must not be later
+    /// than the state that is uploaded next.
     boolean inspect(ObjectName checkpoint) throws IOException {
         try {
             var values = timeline.readCheckpoint(checkpoint).values();

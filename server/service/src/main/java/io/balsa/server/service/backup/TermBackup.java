@@ -168,7 +168,7 @@ final class TermBackup {
         var all = new ArrayList<ObjectName>();
         try {
             try (pin) {
-                all.addAll(timeline.checkpoints());
+                all.addAll(listCheckpoints(last));
                 inspect(all, last);
                 if (checkpoint != null) {
                     var scan = new PacedScan("a checkpoint", runtime, () -> !leader.isLeading());
@@ -189,6 +189,16 @@ final class TermBackup {
                 isMaintaining = false;
             }
         }
+    }
+
+    /// Fails if a later leader has uploaded one. Its value objects must not be reused: they lack
+    /// the values that were overwritten after `last`.
+    private List<ObjectName> listCheckpoints(ObjectName last) throws IOException {
+        var all = timeline.checkpoints();
+        if (!all.isEmpty() && all.getLast().compareTo(last) > 0) {
+            throw new IOException("another leader has uploaded the checkpoint " + all.getLast());
+        }
+        return all;
     }
 
     private void expire(List<ObjectName> all, BackupSettings settings) throws IOException {

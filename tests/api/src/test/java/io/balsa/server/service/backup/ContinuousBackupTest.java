@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.raft.testkit.world.Delay;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.backup.archive.BackupReader;
 import io.balsa.server.service.backup.archive.RestorePoint;
@@ -168,6 +169,33 @@ class ContinuousBackupTest {
         assertThat(BackupReader.open(objects).spans()).isEqualTo(spans);
         assertThatThrownBy(() -> restore(new Revision(1)))
                 .hasMessageContaining("begins at revision " + spans.getFirst().first().revision());
+    }
+
+    /// The later checkpoint lacks the values that were overwritten in between.
+    @Test
+    void aFormerLeaderDoesNotReuseTheValuesOfALaterCheckpoint() throws IOException {
+        members.cluster().tune(tuning -> tuning.withBackupObjectBytes(1_000));
+        objects.setConditions(Conditions.DOWN);
+        var servers = members.three(BACKUP);
+        var former = members.leader(servers);
+        for (var key : List.of("a", "b", "c")) {
+            put(former, key, "x".repeat(100));
+        }
+        var slow = new Conditions(new Delay(Duration.ofSeconds(20).toNanos(), 0), 0);
+        objects.listen((_, _) -> objects.setConditions(slow));
+        objects.setConditions(Conditions.GOOD);
+        members.await(() -> !namesIn("changes").isEmpty());
+        advanceSeconds(1);
+
+        objects.listen((_, _) -> {});
+        objects.setConditions(new Conditions(new Delay(1_000_000, 0), 0));
+        var last = put(former, "b", "changed");
+        members.separate(former);
+        advanceSeconds(60);
+
+        var first = BackupReader.open(objects).spans().getFirst().first().revision();
+        assertRestores(new Revision(first), first);
+        assertRestores(new Latest(), last);
     }
 
     @Test
