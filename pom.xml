@@ -75,6 +75,8 @@
     <!-- An AOT cache of javac's classes, which saves half a second in each of 60 compilations. -->
     <javac.cache>${maven.multiModuleProjectDirectory}/target/javac.aot</javac.cache>
 
+    <!-- A JVM option that the profile "linux" replaces. This one changes nothing. -->
+    <jvm.pages>-XX:-UseLargePages</jvm.pages>
     <!-- "write" reformats the sources; "check" fails if they are not formatted. -->
     <format>check</format>
     <!-- For a fast inner loop: no format check, no Error Prone, no warnings as errors. -->
@@ -100,7 +102,7 @@
       collections while classes are loaded and compiled.
     -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m</test.jvm>
-    <argLine>--enable-native-access=${test.native.access} ${test.jvm} "-Dbalsa.root=${maven.multiModuleProjectDirectory}"</argLine>
+    <argLine>--enable-native-access=${test.native.access} ${test.jvm} ${jvm.pages} -Xlog:pagesize=off "-Dbalsa.root=${maven.multiModuleProjectDirectory}"</argLine>
 
     <!-- "true" in modules that are not published: tests, examples, benchmarks. -->
     <unpublished>false</unpublished>
@@ -531,6 +533,7 @@
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms192m</arg>
+              <arg>-J${jvm.pages}</arg>
               <arg>-J-XX:CompileThresholdScaling=5</arg>
               <arg>-J-XX:AOTCache=${javac.cache}</arg>
               <arg>-J-Xlog:disable</arg>
@@ -865,6 +868,9 @@
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
                 <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseParallelGC</argument>
+                <argument>${jvm.pages}</argument>
+                <argument>-Xlog:pagesize=off</argument>
                 <argument>-classpath</argument>
                 <classpath />
                 <argument>.ci/Format.java</argument>
@@ -935,6 +941,18 @@
   </build>
 
   <profiles>
+    <!-- Huge pages save compilers and tests page faults and TLB misses, which are slow in a VM. -->
+    <profile>
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <properties>
+        <jvm.pages>-XX:+UseTransparentHugePages</jvm.pages>
+      </properties>
+    </profile>
     <!-- These modules need the compiled tests of the others. -->
     <profile>
       <id>tests</id>
@@ -1045,6 +1063,7 @@
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xms192m</arg>
+                <arg>-J${jvm.pages}</arg>
                 <arg>-J-XX:CompileThresholdScaling=5</arg>
                 <arg>-J-XX:AOTCache=${javac.cache}</arg>
                 <arg>-J-Xlog:disable</arg>

@@ -250,6 +250,8 @@
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xms1g</arg>
+                <arg>-J${jvm.pages}</arg>
+                <arg>-J-Xlog:pagesize=off</arg>
                 <arg>-J-XX:MetaspaceSize=256m</arg>
                 <arg>-J-XX:ReservedCodeCacheSize=200m</arg>
                 <arg>-Werror</arg>
