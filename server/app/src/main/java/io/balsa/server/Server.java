@@ -57,12 +57,13 @@ public final class Server implements AutoCloseable {
     private volatile boolean isRejoining;
 
     private final AtomicBoolean isClosing = new AtomicBoolean();
-    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final CompletableFuture<Throwable> failure;
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
 
     private Server(
             OpenResources parts, StartupSequence startup, OpenedMember opened, Path dataDirectory) {
         this.startup = startup;
+        this.failure = startup.failure();
         this.parts = parts;
         this.clientPorts = opened.clientPorts();
         this.member = opened.member();
@@ -88,14 +89,19 @@ public final class Server implements AutoCloseable {
     ///
     /// @throws StartException if it cannot start; everything it opened has been closed
     public static Server start(ServerConfig config, OpenPorts ports) throws StartException {
-        return start(config, ports, Diagnostics.NONE);
+        return start(config, ports, Diagnostics.NONE, new CompletableFuture<>());
     }
 
     /// Starts a member that owns its process.
     ///
     /// @param process what `balsa debug` gets in addition to the member's metrics
+    /// @param failure is completed like [#failure()], which can happen before this returns
     /// @throws StartException if it cannot start; everything it opened has been closed
-    public static Server start(ServerConfig configured, OpenPorts ports, Diagnostics process)
+    public static Server start(
+            ServerConfig configured,
+            OpenPorts ports,
+            Diagnostics process,
+            CompletableFuture<Throwable> failure)
             throws StartException {
         var config = BackupRestore.resolveOrRestore(configured);
         var tracing =
@@ -107,17 +113,17 @@ public final class Server implements AutoCloseable {
             if (tracing != null) {
                 parts.add(tracing);
             }
-            var startup = new StartupSequence(config, parts, tracing, ports, process);
+            var startup = new StartupSequence(config, parts, tracing, ports, process, failure);
             var server = new Server(parts, startup, startup.open(), config.node().dataDirectory());
-            server.watch(startup.failure());
+            server.closeOnFailure();
             server.closeWhenRejoining();
             server.logStart(config, ports);
             StartupWarnings.logAll(config, server.node);
             server.member.onListening();
             return server;
-        } catch (StartException | RuntimeException failure) {
+        } catch (StartException | RuntimeException problem) {
             parts.close();
-            throw failure;
+            throw problem;
         }
     }
 
@@ -290,10 +296,9 @@ public final class Server implements AutoCloseable {
 
     /// A member that cannot serve shuts down completely, so that the others take over and it can be
     /// restarted.
-    private void watch(CompletableFuture<Throwable> parts) {
+    private void closeOnFailure() {
         var _ =
-                parts.thenAccept(reason -> {
-                    failure.complete(reason);
+                failure.thenAccept(reason -> {
                     Thread.ofPlatform().name("end-of-member").start(this::close);
                     LOG.error(
                             "the member can no longer serve and is shutting down: {}",

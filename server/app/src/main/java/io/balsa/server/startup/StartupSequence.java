@@ -54,18 +54,21 @@ public final class StartupSequence {
     private final OpenPorts ports;
     private final Diagnostics process;
 
-    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final CompletableFuture<Throwable> failure;
 
     /// The parts that take over a changed configuration.
     private final List<Consumer<ServerConfig>> reloads = new CopyOnWriteArrayList<>();
 
     /// @param tracing null if writes are not traced
+    /// @param failure becomes [#failure()]
     public StartupSequence(
             ServerConfig config,
             OpenResources parts,
             @Nullable Tracing tracing,
             OpenPorts ports,
-            Diagnostics process) {
+            Diagnostics process,
+            CompletableFuture<Throwable> failure) {
+        this.failure = failure;
         this.config = config;
         this.parts = parts;
         this.tracing = tracing;

@@ -80,7 +80,8 @@ public final class EtcdCommand implements Callable<Integer> {
                                 EtcdSettings.of(EtcdFlags.of(arguments, variables))
                                         .overrides(variables),
                                 output);
-        var member = new ForegroundMember(null, overrides, spec.commandLine().getErr(), true);
+        var member =
+                new ForegroundMember(null, overrides, spec.commandLine().getErr(), true, false);
         return member.run(config -> {
             var log = LoggerFactory.getLogger(EtcdCommand.class);
             flags.warnings().forEach(log::warn);

@@ -37,11 +37,13 @@ import java.util.function.Supplier;
 /// @param overrides called at startup, and for each reload
 /// @param err receives start-up progress
 /// @param exitsWhenRemoved whether to shut down once removed from the cluster, as etcd does
+/// @param exitsOnStdinEof whether to shut down when the parent process closes standard input
 record ForegroundMember(
         @Nullable Path config,
         Supplier<Overrides> overrides,
         PrintWriter err,
-        boolean exitsWhenRemoved) {
+        boolean exitsWhenRemoved,
+        boolean exitsOnStdinEof) {
     /// The JVM caches DNS lookups for 30 s, and failed ones for 10 s. That is too long for members
     /// that change their address.
     private static final String NAMES_SECONDS = "1";
@@ -71,8 +73,12 @@ record ForegroundMember(
         configure(reading.config(), process.log(), preparation);
         var reload = new ConfigReload(this::read, running);
         hangups.forEach(reload);
+        var shutdown = ProcessShutdown.onSignal();
+        if (exitsOnStdinEof) {
+            shutdown.followStdin();
+        }
         try {
-            while (serve(reload.follow(start(reading.config(), process)))) {
+            while (serve(reload.follow(start(reading.config(), process, shutdown)))) {
                 LoggerFactory.getLogger(Server.class).info("starting again");
             }
             return ExitCode.OK;
@@ -83,15 +89,14 @@ record ForegroundMember(
 
     /// Waits until the member has stopped, and returns whether it wants to be started again.
     private boolean serve(Server server) {
-        var hook = ProcessShutdown.onSignal(server);
-        ProcessShutdown.onFailure(server);
+
         announceWhenReady(server);
         if (exitsWhenRemoved) {
             shutDownWhenRemoved(server);
         }
         try {
             server.termination().join();
-            return server.isRejoining() && ProcessShutdown.cancel(hook);
+            return server.isRejoining();
         } catch (CompletionException failure) {
             var cause = failure.getCause() == null ? failure : failure.getCause();
             throw CommandLineFailure.failed(
@@ -171,19 +176,24 @@ record ForegroundMember(
         }
     }
 
-    private Server start(ServerConfig configuration, ProcessDiagnostics process) {
+    private Server start(
+            ServerConfig configuration, ProcessDiagnostics process, ProcessShutdown shutdown) {
         var isUp = new AtomicBoolean();
         if (DataDirectory.exists(configuration.node().dataDirectory())) {
             explain(configuration.node().dataDirectory(), isUp);
         }
-        var hook = ProcessShutdown.onSignalWhileStarting();
         try {
-            return Server.start(configuration, OpenPorts.ALL, process);
+            var server = Server.start(configuration, OpenPorts.ALL, process, shutdown.onStarting());
+            shutdown.onStarted(server);
+            return server;
         } catch (StartException failure) {
+            shutdown.onStartFailed(failure);
             throw cannotStart(failure);
+        } catch (RuntimeException | Error bug) {
+            shutdown.onStartFailed(bug);
+            throw bug;
         } finally {
             isUp.set(true);
-            var _ = ProcessShutdown.cancel(hook);
         }
     }
 

@@ -7,6 +7,7 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.server.Server;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
@@ -26,38 +27,58 @@ final class ProcessShutdown {
             "out of memory: the process is exiting. Raise the heap size"
                     + " (-Xmx), or lower its limits";
 
+    private final Thread hook = new Thread(this::end, "ending");
+
+    /// Of the member that is starting or running.
+    private volatile CompletableFuture<Throwable> failure = new CompletableFuture<>();
+
+    /// Null while the member is starting.
+    private volatile @Nullable Server running;
+
     private ProcessShutdown() {}
 
-    /// On SIGTERM and Ctrl-C: closes the member, then exits with 0, or with 1 if it had failed.
-    /// Otherwise the JVM would exit with the signal's code, which a supervisor would treat as a
-    /// crash.
-    ///
-    /// @return the hook, for [#cancel]
-    static Thread onSignal(Server server) {
-        return addHook(() -> end(server));
+    /// On SIGTERM and Ctrl-C from now on: closes the member, then exits with 0, or with 1 if it has
+    /// failed. Otherwise the JVM would exit with the signal's code, which a supervisor would treat
+    /// as a crash.
+    static ProcessShutdown onSignal() {
+        var shutdown = new ProcessShutdown();
+        Runtime.getRuntime().addShutdownHook(shutdown.hook);
+        return shutdown;
     }
 
-    /// Like [#onSignal], for a member that is still starting, and may wait for its cluster
-    /// indefinitely. A start is safe against a crash at any point, so the process exits at once.
-    static Thread onSignalWhileStarting() {
-        return addHook(() -> {
-            LoggerFactory.getLogger(Server.class).info("stopping before the member has started");
-            halt(ExitCode.OK);
-        });
+    /// A member begins to start. Returns what it must complete if it fails, even before it is up.
+    CompletableFuture<Throwable> onStarting() {
+        running = null;
+        failure = new CompletableFuture<>();
+        return failure;
     }
 
-    private static Thread addHook(Runnable task) {
-        var hook = new Thread(task, "ending");
-        Runtime.getRuntime().addShutdownHook(hook);
-        return hook;
+    /// A member that can no longer serve shuts itself down. If that hangs, the process exits
+    /// anyway, because a supervisor restarts it only after it has exited.
+    void onStarted(Server server) {
+        running = server;
+        Thread.ofPlatform().daemon().name("end-after-failure").start(() -> endAfterFailure(server));
     }
 
-    /// Returns false if the process is already exiting.
-    static boolean cancel(Thread hook) {
+    /// The member cannot start. Its caller reports that, and chooses the exit code.
+    void onStartFailed(Throwable reason) {
+        failure.complete(reason);
         try {
-            return Runtime.getRuntime().removeShutdownHook(hook);
+            Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException _) {
-            return false;
+            // The process is already exiting.
+        }
+    }
+
+    /// A member that is starting may wait for its cluster indefinitely. A start is safe against a
+    /// crash at any point, so the process then exits at once.
+    private void end() {
+        var server = running;
+        if (server != null) {
+            end(server);
+        } else {
+            LoggerFactory.getLogger(Server.class).info("stopping before the member has started");
+            halt(failure.isDone() ? ExitCode.FAILED : ExitCode.OK);
         }
     }
 
@@ -83,12 +104,6 @@ final class ProcessShutdown {
         } finally {
             Runtime.getRuntime().halt(exitCode);
         }
-    }
-
-    /// A member that can no longer serve shuts itself down. If that hangs, the process exits
-    /// anyway, because a supervisor restarts it only after it has exited.
-    static void onFailure(Server server) {
-        Thread.ofPlatform().daemon().name("end-after-failure").start(() -> endAfterFailure(server));
     }
 
     private static void endAfterFailure(Server server) {
@@ -150,7 +165,7 @@ final class ProcessShutdown {
     }
 
     /// Exits when stdin reaches EOF: the parent process holds the other end of the pipe.
-    static void followStdin() {
+    void followStdin() {
         Thread.ofPlatform().daemon().name("stdin").start(ProcessShutdown::awaitEndOfStdin);
     }
 
@@ -162,6 +177,6 @@ final class ProcessShutdown {
         } catch (IOException _) {
             // Treated as EOF.
         }
-        System.exit(ExitCode.OK);
+        System.exit(ExitCode.FAILED); // The hook chooses the code, unless the start has failed.
     }
 }

@@ -49,12 +49,14 @@ public final class ServeCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ProcessShutdown.onOutOfMemory();
-        if (exitsOnStdinEof) {
-            ProcessShutdown.followStdin();
-        }
+
         var err = spec.commandLine().getErr();
         return new ForegroundMember(
-                        config, () -> withLogFormat(options.overrides(), output), err, false)
+                        config,
+                        () -> withLogFormat(options.overrides(), output),
+                        err,
+                        false,
+                        exitsOnStdinEof)
                 .run(read -> EtcdDataDirectory.checkIsNotOne(read.node().dataDirectory()));
     }
 

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.server.Server;
+import io.balsa.server.config.ConfigReader;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -14,6 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /// Checks that a member whose disk fails a write always exits with 1, so that a supervisor restarts
 /// it.
@@ -35,6 +41,41 @@ class EndAfterFailureIT {
 
             assertThat(member.exitCode()).isEqualTo(ExitCode.FAILED);
         }
+    }
+
+    /// The start blocks on a named pipe, in place of a file that it reads once Raft is running.
+    @Test
+    void exitsWithOneIfItFailsAndGetsSigtermWhileItIsStarting() throws Exception {
+        var ports = FreePorts.choose(2);
+        var settings = settingsOfTwo(1, ports);
+        Server.start(ConfigReader.withoutFile(settings)).close();
+        var pipe = directory.resolve("1/revision-times");
+        Files.delete(pipe);
+        assertThat(new ProcessBuilder("mkfifo", "" + pipe).start().waitFor()).isZero();
+        var options = settings.entrySet().stream().flatMap(each -> Stream.of("--set", "" + each));
+
+        try (var member = ServeProcess.start(options.toArray(String[]::new));
+                var _ = Files.newOutputStream(pipe)) {
+            failWrites(member);
+            // With a peer there is an election, for which the member must write its vote.
+            try (var _ = Server.start(ConfigReader.withoutFile(settingsOfTwo(2, ports)))) {
+                member.await("member 1 is stopping");
+            }
+            member.terminate();
+
+            assertThat(member.exitCode()).isEqualTo(ExitCode.FAILED);
+        }
+    }
+
+    private Map<String, String> settingsOfTwo(int id, List<Integer> ports) {
+        return Map.of(
+                "node.node_id", "" + id,
+                "node.data_dir", "" + directory.resolve("" + id),
+                "node.listen_addr", "127.0.0.1:" + ports.get(id - 1),
+                "http.listen_addr", "127.0.0.1:0",
+                "raft.log_segment_bytes", "1048576",
+                "cluster.bootstrap", "" + (id == 1),
+                "cluster.peers", "%d=127.0.0.1:%d".formatted(3 - id, ports.get(2 - id)));
     }
 
     /// The log is no longer read, so every thread that logs blocks.
@@ -65,9 +106,13 @@ class EndAfterFailureIT {
 
     /// Makes all file writes of the process fail, and triggers one.
     private static Socket loseTheDisk(ServeProcess member, String client) throws Exception {
+        failWrites(member);
+        return post(client, "value");
+    }
+
+    private static void failWrites(ServeProcess member) throws Exception {
         var limit = new ProcessBuilder("prlimit", "--pid", "" + member.id(), "--fsize=1");
         assertThat(limit.inheritIO().start().waitFor()).isZero();
-        return post(client, "value");
     }
 
     /// Starts a put of a five-byte value, without waiting for the response.
