@@ -7,8 +7,6 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
@@ -39,17 +37,7 @@ final class RequestReader {
     /// Many empty messages would take much more memory than their JSON.
     private static final int TOKENS_MAX = 200_000;
 
-    private static final int DEPTH_MAX = 100;
-
-    private static final JsonFactory JSON =
-            JsonFactory.builder()
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxTokenCount(TOKENS_MAX)
-                                    .maxNestingDepth(DEPTH_MAX)
-                                    .build())
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .build();
+    private static final JsonFactory JSON = Json.parsers(TOKENS_MAX);
 
     private final JsonParser json;
 

@@ -27,19 +27,24 @@ public final class Json {
     private static final int DEPTH_MAX = 100;
 
     private static final JsonMapper JSON =
-            JsonMapper.builder(
-                            JsonFactory.builder()
-                                    .streamReadConstraints(
-                                            StreamReadConstraints.builder()
-                                                    .maxTokenCount(TOKENS_MAX)
-                                                    .maxNestingDepth(DEPTH_MAX)
-                                                    .build())
-                                    .build())
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            JsonMapper.builder(parsers(TOKENS_MAX))
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .build();
 
     private Json() {}
+
+    /// Parsers for what clients send. They keep nothing from one request to the next: by default,
+    /// Jackson would keep every field name.
+    public static JsonFactory parsers(int tokensMax) {
+        var limits =
+                StreamReadConstraints.builder().maxTokenCount(tokensMax).maxNestingDepth(DEPTH_MAX);
+        return JsonFactory.builder()
+                .streamReadConstraints(limits.build())
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                .build();
+    }
 
     /// A response with a JSON object, whose fields `fill` adds.
     public static HttpResponse response(int status, Consumer<ObjectNode> fill) {

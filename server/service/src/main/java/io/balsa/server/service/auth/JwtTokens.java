@@ -1,10 +1,13 @@
 package io.balsa.server.service.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.auth0.jwt.JWT;
 import com.auth0.jwt.interfaces.DecodedJWT;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.auth.Principal;
@@ -15,11 +18,13 @@ import io.balsa.server.service.request.RequestFailure;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -40,6 +45,14 @@ final class JwtTokens implements UserTokens {
     private static final String PASSWORD_REVISION = "password_revision";
 
     private static final int LENGTH_MAX = 8 << 10;
+
+    /// Rejects long field names, and keeps none.
+    private static final JsonFactory SHORT_NAMES =
+            JsonFactory.builder()
+                    .streamReadConstraints(
+                            StreamReadConstraints.builder().maxNameLength(200).build())
+                    .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                    .build();
 
     private final Map<String, Claims> verified = new ConcurrentHashMap<>();
     private final JwtKeys keys;
@@ -123,7 +136,8 @@ final class JwtTokens implements UserTokens {
     private @Nullable Claims verify(String token, long now, @Nullable SocketAddress client)
             throws RequestFailure {
         try {
-            var content = token.length() > LENGTH_MAX ? null : JWT.decode(token);
+            var content =
+                    token.length() <= LENGTH_MAX && hasShortNames(token) ? JWT.decode(token) : null;
             if (content == null || !isCanonical(content)) {
                 return null;
             }
@@ -137,6 +151,22 @@ final class JwtTokens implements UserTokens {
             // The library throws more than the one exception that it declares.
             return null;
         }
+    }
+
+    /// The library keeps the last 12,000 field names that it has parsed, also of forged tokens.
+    private static boolean hasShortNames(String token) {
+        var parts = token.split("\\.", -1);
+        for (var part : List.of(parts[0], parts[1])) {
+            try (var json =
+                    SHORT_NAMES.createParser(
+                            new String(Base64.getUrlDecoder().decode(part), UTF_8))) {
+                json.nextToken();
+                json.skipChildren();
+            } catch (IOException _) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Other spellings of a valid signature would each miss the cache.

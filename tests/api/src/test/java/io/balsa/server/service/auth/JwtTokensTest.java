@@ -3,6 +3,7 @@ package io.balsa.server.service.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofSeconds;
 
 import com.auth0.jwt.JWT;
@@ -57,6 +58,22 @@ class JwtTokensTest {
         assertThat(JWT.decode(token).getAlgorithm()).isEqualToIgnoringCase(method.name());
         assertThat(root.isAccepted(servers.getLast(), token)).isTrue();
         assertThat(root.isAccepted(servers.getLast(), forged)).isFalse();
+    }
+
+    /// The JWT library keeps the names of all claims that it has parsed, forged or not.
+    @Test
+    void aTokenWithAHugeClaimNameIsRejectedBeforeItIsParsed() throws Exception {
+        var server = members.alone(symmetric());
+        root.enable(server);
+        var name = "claim".repeat(1_000);
+        var base64 = Base64.getUrlEncoder().withoutPadding();
+        var header = base64.encodeToString("{\"alg\":\"HS256\"}".getBytes(UTF_8));
+        var claims = base64.encodeToString("{\"a\":{\"%s\":1}}".formatted(name).getBytes(UTF_8));
+
+        assertThat(root.isAccepted(server, header + "." + claims + ".AAAA")).isFalse();
+        assertThat(root.isAccepted(server, claims + "." + header + ".AAAA")).isFalse();
+
+        assertThat(name.intern()).as("nothing else has interned it").isSameAs(name);
     }
 
     @Test
