@@ -92,6 +92,13 @@ END
   kubectl config view --raw --output 'jsonpath={..client-key-data}' | base64 --decode >>admin.pem
 }
 
+# Of kubeadm's checks, only those that concern the machine are ignored: it has no kubelet and no container runtime.
+check_preflight() {
+  must on 1 kubeadm init phase preflight --config init.yaml \
+    --ignore-preflight-errors CRI,ImagePull,KubeletVersion,SystemVerification,FileContent--proc-sys-net-ipv4-ip_forward
+  ok 'kubeadm accepts the members as an external etcd'
+}
+
 start_control_plane() {
   local pod
   for pod in kube-apiserver kube-controller-manager kube-scheduler; do
@@ -191,6 +198,7 @@ step 'Start three members and the control plane'
 for node in 1 2 3; do configure_member "$node"; done
 configure_control_plane
 start_members
+check_preflight
 start_control_plane
 
 step 'A Deployment, a custom resource, and a list in pages'

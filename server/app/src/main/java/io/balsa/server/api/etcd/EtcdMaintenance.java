@@ -51,9 +51,9 @@ import java.util.regex.Pattern;
 /// etcd's maintenance service: member status, alarms, store hashes, snapshots and leadership
 /// transfer.
 public final class EtcdMaintenance {
-    /// The etcd version whose API this implements. Clients use it for feature detection: Kubernetes
-    /// requests watch progress from 3.5.13 on.
-    public static final String VERSION = "3.5.21";
+    /// The etcd version whose API this implements. Clients use it for feature detection, and
+    /// kubeadm refuses a version that it considers too old.
+    public static final String VERSION = "3.7.4";
 
     /// [#VERSION] without its patch number, as etcd reports the versions of a cluster and of its
     /// storage format.
