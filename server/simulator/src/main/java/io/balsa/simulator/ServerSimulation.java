@@ -1,5 +1,6 @@
 package io.balsa.simulator;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.balsa.raft.testkit.world.Delay;
@@ -64,6 +65,7 @@ public final class ServerSimulation {
         this.plan = plan;
         this.world = world;
         this.cluster = new SimulatedCluster(world, random.split(), drawConditions(random));
+        cluster.tune(tuning -> tuning.withCompactionPeriodNanos(MILLISECONDS.toNanos(100)));
         this.faults = new ClusterFaults(cluster);
         var hasLeaseReads = random.nextInt(4) == 0 && !plan.has(FaultKind.BAD_CLOCK);
         var joiners =

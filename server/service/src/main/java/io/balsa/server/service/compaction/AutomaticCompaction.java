@@ -40,17 +40,25 @@ public final class AutomaticCompaction {
     }
 
     private AutomaticCompaction(
-            ReplicatedStore store, Supplier<Retention> retention, Scheduler clock) {
+            ReplicatedStore store,
+            Supplier<Retention> retention,
+            long revisionPeriodNanos,
+            Scheduler clock) {
         this.store = store;
         this.retention = retention;
-        this.policy = new CompactionPolicy(retention.get());
+        this.policy = new CompactionPolicy(retention.get(), revisionPeriodNanos, clock.nanoTime());
         this.clock = clock;
     }
 
     /// Starts the periodic check, which runs until the scheduler shuts down.
+    ///
+    /// @param revisionPeriodNanos how often the retention by revisions is enforced
     public static void start(
-            ReplicatedStore store, Supplier<Retention> retention, Scheduler clock) {
-        var compaction = new AutomaticCompaction(store, retention, clock);
+            ReplicatedStore store,
+            Supplier<Retention> retention,
+            long revisionPeriodNanos,
+            Scheduler clock) {
+        var compaction = new AutomaticCompaction(store, retention, revisionPeriodNanos, clock);
         clock.repeat(compaction::poll, PERIOD_NANOS);
     }
 

@@ -1,7 +1,5 @@
 package io.balsa.server.service.compaction;
 
-import io.balsa.kv.store.KvStore;
-
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -13,11 +11,10 @@ public final class CompactionPolicy {
     /// The number of samples per retention period.
     private static final int SAMPLES = 10;
 
-    /// The history may exceed its limit by one part in this many, so that compactions are rare.
-    private static final int SLACK_PART = 10;
-
+    private final long revisionPeriodNanos;
     private Retention retention;
     private AgedRevision expired;
+    private long revisionsDueAt;
 
     /// The history retention limits. `Long.MAX_VALUE` means unlimited.
     ///
@@ -28,15 +25,15 @@ public final class CompactionPolicy {
     /// The extent of the history.
     ///
     /// @param compacted the first revision that can be read
-    record KeyStats(long revision, long compacted) {
-        private long first() {
-            return Math.max(compacted, KvStore.FIRST_REVISION);
-        }
-    }
+    record KeyStats(long revision, long compacted) {}
 
-    CompactionPolicy(Retention retention) {
+    /// @param revisionPeriodNanos how often the number of revisions is enforced. In between, a
+    ///   client can finish a list in pages, and watch from its revision
+    CompactionPolicy(Retention retention, long revisionPeriodNanos, long now) {
         this.retention = retention;
+        this.revisionPeriodNanos = revisionPeriodNanos;
         this.expired = new AgedRevision(retention.nanos());
+        this.revisionsDueAt = now + revisionPeriodNanos;
     }
 
     /// Uses this retention from now on. The samples still tell the age of revisions, but one that
@@ -53,14 +50,16 @@ public final class CompactionPolicy {
     /// The revision to compact at. The store may already be compacted that far.
     long target(KeyStats keyStats, long now, boolean isLeader) {
         var byTime = expired.at(now, keyStats.revision());
-        return isLeader ? Math.max(byTime, byRevisions(keyStats)) : 0;
+        var byRevisions = byRevisions(keyStats, now);
+        return isLeader ? Math.max(byTime, byRevisions) : 0;
     }
 
-    private long byRevisions(KeyStats keyStats) {
-        var over = keyStats.revision() - keyStats.first() - retention.revisions();
-        return over > retention.revisions() / SLACK_PART
-                ? keyStats.revision() - retention.revisions()
-                : 0;
+    private long byRevisions(KeyStats keyStats, long now) {
+        if (now - revisionsDueAt < 0) {
+            return 0;
+        }
+        revisionsDueAt = now + revisionPeriodNanos;
+        return Math.max(0, keyStats.revision() - retention.revisions());
     }
 
     /// The newest revision that is known to have a certain age.

@@ -201,7 +201,11 @@ public final class Member implements AutoCloseable {
                             events,
                             settings,
                             environment);
-            AutomaticCompaction.start(member.store, () -> member.latest.history(), clock);
+            AutomaticCompaction.start(
+                    member.store,
+                    () -> member.latest.history(),
+                    environment.tuning().compactionPeriodNanos(),
+                    clock);
             EarlySnapshots.start(member.store, node.trigger(), raft.snapshots().policy(), clock);
             var disk = member.upkeep.space();
             new QuotaReplication(member.store, () -> member.latest.quota(), disk, clock).start();

@@ -1,5 +1,6 @@
 package io.balsa.server.service.member;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.server.service.auth.Passwords;
@@ -9,28 +10,40 @@ import io.balsa.server.service.auth.Passwords;
 /// @param queuedLoginsMax how many passwords a client network may have waiting to be hashed
 /// @param baseTimeoutNanos the request timeout is this plus two election timeouts, as in etcd
 /// @param backupObjectBytes the size at which an object of the continuous backup is full
+/// @param compactionPeriodNanos how often a retention by revisions is enforced, as in etcd
 public record Tuning(
         Passwords.Cost passwordCost,
         int queuedLoginsMax,
         long baseTimeoutNanos,
-        int backupObjectBytes) {
+        int backupObjectBytes,
+        long compactionPeriodNanos) {
     /// The values of a real member.
     public static final Tuning DEFAULT =
-            new Tuning(Passwords.Cost.DEFAULT, 1_000, SECONDS.toNanos(5), 4 << 20);
+            new Tuning(
+                    Passwords.Cost.DEFAULT, 1_000, SECONDS.toNanos(5), 4 << 20, MINUTES.toNanos(5));
 
     public Tuning withPasswordCost(Passwords.Cost cost) {
-        return new Tuning(cost, queuedLoginsMax, baseTimeoutNanos, backupObjectBytes);
+        return new Tuning(
+                cost, queuedLoginsMax, baseTimeoutNanos, backupObjectBytes, compactionPeriodNanos);
     }
 
     public Tuning withQueuedLoginsMax(int max) {
-        return new Tuning(passwordCost, max, baseTimeoutNanos, backupObjectBytes);
+        return new Tuning(
+                passwordCost, max, baseTimeoutNanos, backupObjectBytes, compactionPeriodNanos);
     }
 
     public Tuning withBaseTimeoutNanos(long nanos) {
-        return new Tuning(passwordCost, queuedLoginsMax, nanos, backupObjectBytes);
+        return new Tuning(
+                passwordCost, queuedLoginsMax, nanos, backupObjectBytes, compactionPeriodNanos);
     }
 
     public Tuning withBackupObjectBytes(int bytes) {
-        return new Tuning(passwordCost, queuedLoginsMax, baseTimeoutNanos, bytes);
+        return new Tuning(
+                passwordCost, queuedLoginsMax, baseTimeoutNanos, bytes, compactionPeriodNanos);
+    }
+
+    public Tuning withCompactionPeriodNanos(long nanos) {
+        return new Tuning(
+                passwordCost, queuedLoginsMax, baseTimeoutNanos, backupObjectBytes, nanos);
     }
 }

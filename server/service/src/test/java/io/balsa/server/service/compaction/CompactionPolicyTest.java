@@ -9,20 +9,22 @@ import org.junit.jupiter.api.Test;
 
 class CompactionPolicyTest {
     private static final long EVER = Long.MAX_VALUE;
+    private static final long PERIOD = 300;
 
     @Test
-    void theLeaderRetainsTheConfiguredRevisions() {
-        var policy = new CompactionPolicy(new Retention(EVER, 100));
+    void theLeaderCompactsToTheConfiguredRevisionsOncePerPeriod() {
+        var policy = new CompactionPolicy(new Retention(EVER, 100), PERIOD, 0);
 
-        assertThat(policy.target(new KeyStats(111, -1), 0, true)).isZero();
-        assertThat(policy.target(new KeyStats(112, -1), 0, true)).isEqualTo(12);
-        assertThat(policy.target(new KeyStats(112, 12), 0, true)).isZero();
-        assertThat(policy.target(new KeyStats(500, 12), 0, false)).isZero();
+        assertThat(policy.target(new KeyStats(400, -1), PERIOD - 1, true)).isZero();
+        assertThat(policy.target(new KeyStats(500, -1), PERIOD, true)).isEqualTo(400);
+        assertThat(policy.target(new KeyStats(900, 400), 2 * PERIOD - 1, true)).isZero();
+        assertThat(policy.target(new KeyStats(901, 400), 2 * PERIOD, true)).isEqualTo(801);
+        assertThat(policy.target(new KeyStats(2_000, 801), 3 * PERIOD, false)).isZero();
     }
 
     @Test
     void theLeaderRetainsRevisionsForTheConfiguredTime() {
-        var policy = new CompactionPolicy(new Retention(100, EVER));
+        var policy = new CompactionPolicy(new Retention(100, EVER), PERIOD, 0);
         var compactedAt = 0L;
         for (var now = 0L; now < 1_000; now++) {
             var target = policy.target(new KeyStats(now, -1), now, true);
@@ -36,7 +38,7 @@ class CompactionPolicyTest {
 
     @Test
     void aNewLeaderKnowsTheAgeOfRevisions() {
-        var policy = new CompactionPolicy(new Retention(100, EVER));
+        var policy = new CompactionPolicy(new Retention(100, EVER), PERIOD, 0);
         for (var now = 0L; now < 1_000; now++) {
             assertThat(policy.target(new KeyStats(now, -1), now, false)).isZero();
         }

@@ -13,6 +13,7 @@ import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.time.Duration;
 import java.util.Map;
 
 class AutomaticCompactionTest {
@@ -20,7 +21,7 @@ class AutomaticCompactionTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
     @Test
-    void aMemberCompactsAutomatically() {
+    void compactsByRevisionEveryFiveMinutesAsEtcdDoes() {
         var server = members.alone(Map.of("history.retention_revisions", "10"));
         var kv = KVGrpc.newBlockingStub(members.channel(server));
         var put = PutRequest.newBuilder().setKey(copyFromUtf8("k")).build();
@@ -28,8 +29,19 @@ class AutomaticCompactionTest {
             kv.put(put);
         }
 
-        members.await(() -> !isReadable(kv, 39));
-        assertThat(isReadable(kv, 42)).isTrue();
+        members.advance(Duration.ofSeconds(290));
+        assertThat(isReadable(kv, 2)).isTrue();
+        members.advance(Duration.ofSeconds(20));
+        assertThat(isReadable(kv, 40)).isFalse();
+        assertThat(isReadable(kv, 41)).isTrue();
+
+        for (var i = 0; i < 50; i++) {
+            kv.put(put);
+        }
+        members.advance(Duration.ofSeconds(280));
+        assertThat(isReadable(kv, 41)).isTrue();
+        members.advance(Duration.ofSeconds(20));
+        assertThat(isReadable(kv, 90)).isFalse();
     }
 
     private static boolean isReadable(KVGrpc.KVBlockingStub kv, long revision) {

@@ -92,6 +92,7 @@ class UpkeepTest {
     void keepsTheFilesWithinTwiceTheLogicalSizeUnderOverwrites() {
         var settings = new HashMap<>(settings(0));
         settings.put("history.retention_revisions", "50");
+        members.cluster().tune(tuning -> tuning.withCompactionPeriodNanos(100_000_000));
         var server = members.alone(settings);
         var client = fill(server);
 
