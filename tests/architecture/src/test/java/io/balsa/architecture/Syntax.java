@@ -5,11 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
-import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
-import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreePathScanner;
-import com.sun.source.util.Trees;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,9 +19,7 @@ import javax.tools.ToolProvider;
 /// The syntax trees of the Java files in this repository.
 final class Syntax {
     /// A method or constructor in the source.
-    ///
-    /// @param lines from its annotations to its closing brace
-    record Method(String file, MethodTree tree, ClassTree owner, long lines) {
+    record Method(String file, MethodTree tree, ClassTree owner) {
         String name() {
             return tree.getName().contentEquals("<init>")
                     ? owner.getSimpleName().toString()
@@ -34,11 +29,6 @@ final class Syntax {
         boolean isOverride() {
             return tree.getModifiers().getAnnotations().stream()
                     .anyMatch(a -> a.getAnnotationType().toString().equals("Override"));
-        }
-
-        /// True for the constructor of a record, whose parameters are its components.
-        boolean isOfRecord() {
-            return tree.getReturnType() == null && owner.getKind() == Tree.Kind.RECORD;
         }
 
         @Override
@@ -78,10 +68,10 @@ final class Syntax {
                     (JavacTask)
                             compiler.getTask(
                                     null, files, null, List.of("-proc:none"), null, sources);
-            var positions = Trees.instance(task).getSourcePositions();
+
             var syntax = new Syntax();
             for (var unit : task.parse()) {
-                syntax.new Collector(unit, positions).scan(unit, null);
+                syntax.new Collector(unit).scan(unit, null);
             }
             return syntax;
         } catch (IOException e) {
@@ -90,13 +80,9 @@ final class Syntax {
     }
 
     private final class Collector extends TreePathScanner<Void, Void> {
-        private final CompilationUnitTree unit;
-        private final SourcePositions positions;
         private final String file;
 
-        Collector(CompilationUnitTree unit, SourcePositions positions) {
-            this.unit = unit;
-            this.positions = positions;
+        Collector(CompilationUnitTree unit) {
             this.file = SourceTree.name(Path.of(unit.getSourceFile().toUri()));
         }
 
@@ -109,15 +95,8 @@ final class Syntax {
         @Override
         public Void visitMethod(MethodTree method, Void unused) {
             var owner = (ClassTree) getCurrentPath().getParentPath().getLeaf();
-            methods.add(new Method(file, method, owner, lines(method)));
+            methods.add(new Method(file, method, owner));
             return super.visitMethod(method, null);
-        }
-
-        private long lines(Tree tree) {
-            var map = unit.getLineMap();
-            return map.getLineNumber(positions.getEndPosition(unit, tree))
-                    - map.getLineNumber(positions.getStartPosition(unit, tree))
-                    + 1;
         }
     }
 }
