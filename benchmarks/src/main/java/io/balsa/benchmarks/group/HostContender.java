@@ -1,10 +1,7 @@
 package io.balsa.benchmarks.group;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /// A system under test, which runs one of three replicas of many groups in each process.
 public interface HostContender {
@@ -31,10 +28,5 @@ public interface HostContender {
     /// The replica of one group.
     interface Replica extends Contender.Target {
         boolean isLeader();
-
-        /// Completes when a write that has failed is worth retrying.
-        default CompletableFuture<?> beforeRetry() {
-            return new CompletableFuture<Boolean>().completeOnTimeout(true, 100, MILLISECONDS);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.balsa.benchmarks.group;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
 /// - `write-all`: writes to each of its groups: the number of writes that succeeded.
 final class HostMain {
     private static final int ATTEMPTS_MAX = 300;
+    private static final Executor RETRIES =
+            CompletableFuture.delayedExecutor(100, MILLISECONDS, Runnable::run);
 
     private final HostContender.Host host;
 
@@ -155,10 +159,7 @@ final class HostMain {
                     if (failure == null || attempt == ATTEMPTS_MAX) {
                         done.accept(result, failure);
                     } else {
-                        var _ =
-                                replica.beforeRetry()
-                                        .whenComplete(
-                                                (_, _) -> put(targets, command, attempt + 1, done));
+                        RETRIES.execute(() -> put(targets, command, attempt + 1, done));
                     }
                 });
     }

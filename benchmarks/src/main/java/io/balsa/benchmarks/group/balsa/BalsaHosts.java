@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -71,13 +69,6 @@ public record BalsaHosts(String name) implements HostContender {
         @Override
         public boolean isLeader() {
             return node.state().role() instanceof Role.Leader;
-        }
-
-        @Override
-        public CompletableFuture<?> beforeRetry() {
-            return node.state().leader() == null
-                    ? node.await().leader(Duration.ofSeconds(10))
-                    : Replica.super.beforeRetry();
         }
 
         @Override

@@ -2,11 +2,11 @@ package io.balsa.examples.sharded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -83,13 +83,14 @@ class ShardedStoreIT {
     }
 
     @Test
+    @Timeout(120)
     void losesNoWriteWhileAHostIsAddedShardsMoveAndAHostStops() throws Exception {
         for (var id = 1; id <= 3; id++) {
             start(id);
         }
         assertThat(request(1, "GET", "/keys/colour", "")).startsWith("421");
         assertThat(request(1, "POST", "/init", "1,2,3")).isEqualTo("200 ok");
-        Polling.until("balanced leaders", this::areLeadersBalanced);
+
         assertThat(request(1, "PUT", "/keys/colour", "green")).isEqualTo("200 ok");
         assertThat(request(1, "DELETE", "/keys/colour", "")).isEqualTo("200 ok");
         assertThat(request(1, "GET", "/keys/colour", "")).startsWith("404");
@@ -112,15 +113,6 @@ class ShardedStoreIT {
                 assertThat(client.read(key)).contains("value of " + key);
             }
         }
-    }
-
-    /// Until then, a request without retries can meet a leadership transfer.
-    private boolean areLeadersBalanced() {
-        var leaders =
-                hosts.values().stream()
-                        .mapToInt(host -> host.store().host().status().leaders())
-                        .summaryStatistics();
-        return leaders.getSum() == ShardedStore.SHARDS && leaders.getMax() - leaders.getMin() <= 1;
     }
 
     private void addAHostAndStopAnother() throws Exception {

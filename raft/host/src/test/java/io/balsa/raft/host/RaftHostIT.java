@@ -13,6 +13,8 @@ import io.balsa.raft.core.Timing;
 import io.balsa.raft.node.Applied;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.GroupId;
+import io.balsa.raft.node.RaftException;
+import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.StateView;
 import io.balsa.raft.testkit.contract.Polling;
@@ -40,7 +42,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -53,9 +54,6 @@ class RaftHostIT {
 
     private final Map<Integer, RaftHost<Long>> hosts = new TreeMap<>();
     private final String addresses = FreePorts.members(4);
-
-    /// Including retries, which may apply an increment twice.
-    private long proposals;
 
     @TempDir Path directory;
 
@@ -105,17 +103,15 @@ class RaftHostIT {
                 () ->
                         hosts.values().stream()
                                 .allMatch(host -> host.status().quiescent() == GROUPS));
-        var counts = incrementAll(2);
-        assertThat(counts).hasSize(GROUPS).allMatch(count -> count >= 1);
-        assertThat(counts.stream().mapToLong(Long::longValue).sum()).isLessThanOrEqualTo(proposals);
+        assertThat(incrementAll(2)).hasSize(GROUPS).containsOnly(1L);
 
         host(1).close();
-        assertThat(incrementAll(3)).allMatch(count -> count >= 2);
+        assertThat(incrementAll(3)).hasSize(GROUPS).containsOnly(2L);
 
         closeHosts();
         open(1, 2, 3);
         assertThat(host(1).groups()).hasSize(GROUPS);
-        assertThat(incrementAll(1)).allMatch(count -> count >= 3);
+        assertThat(incrementAll(1)).containsOnly(3L);
     }
 
     @Test
@@ -130,13 +126,13 @@ class RaftHostIT {
             node.trigger().snapshot().join();
         }
 
-        retry(() -> host(2).move(group, id(3), id(4)));
+        host(2).move(group, id(3), id(4)).join();
         Polling.until(
                 "the deletion",
                 () ->
                         host(3).groups().isEmpty()
                                 && !Files.exists(directory.resolve("3/snapshots/7")));
-        retry(() -> host(2).move(group, id(1), id(3)));
+        host(2).move(group, id(1), id(3)).join();
 
         assertThat(increment(3, group)).isGreaterThanOrEqualTo(2);
         var member = host(3).node(group).orElseThrow().state().member();
@@ -357,21 +353,15 @@ class RaftHostIT {
     private long increment(int host, GroupId group) {
         Polling.until("the replica", () -> host(host).node(group).isPresent());
         var node = host(host).node(group).orElseThrow();
-        return retry(() -> {
-            proposals++;
-            return node.propose(ByteBuffer.allocate(1)).thenApply(Applied::result);
-        });
+        return incrementAt(node).join().result();
     }
 
-    /// Leaders change while hosts start and balance them.
-    private static <T> T retry(Supplier<CompletableFuture<T>> request) {
-        var last = new AtomicReference<>(new CompletableFuture<T>());
-        Polling.until(
-                "success",
-                () -> {
-                    last.set(request.get());
-                    return last.get().handle((_, failure) -> failure == null).join();
-                });
-        return last.get().join();
+    /// A command may have been on its way to a leader that has stopped. It was then not applied.
+    private static CompletableFuture<Applied<Long>> incrementAt(RaftNode<Long> node) {
+        return node.propose(ByteBuffer.allocate(1))
+                .exceptionallyCompose(failure ->
+                        failure instanceof RaftException.Superseded
+                                ? incrementAt(node)
+                                : CompletableFuture.failedFuture(failure));
     }
 }

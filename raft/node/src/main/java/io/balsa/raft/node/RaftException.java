@@ -23,8 +23,9 @@ public abstract sealed class RaftException extends Exception {
         return mayHaveBeenApplied;
     }
 
-    /// No leader is currently known. Retry shortly, or try another member. A member that was
-    /// removed from its group always fails with this exception, and its message says so.
+    /// No leader has taken the request within its timeout, or at once if it was not to wait. Retry,
+    /// or try another member. A member that was removed from its group always fails with this
+    /// exception, and its message says so.
     public static final class NoLeader extends RaftException {
         private static final long serialVersionUID = 1;
 

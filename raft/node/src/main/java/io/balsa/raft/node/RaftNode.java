@@ -20,11 +20,12 @@ import java.util.function.Supplier;
 
 /// A running member of a Raft group. Applications use it to propose commands and to read.
 ///
-/// Every member accepts proposals and reads, and forwards them to the leader where necessary.
-/// Results are futures, which complete within the request timeout
-/// ([NodeLimits#requestTimeoutNanos]). Callbacks on these futures run on the apply thread, so a
-/// slow or blocking callback (`join`) stalls all commands and reads of this member, and is logged
-/// as a warning. Run such callbacks on another executor (`thenApplyAsync`).
+/// Every member accepts proposals and reads, and forwards them to the leader where necessary. While
+/// there is no leader, or it is handing over, they wait for one. Results are futures, which
+/// complete within the request timeout ([NodeLimits#requestTimeoutNanos]). Callbacks on these
+/// futures run on the apply thread, so a slow or blocking callback (`join`) stalls all commands and
+/// reads of this member, and is logged as a warning. Run such callbacks on another executor
+/// (`thenApplyAsync`).
 ///
 /// @param <R> the result type of a command
 public final class RaftNode<R> implements AutoCloseable {

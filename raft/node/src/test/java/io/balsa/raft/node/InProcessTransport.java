@@ -51,6 +51,11 @@ public final class InProcessTransport {
         });
     }
 
+    /// Delivers a message that no member has just sent.
+    void deliver(MemberId from, MemberId to, PeerMessage message) {
+        ways.get(new Place(GroupId.FIRST, to)).receiver.onMessage(from, message);
+    }
+
     void reconnect(MemberId member) {
         cut.remove(member);
     }

@@ -40,7 +40,7 @@ class LeaseReadsTest {
     }
 
     @Test
-    void waitWhenTheLeaseHasExpiredAndAreRejectedWhenTheLeaderStepsDown() {
+    void waitWhenTheLeaseHasExpiredAndFailIfTheyFindNoOtherLeader() {
         group.write(1, "x");
         group.beginLease();
         group.cut(1);
@@ -54,9 +54,12 @@ class LeaseReadsTest {
                 ManualClockGroup.TIMING.electionMinNanos()
                         - ManualClockGroup.LEASE_NANOS
                         + MILLISECOND);
-        assertThat(read.exceptionNow()).isInstanceOf(RaftException.NoLeader.class);
         assertThat(group.node(1).state().role()).isNotEqualTo(new Role.Leader());
-        assertThat(group.leaseRead(1).exceptionNow()).isInstanceOf(RaftException.NoLeader.class);
+        var later = group.leaseRead(1);
+
+        group.pass(NodeLimits.DEFAULT.requestTimeoutNanos());
+        assertThat(read.exceptionNow()).isInstanceOf(RaftException.NoLeader.class);
+        assertThat(later.exceptionNow()).isInstanceOf(RaftException.NoLeader.class);
     }
 
     @Test
@@ -125,7 +128,7 @@ class LeaseReadsTest {
         readsOfOld.stream()
                 .filter(read -> read.isDone() && !read.isCompletedExceptionally())
                 .forEach(read -> assertThat(read.join()).containsExactly("x"));
-        assertThat(group.leaseRead(1).exceptionNow()).isInstanceOf(RaftException.NoLeader.class);
+        assertThat(group.leaseRead(1)).isNotDone();
         var waiting = group.leaseRead(LEARNER);
         assertThat(waiting).isNotDone();
         assertThat(completed(group.leaseRead(later))).containsExactly("x", "y");

@@ -123,6 +123,12 @@ public final class ManualClockGroup implements AutoCloseable {
         network.alter(alteration);
     }
 
+    /// Delivers a message that was held back.
+    void send(int from, int to, PeerMessage message) {
+        network.deliver(MemberId.of(from), MemberId.of(to), message);
+        run();
+    }
+
     void reconnect(int... members) {
         for (var member : members) {
             network.reconnect(MemberId.of(member));

@@ -93,7 +93,7 @@ class RaftNodeTest {
 
         var responses = new ArrayList<CompletableFuture<Applied<String>>>();
         for (var i = 0; i < 300; i++) {
-            responses.add(proposeUntilTaken(MemberId.of(1 + i % 3), "command " + i));
+            responses.add(propose(MemberId.of(1 + i % 3), "command " + i));
         }
         for (var response : responses) {
             assertThat(response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).result())
@@ -113,7 +113,7 @@ class RaftNodeTest {
     void continuesWithoutItsLeader() throws Exception {
         var first = awaitLeader();
         var before =
-                proposeUntilTaken(first.state().member(), "before")
+                propose(first.state().member(), "before")
                         .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         for (var node : nodes.values()) {
             // A member that knows nothing of the group cannot take part in an election.
@@ -125,8 +125,7 @@ class RaftNodeTest {
         nodes.remove(first.state().member());
 
         var second = awaitLeader();
-        proposeUntilTaken(second.state().member(), "after")
-                .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        propose(second.state().member(), "after").get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         var log = applied(second.state().member());
         assertThat(read(second, () -> List.copyOf(log))).containsExactly("before", "after");
     }
@@ -134,8 +133,7 @@ class RaftNodeTest {
     @Test
     void waitsForSpaceWhenAllDisksAreFullAndLosesNothing() throws Exception {
         var leader = awaitLeader();
-        proposeUntilTaken(leader.state().member(), "before")
-                .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        propose(leader.state().member(), "before").get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
         stores.values().forEach(store -> store.isFull = true);
         var stranded = leader.propose(UTF_8.encode("stranded"));
@@ -207,39 +205,14 @@ class RaftNodeTest {
         return requireNonNull(applied.get(member), "the member runs");
     }
 
-    /// Reads, retrying while no leader is known.
-    private static <T> T read(RaftNode<?> node, Supplier<T> query) throws Exception {
-        var deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (System.nanoTime() < deadline) {
-            var response = node.read(Consistency.LINEARIZABLE, query);
-            if (!isRejected(response)) {
-                return response.join();
-            }
-        }
-        throw new TimeoutException("no leader confirmed the read");
+    private static <T> T read(RaftNode<?> node, Supplier<T> query) {
+        return node.read(Consistency.LINEARIZABLE, query).join();
     }
 
-    /// Members that do not know the leader yet reject the proposal. All other failures are errors.
-    private CompletableFuture<Applied<String>> proposeUntilTaken(MemberId member, String text)
-            throws Exception {
-        var deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (System.nanoTime() < deadline) {
-            var response = node(member.value()).propose(UTF_8.encode(text));
-            if (!isRejected(response)) {
-                return response;
-            }
-        }
-        throw new TimeoutException("member " + member + " knows no leader");
-    }
-
-    private static boolean isRejected(CompletableFuture<?> response) throws Exception {
-        try {
-            response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            return false;
-        } catch (ExecutionException e) {
-            assertThat(e).hasCauseInstanceOf(RaftException.NoLeader.class);
-            return true;
-        }
+    private CompletableFuture<Applied<String>> propose(MemberId member, String text) {
+        var response = node(member.value()).propose(UTF_8.encode(text));
+        response.join();
+        return response;
     }
 
     private RaftNode<String> awaitLeader() throws TimeoutException {

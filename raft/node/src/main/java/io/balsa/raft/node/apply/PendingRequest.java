@@ -20,6 +20,9 @@ public sealed interface PendingRequest {
 
     boolean isDone();
 
+    /// Whether it waits while there is no leader, instead of failing.
+    boolean waitsForLeader();
+
     /// Whether the caller has attached a callback to the future.
     boolean hasCallbacks();
 
@@ -32,12 +35,15 @@ public sealed interface PendingRequest {
     ///
     /// @param future null for fire-and-forget
     record Command<R>(
-            ByteBuffer command, @Nullable CompletableFuture<Applied<R>> future, long expiry)
+            ByteBuffer command,
+            @Nullable CompletableFuture<Applied<R>> future,
+            long expiry,
+            boolean waitsForLeader)
             implements PendingRequest {
 
         /// A command without a timeout.
         public Command(ByteBuffer command, CompletableFuture<Applied<R>> future) {
-            this(command, future, Long.MAX_VALUE);
+            this(command, future, Long.MAX_VALUE, false);
         }
 
         public int bytes() {
@@ -81,7 +87,11 @@ public sealed interface PendingRequest {
     ///
     /// @param reader see [io.balsa.raft.node.RequestOptions#readingOn]; null for none
     record Read<T>(
-            Supplier<T> query, CompletableFuture<T> future, long expiry, @Nullable Executor reader)
+            Supplier<T> query,
+            CompletableFuture<T> future,
+            long expiry,
+            @Nullable Executor reader,
+            boolean waitsForLeader)
             implements PendingRequest {
 
         /// Fails the reads that have expired at `now`.

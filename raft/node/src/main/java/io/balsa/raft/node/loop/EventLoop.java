@@ -85,6 +85,7 @@ final class EventLoop<R> {
     private final EntryPayloads log;
     private final PendingProposals<R> proposals;
     private final PendingReads reads;
+    private final LeaderWait<R> leaderWait;
     private final PendingChanges changes;
     private final ForwardedChanges forwardedChanges;
     private final RequestTimeouts timeouts;
@@ -140,7 +141,8 @@ final class EventLoop<R> {
                         restoredState.sizes(),
                         setup.environment().random());
         var replies = new FutureCompleter(metrics.counterRecorder(), setup.environment().runtime());
-        proposals = new PendingProposals<>(setup, raft, lanes, link, replies);
+        leaderWait = new LeaderWait<>(setup, raft, replies);
+        proposals = new PendingProposals<>(setup, raft, lanes, link, replies, leaderWait);
         reads = new PendingReads(lanes.applier(), replies);
         changes = new PendingChanges(raft, replies);
         forwardedChanges =
@@ -185,6 +187,9 @@ final class EventLoop<R> {
         taken.clear();
         pollDisk();
         pollTimer();
+        if (leaderWait.deadline(now) == now) {
+            retryRequests();
+        }
         var gatheredAt = proposals.flush(now, this::step);
         var offeredAt = proposals.takeOffered();
         reads.flush(isRemoved(raft), this::step);
@@ -205,6 +210,12 @@ final class EventLoop<R> {
         wakeApplier();
         applyMonitor.poll(now);
         return deadline();
+    }
+
+    private void retryRequests() {
+        var retry = leaderWait.retry(now, proposals.lastInFlight());
+        retry.proposals().forEach(commands -> proposals.retry(commands, this::step));
+        retry.reads().forEach(query -> reads.add(query, false));
     }
 
     /// On a busy host, the apply lane learns of a leader's callers together with their commit.
@@ -260,6 +271,7 @@ final class EventLoop<R> {
     private boolean isIdle() {
         return proposals.isEmpty()
                 && reads.isEmpty()
+                && leaderWait.isEmpty()
                 && changes.isEmpty()
                 && deferred.isEmpty()
                 && lanes.writer().isIdle();
@@ -298,7 +310,8 @@ final class EventLoop<R> {
         var watched = Math.min(applyMonitorDeadline(), diskMonitor.deadline());
         var others = Math.min(own, watched);
         var responses = Math.min(timeouts.deadline(), forwardedChanges.deadline());
-        var requests = Math.min(proposals.deadline(), responses);
+        var retries = Math.min(proposals.deadline(), leaderWait.deadline(now));
+        var requests = Math.min(retries, responses);
         var core =
                 quiescence == null ? timer.deadline(raft.deadline(), now) : quiescence.deadline();
         return Math.min(core, Math.min(others, requests));
@@ -320,7 +333,7 @@ final class EventLoop<R> {
         }
         proposals.expire(now);
         forwardedChanges.poll(now);
-        timeouts.expire(now);
+        timeouts.expire(now, leaderWait);
     }
 
     /// A removed member gets no more entries, so it cannot complete requests. A removed leader
@@ -497,12 +510,13 @@ final class EventLoop<R> {
                                     MembershipFormat.encode(membership)));
             case Effect.Reject(var proposal, var reason) -> proposals.onReject(proposal, reason);
             case Effect.Forward(var proposal, var leader, var term) ->
-                    proposals.onForward(proposal, leader, term, responseDeadline());
+                    proposals.onForward(proposal, leader, term, now, responseDeadline());
             case Effect.Persist persist -> persist(persist);
             case Send send -> log.send(send);
             case Effect.Commit(var index) -> proposals.onCommit(index, log.commit(index));
             case Effect.ReadAt(var read, var index) -> reads.onReadAt(read, index);
-            case Effect.RejectRead(var read, var reason) -> reads.onReject(read, reason);
+            case Effect.RejectRead(var read, var reason) ->
+                    leaderWait.onRejected(reads.remove(read), reason);
             case Effect.ChangeDone done -> changes.onDone(done);
             case Effect.RejectChange rejected -> changes.onReject(rejected);
             case Effect.TransferDone done -> changes.onDone(done);
@@ -554,6 +568,7 @@ final class EventLoop<R> {
 
     /// Fails all pending requests. Only call this after the lane has stopped.
     void failAll(RaftException.Stopped notApplied, RaftException.Stopped maybeApplied) {
+        leaderWait.failAll(notApplied);
         proposals.failAll(notApplied, maybeApplied);
         reads.failAll(notApplied);
         changes.failAll(maybeApplied);

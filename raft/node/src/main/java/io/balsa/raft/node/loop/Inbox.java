@@ -125,15 +125,7 @@ public final class Inbox<R> {
         this.metrics = metrics;
         this.suppressesWakeUps = suppressesWakeUps;
         this.wake = wake;
-        var waitingRequests = "queued requests";
-        requests =
-                new QueueBudget(
-                        new QueueBudget.Limit(
-                                waitingRequests, "inboxRequestsMax", limits.inboxRequestsMax()),
-                        new QueueBudget.Limit(
-                                "bytes of " + waitingRequests,
-                                "inboxRequestBytesMax",
-                                limits.inboxRequestBytesMax()));
+        requests = QueueBudget.ofRequests("queued requests", limits);
         var waitingMessages = "queued messages";
         messages =
                 new QueueBudget(
@@ -185,7 +177,7 @@ public final class Inbox<R> {
     /// because the group may need it to complete the commands that hold its memory.
     boolean offerMessage(MemberId from, PeerMessage message) {
         var bytes = message.bytes();
-        var account = memory != null && bytes > 0 && messages.hasBytes() ? memory : null;
+        var account = memory != null && bytes > 0 && messages.bytes() > 0 ? memory : null;
         if ((account != null && account.isExhausted()) || messages.add(1, bytes) != null) {
             return false;
         }

@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -59,6 +60,7 @@ final class PendingProposals<R> {
     private final Transport.Link link;
     private final Applier<R> applier;
     private final FutureCompleter replies;
+    private final LeaderWait<R> leaderWait;
     private final ProposalBatcher batcher;
     private final PendingBytes unapplied = new PendingBytes();
 
@@ -85,7 +87,7 @@ final class PendingProposals<R> {
     /// The last id of each sender that has left the window.
     private final Map<MemberId, Long> forgotten = new TreeMap<>();
 
-    private final Map<Long, Forwarded<R>> forwarded = new LinkedHashMap<>();
+    private final SequencedMap<Long, Forwarded<R>> forwarded = new LinkedHashMap<>();
     private long lastProposal;
     private long forwardedEntries;
     private long forwardedBytes;
@@ -101,12 +103,20 @@ final class PendingProposals<R> {
     /// Commands that were forwarded to `leader`, which has not responded yet.
     ///
     /// @param afterIndex the commit index at that time, which their entries would follow
+    /// @param lateAt from when on a new leader means that this one is not going to respond
     /// @param brokenAt when the connection to the leader first failed; [#NEVER] if it has not
     private record Forwarded<R>(
-            MemberId leader, long term, long afterIndex, long expiry, long brokenAt, Own<R> own) {
+            MemberId leader,
+            long term,
+            long afterIndex,
+            long lateAt,
+            long expiry,
+            long brokenAt,
+            Own<R> own) {
         Forwarded<R> broken(long now, long timeoutNanos) {
             var earlier = Math.min(expiry, now + timeoutNanos);
-            return new Forwarded<>(leader, term, afterIndex, earlier, Math.min(brokenAt, now), own);
+            return new Forwarded<>(
+                    leader, term, afterIndex, now, earlier, Math.min(brokenAt, now), own);
         }
     }
 
@@ -116,7 +126,9 @@ final class PendingProposals<R> {
             Raft raft,
             Lanes<R> lanes,
             Transport.Link link,
-            FutureCompleter replies) {
+            FutureCompleter replies,
+            LeaderWait<R> leaderWait) {
+        this.leaderWait = leaderWait;
         this.setup = setup;
         this.raft = raft;
         this.link = link;
@@ -152,7 +164,12 @@ final class PendingProposals<R> {
 
     /// The size of the commands that wait for the leader or for the state machine.
     long waitingBytes() {
-        return forwardedBytes + unapplied.bytes(applier.appliedIndex());
+        return leaderWait.bytes() + forwardedBytes + unapplied.bytes(applier.appliedIndex());
+    }
+
+    /// The last proposal that was forwarded and has no response yet; 0 for none.
+    long lastInFlight() {
+        return forwarded.isEmpty() ? 0 : forwarded.lastEntry().getKey();
     }
 
     /// Prepares an iteration, before the loop drains new proposals.
@@ -197,6 +214,11 @@ final class PendingProposals<R> {
         } else {
             submit(proposal, core);
         }
+    }
+
+    /// Proposes commands again that have waited for a leader, ahead of all that are gathered.
+    void retry(List<Command<R>> callers, Consumer<Event> core) {
+        submit(new Own<>(callers, callers.stream().mapToLong(Command::bytes).sum(), 0), core);
     }
 
     /// Handles commands that another member forwarded. The leader knows all members, because only
@@ -301,7 +323,10 @@ final class PendingProposals<R> {
     }
 
     private void submit(Own<R> proposal, Consumer<Event> core) {
-        own.put(++lastProposal, proposal);
+        if (leaderWait.queuesBehind(++lastProposal, proposal.callers())) {
+            return;
+        }
+        own.put(lastProposal, proposal);
         submit(
                 new Event.Proposed(lastProposal, proposal.callers().size(), proposal.bytes(), 0),
                 core);
@@ -346,6 +371,7 @@ final class PendingProposals<R> {
     List<Entry> onAccept(long proposal, EntryId first) {
         var pending = own.remove(proposal);
         if (pending != null) {
+            leaderWait.onAppended(proposal);
             applier.expect(first, pending.callers());
             return entries(first, pending.callers(), Command::command);
         }
@@ -370,7 +396,7 @@ final class PendingProposals<R> {
     void onReject(long proposal, Rejection reason) {
         var pending = own.remove(proposal);
         if (pending != null) {
-            fail(pending.callers(), RejectionExceptions.asException(reason));
+            leaderWait.onRejected(proposal, pending.callers(), reason);
         }
         var theirs = foreign.remove(proposal);
         if (theirs != null) {
@@ -379,7 +405,7 @@ final class PendingProposals<R> {
     }
 
     /// Forwards the commands to `leader`, and waits for its response until `expiry`.
-    void onForward(long proposal, MemberId leader, long term, long expiry) {
+    void onForward(long proposal, MemberId leader, long term, long now, long expiry) {
         var pending = own.remove(proposal);
         if (pending == null) {
             throw new IllegalStateException("an unknown proposal was forwarded");
@@ -389,9 +415,12 @@ final class PendingProposals<R> {
             fail(pending.callers(), RejectionExceptions.asException(limit));
             return;
         }
+        // A leader that hands over may reject them after its successor is known.
+        var mayRetry = pending.callers().getFirst().waitsForLeader();
+        var lateAt = mayRetry ? now + setup.timing().electionMinNanos() : now;
         forwarded.put(
                 proposal,
-                new Forwarded<>(leader, term, raft.commitIndex(), expiry, NEVER, pending));
+                new Forwarded<>(leader, term, raft.commitIndex(), lateAt, expiry, NEVER, pending));
         forwardedEntries += pending.callers().size();
         forwardedBytes += pending.bytes();
         var commands = pending.callers().stream().map(Command::command).toList();
@@ -403,6 +432,7 @@ final class PendingProposals<R> {
         var pending = forwarded.remove(message.proposal());
         if (pending != null) {
             settle(pending.own());
+            leaderWait.onAppended(message.proposal());
             applier.expect(message.first(), pending.own().callers());
         }
     }
@@ -413,13 +443,12 @@ final class PendingProposals<R> {
             return;
         }
         settle(pending.own());
-        var isTermMismatch =
-                pending.own().term() != 0 && message.reason() instanceof Rejection.NotLeader;
-        fail(
-                pending.own().callers(),
-                isTermMismatch
-                        ? RejectionExceptions.termMismatch(pending.own().term())
-                        : RejectionExceptions.asException(message.reason()));
+        var own = pending.own();
+        if (own.term() != 0 && message.reason() instanceof Rejection.NotLeader) {
+            fail(own.callers(), RejectionExceptions.termMismatch(own.term()));
+        } else {
+            leaderWait.onRejected(message.proposal(), own.callers(), message.reason());
+        }
     }
 
     /// Rejects commands that the leader would reject anyway.
@@ -446,10 +475,12 @@ final class PendingProposals<R> {
         if (forwarded.isEmpty()) {
             return;
         }
-        for (var each = forwarded.values().iterator(); each.hasNext(); ) {
-            var waiting = each.next();
+        for (var each = forwarded.entrySet().iterator(); each.hasNext(); ) {
+            var proposal = each.next();
+            var waiting = proposal.getValue();
             var callers = waiting.own().callers();
             if (waiting.term() < raft.term()
+                    && waiting.lateAt() <= now
                     && raft.leader() != null
                     && !EventLoop.isRemoved(raft)) {
                 applier.resolve(waiting.term(), waiting.afterIndex(), callers);
@@ -458,6 +489,7 @@ final class PendingProposals<R> {
             } else {
                 continue;
             }
+            leaderWait.onAppended(proposal.getKey());
             settle(waiting.own());
             each.remove();
         }

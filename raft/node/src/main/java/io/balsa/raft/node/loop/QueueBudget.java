@@ -1,5 +1,6 @@
 package io.balsa.raft.node.loop;
 
+import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.apply.RejectionExceptions;
 
@@ -34,6 +35,15 @@ public final class QueueBudget {
         this.bytes = bytes;
     }
 
+    /// For as many requests as fit into a member's inbox.
+    ///
+    /// @param of what they are, as in "queued requests"
+    static QueueBudget ofRequests(String of, NodeLimits limits) {
+        return new QueueBudget(
+                new Limit(of, "inboxRequestsMax", limits.inboxRequestsMax()),
+                new Limit("bytes of " + of, "inboxRequestBytesMax", limits.inboxRequestBytesMax()));
+    }
+
     /// Adds `items` items with `size` bytes in total. Returns the exceeded limit, or null on
     /// success. An item larger than the byte limit is accepted if nothing else is queued.
     @Nullable
@@ -53,8 +63,8 @@ public final class QueueBudget {
         return exceeded;
     }
 
-    boolean hasBytes() {
-        return (packed.get() & BYTES_MASK) > 0;
+    long bytes() {
+        return packed.get() & BYTES_MASK;
     }
 
     public void remove(int itemCount, long size) {

@@ -43,7 +43,8 @@ public final class RequestAdmission<R> {
             return CompletableFuture.failedFuture(rejected(tooLarge, 1));
         }
         var future = new CompletableFuture<Applied<R>>();
-        var pending = new Command<R>(taken(command, options), future, expiry(options));
+        var pending =
+                new Command<R>(taken(command, options), future, expiry(options), waits(options));
         var limit = inbox.offer(item(pending, options));
         if (limit != null) {
             pending.fail(rejected(limit.exceeded(), 1));
@@ -91,7 +92,7 @@ public final class RequestAdmission<R> {
         var bytes = 0L;
         for (var future : futures) {
             var command = taken(commands.get(callers.size()), options);
-            callers.add(new Command<>(command, future, expiry));
+            callers.add(new Command<>(command, future, expiry, waits(options)));
             bytes += command.remaining();
         }
         return new Inbox.Item.ProposeAll<>(List.copyOf(callers), bytes, options.term());
@@ -101,7 +102,7 @@ public final class RequestAdmission<R> {
         RaftException rejection = tooLarge(command);
         if (rejection == null) {
             var taken = taken(command, RequestOptions.DEFAULT);
-            var pending = new Command<R>(taken, null, Long.MAX_VALUE);
+            var pending = new Command<R>(taken, null, Long.MAX_VALUE, false);
             var limit = inbox.offer(new Inbox.Item.Propose<>(pending));
             rejection = limit == null ? null : limit.exceeded();
         }
@@ -151,7 +152,9 @@ public final class RequestAdmission<R> {
             return CompletableFuture.failedFuture(rejected(limit.exceeded(), 1));
         }
         var future = new BudgetedRead<T>(reads);
-        var read = new PendingRequest.Read<>(query, future, expiry(options), options.reader());
+        var read =
+                new PendingRequest.Read<>(
+                        query, future, expiry(options), options.reader(), !options.failsFast());
         switch (consistency) {
             case LOCAL -> {
                 counterRecorder.count(RaftCounter.READS_LOCAL);
@@ -197,6 +200,11 @@ public final class RequestAdmission<R> {
     private <E extends RaftException> E rejected(E reason, int requests) {
         counterRecorder.rejected(reason, requests);
         return reason;
+    }
+
+    /// A command for the leader of one term has no other leader to wait for.
+    private static boolean waits(RequestOptions options) {
+        return !options.failsFast() && options.term() == 0;
     }
 
     private long expiry(RequestOptions options) {

@@ -42,10 +42,12 @@ final class RequestTimeouts {
     }
 
     /// Fails all requests that have expired at `now`.
-    void expire(long now) {
+    ///
+    /// @param leaderWait fails those that it has, because it knows that they had no effect
+    void expire(long now, LeaderWait<?> leaderWait) {
         while (!requests.isEmpty() && requests.peek().expiry() <= now) {
             var late = requests.remove();
-            if (!late.isDone()) {
+            if (!late.isDone() && !leaderWait.expire(late)) {
                 replies.complete(late::expire);
             }
         }

@@ -1,7 +1,8 @@
 package io.balsa.raft.node.read;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.balsa.raft.core.Event;
-import io.balsa.raft.core.Rejection;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.FutureCompleter;
@@ -57,7 +58,7 @@ public final class PendingReads {
         submitted.put(++lastRead, List.copyOf(queries));
         queries.clear();
         if (isRemoved) {
-            fail(lastRead, RejectionExceptions.removed());
+            replies.reject(remove(lastRead), RejectionExceptions.removed());
         } else {
             core.accept(new Event.ReadRequested(lastRead, lease));
         }
@@ -75,15 +76,9 @@ public final class PendingReads {
         }
     }
 
-    public void onReject(long read, Rejection reason) {
-        fail(read, RejectionExceptions.asException(reason));
-    }
-
-    private void fail(long read, RaftException rejection) {
-        var queries = submitted.remove(read);
-        if (queries != null) {
-            replies.reject(queries, rejection);
-        }
+    /// Gives up the queries of a read that the core has rejected.
+    public List<PendingRequest.Read<?>> remove(long read) {
+        return requireNonNullElse(submitted.remove(read), List.of());
     }
 
     public void failAll(RaftException.Stopped reason) {

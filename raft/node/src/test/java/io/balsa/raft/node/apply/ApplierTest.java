@@ -86,7 +86,10 @@ class ApplierTest {
         var behind = expect(new EntryId(1, 2));
         var read = new CompletableFuture<String>();
         applier.read(
-                2, List.of(new PendingRequest.Read<>(() -> "read", read, Long.MAX_VALUE, null)));
+                2,
+                List.of(
+                        new PendingRequest.Read<>(
+                                () -> "read", read, Long.MAX_VALUE, null, false)));
 
         applier.end(1);
         var late = expect(new EntryId(1, 3));

@@ -21,7 +21,8 @@ class RequestTimeoutsTest {
         var large = ByteBuffer.allocate(1 << 20);
         for (var expiry = 1; expiry <= 100; expiry++) {
             var command =
-                    new PendingRequest.Command<String>(large, new CompletableFuture<>(), expiry);
+                    new PendingRequest.Command<String>(
+                            large, new CompletableFuture<>(), expiry, false);
             timeouts.add(command);
             command.expire();
         }

@@ -12,6 +12,7 @@ import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.RequestOptions;
 import io.balsa.raft.node.Subscription;
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.server.service.membership.ClusterChange.AddLearner;
@@ -120,7 +121,8 @@ public final class ClusterAdmin {
             return change(requested, state.effective());
         }
         // This member's state may be stale, so it catches up first.
-        return node.read(Consistency.LINEARIZABLE, node::state)
+        return node.read(
+                        Consistency.LINEARIZABLE, node::state, RequestOptions.DEFAULT.failingFast())
                 .thenCompose(now -> change(requested, now.effective()));
     }
 

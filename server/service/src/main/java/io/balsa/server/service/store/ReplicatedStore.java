@@ -1,7 +1,5 @@
 package io.balsa.server.service.store;
 
-import static io.balsa.raft.node.RequestOptions.DEFAULT;
-
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -69,7 +67,10 @@ import java.util.function.Supplier;
 /// large result passes to the [StoreResult].
 public final class ReplicatedStore {
     /// Each command is encoded for one proposal, so its memory need not be copied.
-    private static final RequestOptions UNCOPIED = DEFAULT.uncopied();
+    /// [RetryingRequest] waits for a leader, within the client's deadline.
+    private static final RequestOptions ONCE = RequestOptions.DEFAULT.failingFast();
+
+    private static final RequestOptions UNCOPIED = ONCE.uncopied();
 
     private final RaftNode<LazyResult> node;
     private final KvStore store;
@@ -205,7 +206,7 @@ public final class ReplicatedStore {
                         replica -> replica.read(query, options.limits));
         var eventLoop = caller.eventLoop();
         var isQuick = query instanceof RangeQuery range && range.keys().isSingle();
-        var requestOptions = eventLoop != null && isQuick ? DEFAULT.readingOn(eventLoop) : DEFAULT;
+        var requestOptions = eventLoop != null && isQuick ? ONCE.readingOn(eventLoop) : ONCE;
         return read(caller, query, reader, consistency, requestOptions);
     }
 
@@ -286,7 +287,7 @@ public final class ReplicatedStore {
                         caller,
                         PermissionCheck.toRead(KeyRange.of(key)),
                         replica -> replica.history(key, changesMax));
-        return read(caller, RangeQuery.of(KeyRange.of(key)), reader, consistency, DEFAULT);
+        return read(caller, RangeQuery.of(KeyRange.of(key)), reader, consistency, ONCE);
     }
 
     /// Reads the store with any function, if the caller meets `requirement` in the same state.
@@ -370,7 +371,7 @@ public final class ReplicatedStore {
     public <T> CompletableFuture<T> queryAsCluster(
             Function<KvStore, T> reader, Consistency consistency) {
         return this.<T, T>retry(
-                () -> readOnce(reader, consistency, DEFAULT),
+                () -> readOnce(reader, consistency, ONCE),
                 (result, response) -> response.complete(result),
                 Kind.READ);
     }
@@ -405,7 +406,7 @@ public final class ReplicatedStore {
 
     /// Checks once whether a linearizable read can be served now.
     public CompletableFuture<Void> confirm(Duration timeout) {
-        return readOnce(KvStore::revision, Consistency.LINEARIZABLE, DEFAULT.withTimeout(timeout))
+        return readOnce(KvStore::revision, Consistency.LINEARIZABLE, ONCE.withTimeout(timeout))
                 .thenRun(catchUp::onCurrent);
     }
 
