@@ -91,7 +91,7 @@ class CorruptDataTest {
         }
 
         assertThat(crashes).isGreaterThan(2);
-        assertThat(corrupt.storeDisk().list()).isEmpty();
+        assertThat(corrupt.storeDisk().list()).containsExactly("000000000002.tail.damaged");
         corrupt.start();
         assertRecovers(corrupt);
     }

@@ -294,16 +294,17 @@ public final class RaftMemberBuilder<R> {
             return new Stores(segments, parts.add(snapshots), claim);
         }
         var stores =
-                MemberStores.open(
+                MemberStores.openOrRepair(
                         new SegmentFiles(directory.disk("log"), SegmentedLog.SEGMENT_BYTES),
                         directory.disk("snapshots"),
-                        hasOthers(self));
+                        null,
+                        self,
+                        knowsOthers(self));
         stores.repairs().forEach(repair -> LOG.warn("in {}: {}", path, repair));
         return new Stores(parts.add(stores.log()), parts.add(stores.snapshots()), claim);
     }
 
-    /// Whether there are other members from which corrupt data can be restored.
-    private boolean hasOthers(MemberId self) {
+    private boolean knowsOthers(MemberId self) {
         return Stream.of(initialMembers, contacts)
                 .flatMap(members -> members.addresses().keySet().stream())
                 .anyMatch(member -> !member.equals(self));

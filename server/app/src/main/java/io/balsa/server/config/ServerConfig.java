@@ -122,13 +122,6 @@ public record ServerConfig(
         return raft.timing;
     }
 
-    /// Whether corrupt files are quarantined at startup, which needs peers to replace their data.
-    public boolean repairsFromPeers() {
-        return raft.repairsData
-                && !cluster.forcesNew
-                && (cluster.isJoining || !cluster.peers.isEmpty());
-    }
-
     /// This member as one that finds its cluster through join addresses; null if it has none.
     ///
     /// @param adminToken empty for none

@@ -130,7 +130,7 @@ record PeerCalls(PeerClient client, UnaryOperator<JoinResponse> filter) implemen
         var id = config.node().id();
         var here = config.node().advertised().toString();
         var there =
-                OlderCopyCheck.latestMembership(stores)
+                stores.membership()
                         .map(latest -> latest.membership().addresses().getOrDefault(id, here))
                         .orElse(here);
         if (config.applicant("") == null || there.equals(here)) {

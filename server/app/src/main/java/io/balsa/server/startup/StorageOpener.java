@@ -4,6 +4,8 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.runtime.OpenResources;
@@ -57,8 +59,6 @@ public final class StorageOpener {
             throws IOException, StartException {
         var logs = LogDirectories.configured(directory, config);
         var snapshots = directory.disk(Subdirectories.SNAPSHOTS);
-        var isRepairing = config.repairsFromPeers();
-        var check = RevisionFilesCheck.atStartup(store, isRepairing);
         var wanted = config.storage().log();
         var present = logs.present(wanted);
         logs.keepOnly(present);
@@ -69,24 +69,35 @@ public final class StorageOpener {
                         MemberStores.open(
                                 logs.files(present),
                                 snapshots,
-                                RevisionFilesCheck.atStartup(store, false),
+                                RevisionFilesCheck.atStartup(store),
                                 false));
         if (present != wanted) {
             LOG.info("migrating the Raft log to {} from {}", wanted, present);
-            try (var stores =
-                    MemberStores.open(logs.files(present), snapshots, check, isRepairing)) {
+            try (var stores = open(config, logs.files(present), snapshots, store)) {
                 logs.copy(stores.log(), wanted);
             }
             logs.keepOnly(wanted);
         }
-        var stores = MemberStores.open(logs.files(wanted), snapshots, check, isRepairing);
+        var stores = open(config, logs.files(wanted), snapshots, store);
         if (!isOlderCopy(config, stores)) {
             return stores;
         }
         try (stores) {
             OlderCopyCheck.recordLoss(stores.log());
         }
-        return MemberStores.open(logs.files(wanted), snapshots, check, isRepairing);
+        return open(config, logs.files(wanted), snapshots, store);
+    }
+
+    /// Opens the log and the snapshots, and quarantines what is corrupt if peers can replace it.
+    public static MemberStores open(
+            ServerConfig config, LogFiles log, Disk snapshots, KvStore store) throws IOException {
+        var files = RevisionFilesCheck.atStartup(store);
+        var cluster = config.cluster();
+        if (!config.raft().repairsData() || cluster.forcesNew()) {
+            return MemberStores.open(log, snapshots, files, false);
+        }
+        var expectsPeers = cluster.isJoining() || !cluster.peers().isEmpty();
+        return MemberStores.openOrRepair(log, snapshots, files, config.node().id(), expectsPeers);
     }
 
     /// Closes the stores if it fails.

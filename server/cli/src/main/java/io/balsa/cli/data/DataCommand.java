@@ -42,7 +42,6 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -306,25 +305,11 @@ public final class DataCommand {
 
     private MemberStores repaired(Disks disks) throws IOException {
         var read = new ReadProgress();
-        var files =
-                new KeptFiles(
-                        new RevisionFilesCheck(read.counting(disks.revisions), Long.MAX_VALUE));
+        var files = new RevisionFilesCheck(read.counting(disks.revisions), Long.MAX_VALUE);
         return progress()
                 .during(
                         () -> read.step("checking and repairing"),
                         () -> disks.verifiedStores(files, true, read));
-    }
-
-    /// This command cannot tell whether the member has peers, so it deletes nothing that may be the
-    /// only copy. The member does, once it has received a snapshot.
-    private record KeptFiles(StateFilesCheck check) implements StateFilesCheck {
-        @Override
-        public void verify(InputStream snapshot) throws IOException {
-            check.verify(snapshot);
-        }
-
-        @Override
-        public void deleteFiles() {}
     }
 
     private MemberStores open(Disks disks) throws IOException {

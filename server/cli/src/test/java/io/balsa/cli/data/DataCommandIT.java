@@ -260,7 +260,7 @@ class DataCommandIT {
         assertThat(saved.err()).contains("is damaged");
         assertThat(directory.resolve("b.db")).doesNotExist();
         assertThat(CliRunner.run("data", "repair", data).out()).contains("Quarantined");
-        assertThat(file).exists();
+        assertThat(Path.of(file + ".damaged")).exists();
     }
 
     @Test

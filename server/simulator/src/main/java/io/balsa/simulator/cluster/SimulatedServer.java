@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.core.LogTrust;
@@ -48,6 +47,7 @@ import io.balsa.server.startup.CompositeObserver;
 import io.balsa.server.startup.MemberIdentity;
 import io.balsa.server.startup.MemberStarter;
 import io.balsa.server.startup.SnapshotRestore;
+import io.balsa.server.startup.StorageOpener;
 import io.balsa.server.telemetry.metrics.RevisionTimes;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
@@ -312,9 +312,7 @@ public final class SimulatedServer {
 
     private MemberStores openStores(KvStore replica) throws IOException {
         var segments = new SegmentFiles(disk(), cluster.hardware().segmentBytes());
-        var isRepairing = config.repairsFromPeers();
-        var check = RevisionFilesCheck.atStartup(replica, isRepairing);
-        return MemberStores.open(segments, disk(), check, isRepairing);
+        return StorageOpener.open(config, segments, disk(), replica);
     }
 
     private void onFailedStart(SimulatedProcess process, IOException failure) {

@@ -12,9 +12,6 @@ import java.io.InputStream;
 
 /// Checks the revision files before a member starts, or for an offline tool.
 public final class RevisionFilesCheck implements StateFilesCheck {
-    /// Bounds the time of a start. The background scrub finds damage in older files.
-    private static final long STARTUP_BYTES_MAX = 32 << 20;
-
     private static final String REMEDY =
             " This member does not repair its data from peers. Keep a copy of its data"
                     + " directory, check the disk, then restore a backup with"
@@ -37,13 +34,12 @@ public final class RevisionFilesCheck implements StateFilesCheck {
         this.isStartup = isStartup;
     }
 
-    /// A member that cannot repair its data verifies only what it cannot start without: the intact
-    /// blocks of a damaged file are still worth serving.
+    /// Verifies only what a member cannot start without. The intact blocks of a damaged file are
+    /// still worth serving, and the file is replaced in the background.
     ///
     /// @param store an empty store, whose restore then uses what the check has read
-    public static RevisionFilesCheck atStartup(KvStore store, boolean isRepairing) {
-        return new RevisionFilesCheck(
-                store.revisionFiles(), isRepairing ? STARTUP_BYTES_MAX : 0, true);
+    public static RevisionFilesCheck atStartup(KvStore store) {
+        return new RevisionFilesCheck(store.revisionFiles(), 0, true);
     }
 
     @Override
@@ -51,7 +47,7 @@ public final class RevisionFilesCheck implements StateFilesCheck {
         try {
             var checkpoint = StateRestoration.checkpointOf(snapshot);
             if (isStartup) {
-                files.verifyAtStartup(checkpoint, bytesMax);
+                files.verifyAtStartup(checkpoint);
             } else {
                 files.verify(checkpoint, bytesMax);
             }
@@ -65,7 +61,7 @@ public final class RevisionFilesCheck implements StateFilesCheck {
     }
 
     @Override
-    public void deleteFiles() throws IOException {
-        files.deleteAll();
+    public void quarantine() throws IOException {
+        files.quarantine();
     }
 }

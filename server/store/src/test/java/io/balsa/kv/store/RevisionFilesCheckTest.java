@@ -136,7 +136,7 @@ class RevisionFilesCheckTest {
     @Test
     void aStartScansTheTailOnce() throws IOException {
         var restarted = new KvStore(disk, LoggedStore.TINY);
-        RevisionFilesCheck.atStartup(restarted, true).verify(new ByteArrayInputStream(snapshot));
+        RevisionFilesCheck.atStartup(restarted).verify(new ByteArrayInputStream(snapshot));
         flipABit(tail());
 
         restarted.restore(new ByteArrayInputStream(snapshot));
@@ -150,7 +150,7 @@ class RevisionFilesCheckTest {
 
     private KvStore start() throws IOException {
         var restarted = new KvStore(disk, LoggedStore.TINY);
-        RevisionFilesCheck.atStartup(restarted, true).verify(new ByteArrayInputStream(snapshot));
+        RevisionFilesCheck.atStartup(restarted).verify(new ByteArrayInputStream(snapshot));
         restarted.restore(new ByteArrayInputStream(snapshot));
         return restarted;
     }
@@ -165,13 +165,16 @@ class RevisionFilesCheckTest {
     }
 
     @Test
-    void deletesOnlyTheFilesOfTheStore() throws IOException {
+    void quarantinesOnlyTheFilesOfTheStore() throws IOException {
         damageAFileWithLatestValues();
+        var expected =
+                new ArrayList<>(disk.list().stream().map(name -> name + ".damaged").toList());
         disk.create("0000000001.log", 1).close();
+        expected.add("0000000001.log");
 
-        new RevisionFilesCheck(disk, 0).deleteFiles();
+        new RevisionFilesCheck(disk, 0).quarantine();
 
-        assertThat(disk.list()).containsExactly("0000000001.log");
+        assertThat(disk.list()).containsExactlyInAnyOrderElementsOf(expected);
     }
 
     /// `-Dmutations.seconds=3600` fuzzes for an hour.

@@ -1,9 +1,13 @@
 package io.balsa.raft.log.repair;
 
+import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.LogStore;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
+import java.util.List;
 
 /// The files of a member's log. There is one class for each kind of log on disk.
 public interface LogFiles {
@@ -11,6 +15,12 @@ public interface LogFiles {
     ///
     /// @throws CorruptLogException when durable data is corrupt; nothing is changed then
     LogStore open() throws IOException;
+
+    /// The memberships that can still be read in a corrupt log; null if this kind of log cannot
+    /// tell.
+    default @Nullable List<MembershipEntry> intactMemberships() throws IOException {
+        return null;
+    }
 
     /// Replaces a corrupt log with an empty one, and quarantines its files. From then on, the
     /// ballot records that the member has lost data. After a crash in between, the log is either

@@ -1,6 +1,11 @@
 package io.balsa.raft.log.repair;
 
+import static java.util.Comparator.comparingLong;
+
 import io.balsa.raft.core.Ballot;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.Disk;
@@ -14,6 +19,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// A member's log and snapshots, opened together.
 ///
@@ -46,7 +54,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     }
 
     /// Like [#open(LogFiles, Disk, boolean)], for a state machine that keeps its own files. If they
-    /// are missing or damaged, the snapshot counts as corrupt. A repair deletes them with it.
+    /// are missing or damaged, the snapshot counts as corrupt. A repair quarantines them with it.
     public static MemberStores open(
             LogFiles log, Disk snapshots, StateFilesCheck files, boolean isRepairing)
             throws IOException {
@@ -55,10 +63,68 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                 : openVerified(log, snapshots, files);
     }
 
-    /// Opens and [verifies][#verify] both, for a caller that decides later whether to repair them.
-    /// Deletes what an earlier repair has quarantined, once the member has recovered.
-    public static MemberStores openIntact(LogFiles log, Disk snapshots) throws IOException {
-        var stores = openVerified(log, snapshots, null);
+    /// Opens and [verifies][#verify] both, and repairs them unless the member is the only voter, to
+    /// which nobody could send its data again. The stored membership says whether it is.
+    ///
+    /// @param files of a state machine that keeps its own; null for none
+    /// @param expectsPeers what to assume if the corruption hides the membership
+    public static MemberStores openOrRepair(
+            LogFiles log,
+            Disk snapshots,
+            @Nullable StateFilesCheck files,
+            MemberId self,
+            boolean expectsPeers)
+            throws IOException {
+        try {
+            return openIntact(log, snapshots, files);
+        } catch (CorruptLogException | CorruptSnapshotException corruption) {
+            var isAlone =
+                    readableMembership(log, snapshots)
+                            .map(stored -> stored.membership().voters().equals(Set.of(self)))
+                            .orElse(!expectsPeers);
+            if (isAlone) {
+                throw corruption;
+            }
+            return openAndRepair(log, snapshots, files);
+        }
+    }
+
+    private static Optional<MembershipEntry> readableMembership(LogFiles log, Disk snapshots)
+            throws IOException {
+        List<MembershipEntry> ofLog;
+        try (var opened = log.open()) {
+            ofLog = opened.recovery().log().memberships();
+        } catch (CorruptLogException _) {
+            ofLog = log.intactMemberships();
+        }
+        if (ofLog == null) {
+            return Optional.empty();
+        }
+        try (var opened = DiskSnapshots.open(snapshots)) {
+            return latest(ofLog, opened.latest());
+        } catch (CorruptSnapshotException _) {
+            return latest(ofLog, null);
+        }
+    }
+
+    /// The membership that the member starts with; empty if it has none yet.
+    public Optional<MembershipEntry> membership() {
+        return latest(log.recovery().log().memberships(), snapshots.latest());
+    }
+
+    private static Optional<MembershipEntry> latest(
+            List<MembershipEntry> ofLog, @Nullable SnapshotMetadata snapshot) {
+        var ofSnapshot = Optional.ofNullable(snapshot).map(SnapshotMetadata::membership).stream();
+        return Stream.concat(ofSnapshot, ofLog.stream()).max(comparingLong(MembershipEntry::index));
+    }
+
+    /// Opens and [verifies][#verify] both, and repairs nothing. Deletes what an earlier repair has
+    /// quarantined, once the member has recovered.
+    ///
+    /// @param files of a state machine that keeps its own; null for none
+    public static MemberStores openIntact(
+            LogFiles log, Disk snapshots, @Nullable StateFilesCheck files) throws IOException {
+        var stores = openVerified(log, snapshots, files);
         stores.deleteQuarantinedIfRecovered(log, snapshots);
         return stores;
     }
@@ -79,8 +145,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         var repairs = new ArrayList<String>();
         while (true) {
             try {
-                var stores = openVerified(log, snapshots, files);
-                stores.deleteQuarantinedIfRecovered(log, snapshots);
+                var stores = openIntact(log, snapshots, files);
                 if (Ballot.UNKNOWN.equals(stores.log.recovery().ballot().lost())
                         && !repairs.isEmpty()) {
                     repairs.set(repairs.size() - 1, repairs.getLast() + NO_VOTES);
@@ -90,7 +155,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
             } catch (CorruptSnapshotException corruption) {
                 checkIsFirst(repairs, corruption);
                 if (files != null) {
-                    files.deleteFiles();
+                    files.quarantine();
                 }
                 DiskSnapshots.quarantine(snapshots);
                 repairs.add(corruption.corruption() + QUARANTINED);

@@ -1,11 +1,17 @@
 package io.balsa.raft.log.repair;
 
+import io.balsa.raft.core.MembershipEntry;
+import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogStore;
+import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.QuarantinedFiles;
+import io.balsa.raft.log.segment.IntactEntries;
 import io.balsa.raft.log.segment.SegmentedLog;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The files of a [SegmentedLog].
 ///
@@ -14,6 +20,21 @@ public record SegmentFiles(Disk disk, int segmentBytes) implements LogFiles {
     @Override
     public LogStore open() throws IOException {
         return SegmentedLog.open(disk, segmentBytes);
+    }
+
+    @Override
+    public List<MembershipEntry> intactMemberships() throws IOException {
+        var found = new ArrayList<MembershipEntry>();
+        IntactEntries.scan(
+                disk,
+                entry -> {
+                    if (entry.kind() == Entry.Kind.MEMBERSHIP) {
+                        found.add(
+                                new MembershipEntry(
+                                        entry.id(), MembershipFormat.decode(entry.payload())));
+                    }
+                });
+        return found;
     }
 
     @Override

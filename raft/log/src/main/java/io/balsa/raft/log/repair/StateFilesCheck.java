@@ -14,7 +14,8 @@ public interface StateFilesCheck {
     /// @throws IOException if they cannot be read. That may be transient, so nothing is repaired
     void verify(InputStream snapshot) throws IOException;
 
-    /// Deletes the files, to make room for those that another member will send. Called before the
-    /// snapshot is quarantined, so that [#verify] fails again after a crash in between.
-    void deleteFiles() throws IOException;
+    /// Quarantines the files. They may be the last copy, so the state machine's owner deletes them
+    /// only once the member has recovered. Called before the snapshot is quarantined, so that
+    /// [#verify] fails again after a crash in between.
+    void quarantine() throws IOException;
 }

@@ -1,13 +1,13 @@
 package io.balsa.raft.log.segment;
 
 import io.balsa.raft.log.CorruptLogException;
+import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
 /// Reads what is intact in a corrupt log, in the order in which it was written. Changes nothing.
 public final class IntactEntries {
@@ -18,10 +18,10 @@ public final class IntactEntries {
 
     /// Receives the entries, including those that were truncated later.
     public interface Visitor {
-        void onPayload(ByteBuffer payload);
+        void onEntry(Entry entry);
 
         /// Entries may be missing here. After the last call, the log is complete up to its end.
-        void onGap();
+        default void onGap() {}
     }
 
     private IntactEntries(Visitor visitor) {
@@ -53,7 +53,11 @@ public final class IntactEntries {
         for (var frame = nextFrame(scan); frame != null; frame = nextFrame(scan)) {
             var offset = frame.entriesOffset();
             for (var record : frame.entries()) {
-                visitor.onPayload(scan.payload(record, offset));
+                visitor.onEntry(
+                        new Entry(
+                                record.id(),
+                                record.kind().entryKind(),
+                                scan.payload(record, offset)));
                 offset += record.recordBytes();
             }
         }

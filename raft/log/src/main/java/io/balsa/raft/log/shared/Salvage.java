@@ -2,6 +2,7 @@ package io.balsa.raft.log.shared;
 
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.log.CorruptLogException;
+import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.segment.IntactEntries;
 import io.balsa.raft.log.segment.SegmentedLog;
@@ -58,9 +59,9 @@ final class Salvage implements IntactEntries.Visitor {
     }
 
     @Override
-    public void onPayload(ByteBuffer payload) {
+    public void onEntry(Entry entry) {
         try {
-            var record = GroupRecord.read(payload);
+            var record = GroupRecord.read(entry.payload());
             if (record.state() == null) {
                 states.remove(record.group());
             } else {

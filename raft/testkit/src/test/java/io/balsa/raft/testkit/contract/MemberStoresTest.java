@@ -6,14 +6,18 @@ import static io.balsa.raft.testkit.contract.SnapshotWorkload.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
 import io.balsa.raft.log.CorruptLogException;
+import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.segment.SegmentedLog;
@@ -24,10 +28,13 @@ import io.balsa.raft.testkit.world.SimulatedDisk;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 class MemberStoresTest {
     private static final int SEGMENT_BYTES = 4096;
@@ -197,5 +204,42 @@ class MemberStoresTest {
             assertFound(found, BALLOT.withCorruption(requireNonNull(lost)), 0, 0);
         }
         assertThat(failures).isGreaterThan(10);
+    }
+
+    /// The member's settings say the opposite of its data.
+    @ParameterizedTest
+    @CsvSource({".log, true", ".log, false", ".snapshot, true", ".snapshot, false"})
+    void theLastStoredMembershipSaysWhetherItMayRepair(String suffix, boolean isAlone)
+            throws IOException {
+        try (var log = SegmentedLog.open(disk, SEGMENT_BYTES)) {
+            var entries = List.of(voters(1, isAlone ? 3 : 1), voters(2, isAlone ? 1 : 3));
+            log.write(new LogWrite(BALLOT, ENTRIES, entries));
+        }
+        purge();
+        corrupt(suffix);
+        var before = disk.list();
+
+        var failure =
+                catchThrowable(() ->
+                        MemberStores.openOrRepair(files(), disk, null, MemberId.of(1), isAlone)
+                                .close());
+
+        if (isAlone) {
+            assertThat(failure)
+                    .isInstanceOfAny(CorruptLogException.class, CorruptSnapshotException.class);
+            assertThat(disk.list()).isEqualTo(before);
+        } else {
+            assertThat(failure).isNull();
+            assertThat(disk.list()).anyMatch(name -> name.endsWith(".damaged"));
+        }
+    }
+
+    private static Entry voters(int number, int count) {
+        var addresses = new TreeMap<MemberId, String>();
+        for (var id = 1; id <= count; id++) {
+            addresses.put(MemberId.of(id), "address");
+        }
+        var payload = MembershipFormat.encode(Membership.ofVoters(addresses));
+        return new Entry(new EntryId(1, ENTRIES + number), Entry.Kind.MEMBERSHIP, payload);
     }
 }

@@ -1,8 +1,5 @@
 package io.balsa.server.service.join;
 
-import static java.util.Comparator.comparingLong;
-
-import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.repair.MemberStores;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /// Asks, before a sole voter starts, whether its cluster has grown since its data was written.
 ///
@@ -40,20 +36,10 @@ public final class OlderCopyCheck {
 
     /// Empty unless the member would elect itself with this data.
     public static Optional<OlderCopyCheck> of(Identity member, MemberStores stores) {
-        return latestMembership(stores)
+        return stores.membership()
                 .filter(latest -> latest.membership().voters().equals(Set.of(member.member())))
                 .filter(_ -> !stores.log().recovery().ballot().repairing())
                 .map(latest -> new OlderCopyCheck(member, latest.index()));
-    }
-
-    /// The membership that a member starts with; empty if it has none yet.
-    public static Optional<MembershipEntry> latestMembership(MemberStores stores) {
-        var recovered = stores.log().recovery();
-        var snapshot = stores.snapshots().latest();
-        Stream<MembershipEntry> ofSnapshot =
-                snapshot == null ? Stream.empty() : Stream.of(snapshot.membership());
-        return Stream.concat(ofSnapshot, recovered.log().memberships().stream())
-                .max(comparingLong(MembershipEntry::index));
     }
 
     /// Calls the join addresses. Never fails.

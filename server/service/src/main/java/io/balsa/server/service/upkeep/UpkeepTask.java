@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
+import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.node.Trigger;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.runtime.Lane;
@@ -41,6 +42,7 @@ public final class UpkeepTask implements AutoCloseable {
     private static final int SYNCS_PER_FILE = 16;
 
     private final Upkeep files;
+    private final ReplicatedStore store;
     private final Scheduler clock;
     private final DiskSpace space;
     private final CleaningSchedule cleaning;
@@ -54,6 +56,7 @@ public final class UpkeepTask implements AutoCloseable {
     private long pauseNanos = BUSY_PAUSE_NANOS;
     private long lastBytes;
     private long syncAt;
+    private boolean hasRecovered;
 
     /// What the task needs of its member.
     public record Parts(
@@ -68,6 +71,7 @@ public final class UpkeepTask implements AutoCloseable {
 
     private UpkeepTask(Parts parts, long scrubIntervalNanos, ServiceRuntime runtime) {
         this.files = parts.files;
+        this.store = parts.store;
         this.clock = runtime.scheduler();
         this.syncAt = clock.nanoTime();
         this.space = new DiskSpace(files);
@@ -92,6 +96,7 @@ public final class UpkeepTask implements AutoCloseable {
     private void run() {
         try {
             var now = clock.nanoTime();
+            deleteQuarantinedOnceRecovered();
             var statistics = files.statistics();
             space.measure(statistics);
             trimming.advance(statistics);
@@ -105,6 +110,19 @@ public final class UpkeepTask implements AutoCloseable {
             lane.wakeAt(clock.nanoTime() + pauseNanos);
         } catch (RuntimeException | Error bug) {
             failure.complete(bug);
+        }
+    }
+
+    /// Until a leader has sent the member all that is committed, they may be the last copy.
+    private void deleteQuarantinedOnceRecovered() {
+        if (hasRecovered || store.state().logTrust() != LogTrust.PROVEN) {
+            return;
+        }
+        hasRecovered = true;
+        try {
+            files.deleteQuarantined();
+        } catch (IOException problem) {
+            LOG.warn("could not delete the quarantined revision files: {}", problem.getMessage());
         }
     }
 

@@ -36,7 +36,7 @@ record FileName(long first, long last, long cleanedAt) {
     static final String SUSPECT = ".suspect";
 
     /// Those of all files that the store creates.
-    static final List<String> SUFFIXES =
+    private static final List<String> SUFFIXES =
             List.of(FINISHED, TAIL, CLEANING, RECEIVING, RECEIVED, SUSPECT);
 
     /// By first revision; of files that start together, the one that supersedes the others first.
@@ -71,6 +71,10 @@ record FileName(long first, long last, long cleanedAt) {
         } catch (NumberFormatException tooLarge) {
             return null;
         }
+    }
+
+    static boolean isOfStore(String text) {
+        return SUFFIXES.stream().anyMatch(suffix -> parse(text, suffix) != null);
     }
 
     /// The files on `disk` that have this suffix, in [#ORDER].

@@ -7,6 +7,7 @@ import io.balsa.kv.store.model.ValueSource;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.QuarantinedFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -100,30 +101,26 @@ public final class RevisionFiles implements ValueSource, Closeable {
         }
     }
 
-    /// Like [#verify], but accepts damaged values in the file that is cut, unless a command has
-    /// needed one. The directory must not change before the first [#restore].
-    public void verifyAtStartup(Checkpoint needed, long bytesMax) throws IOException {
+    /// Like [#verify], but accepts damaged values, unless a command has needed one. The directory
+    /// must not change before the first [#restore].
+    public void verifyAtStartup(Checkpoint needed) throws IOException {
         try {
-            verified = verifiedRecovery(needed, bytesMax);
+            verified = verifiedRecovery(needed);
         } catch (CorruptFileException _) {
-            verified = verifiedRecovery(needed, bytesMax);
+            verified = verifiedRecovery(needed);
         }
     }
 
-    private Recovery verifiedRecovery(Checkpoint needed, long bytesMax) throws IOException {
+    private Recovery verifiedRecovery(Checkpoint needed) throws IOException {
         var recovery = Recovery.tolerant(disk, needed, true);
-        recovery.verify(bytesMax);
+        recovery.verify(0);
         return recovery;
     }
 
-    /// Deletes all revision files on the disk, and no others. Only before the first [#restore].
-    public void deleteAll() throws IOException {
+    /// Quarantines all revision files on the disk, and no others. Only before the first [#restore].
+    public void quarantine() throws IOException {
         verified = null;
-        for (var suffix : FileName.SUFFIXES) {
-            for (var name : FileName.list(disk, suffix)) {
-                disk.delete(name.with(suffix));
-            }
-        }
+        QuarantinedFiles.quarantine(disk, FileName::isOfStore);
     }
 
     /// Makes [#verify] read the whole file of a value that a command needed, until the next

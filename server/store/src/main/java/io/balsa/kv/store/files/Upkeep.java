@@ -1,6 +1,7 @@
 package io.balsa.kv.store.files;
 
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.raft.log.disk.QuarantinedFiles;
 import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.metrics.Histogram;
 
@@ -193,6 +194,11 @@ public final class Upkeep implements Closeable {
         synchronized (files.directoryLock) {
             return transfer.repair();
         }
+    }
+
+    /// Deletes the files that a start has quarantined. Only once the member has recovered.
+    public void deleteQuarantined() throws IOException {
+        QuarantinedFiles.delete(files.disk);
     }
 
     public Statistics statistics() {
