@@ -9,6 +9,7 @@ module io.balsa.raft.testkit {
 
     exports io.balsa.raft.testkit.contract;
     exports io.balsa.raft.testkit.certificate;
+    exports io.balsa.raft.testkit.fault;
     exports io.balsa.raft.testkit.history;
     exports io.balsa.raft.testkit.network;
     exports io.balsa.raft.testkit.property;

@@ -2,8 +2,8 @@ package io.balsa.simulator;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.balsa.raft.testkit.fault.Fault;
 import io.balsa.raft.testkit.world.Delay;
-import io.balsa.simulator.fault.FaultKind;
 import io.balsa.simulator.fault.Incident;
 import io.balsa.simulator.world.Choice;
 
@@ -105,13 +105,13 @@ public record Plan(
 
     private static List<Incident> drawIncidents(
             SplittableRandom random, long faultyNanos, int slowdown) {
-        var all = FaultKind.values();
-        var kinds = random.ints(random.nextInt(1, 7), 0, all.length).toArray();
+        var all = Incident.KINDS;
+        var kinds = random.ints(random.nextInt(1, 7), 0, all.size()).toArray();
         var pause = new Delay(0, slowdown * MILLISECONDS.toNanos(random.nextLong(200, 1_000)));
         var incidents = new ArrayList<Incident>();
         for (var at = pause.draw(random); at < faultyNanos; at += pause.draw(random)) {
             var outage = random.nextInt(4) == 0 ? LONG_OUTAGE : SHORT_OUTAGE;
-            var kind = all[kinds[random.nextInt(kinds.length)]];
+            var kind = all.get(kinds[random.nextInt(kinds.length)]);
             incidents.add(new Incident(kind, at, outage.draw(random), random.nextLong()));
         }
         return incidents;
@@ -149,7 +149,7 @@ public record Plan(
         return workloads.containsKey(WorkloadKind.AUTOPILOT);
     }
 
-    boolean has(FaultKind kind) {
+    boolean has(Fault kind) {
         return incidents.stream().anyMatch(incident -> incident.kind() == kind);
     }
 }

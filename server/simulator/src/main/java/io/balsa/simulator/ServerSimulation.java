@@ -3,6 +3,7 @@ package io.balsa.simulator;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.balsa.raft.testkit.fault.Fault;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.Fingerprint;
 import io.balsa.raft.testkit.world.ProcessingDelays;
@@ -11,7 +12,6 @@ import io.balsa.simulator.cluster.Hardware;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.fault.ClusterFaults;
-import io.balsa.simulator.fault.FaultKind;
 import io.balsa.simulator.property.BudgetsReturnToZero;
 import io.balsa.simulator.property.EveryoneIsServed;
 import io.balsa.simulator.property.NoInternalErrors;
@@ -67,7 +67,7 @@ public final class ServerSimulation {
         this.cluster = new SimulatedCluster(world, random.split(), drawConditions(random));
         cluster.tune(tuning -> tuning.withCompactionPeriodNanos(MILLISECONDS.toNanos(100)));
         this.faults = new ClusterFaults(cluster);
-        var hasLeaseReads = random.nextInt(4) == 0 && !plan.has(FaultKind.BAD_CLOCK);
+        var hasLeaseReads = random.nextInt(4) == 0 && !plan.has(Fault.BAD_CLOCK);
         var joiners =
                 plan.workloads().keySet().stream().anyMatch(WorkloadKind::addsMembers)
                         ? JOINERS_MAX

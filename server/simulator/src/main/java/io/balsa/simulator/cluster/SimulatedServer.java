@@ -18,8 +18,11 @@ import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.testkit.checker.Violation;
+import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedDisk;
+import io.balsa.raft.testkit.world.SimulatedMachine;
+import io.balsa.raft.testkit.world.SimulatedRuntime;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.TransportStatistics;
 import io.balsa.server.config.ConfigException;
@@ -72,7 +75,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// One member through all its restarts: the real services and APIs on a simulated machine.
-public final class SimulatedServer {
+public final class SimulatedServer implements FaultTarget {
     /// The cluster version of a made-up next release.
     public static final int NEXT_VERSION = KvStore.VERSION + 1;
 
@@ -172,6 +175,7 @@ public final class SimulatedServer {
     // ---- Life cycle ----
 
     /// Starts the member unless it is running. It stays down if its disk is full or unreadable.
+    @Override
     public void start() {
         if (hasProcess() || isSwitchedOff) {
             return;
@@ -185,6 +189,18 @@ public final class SimulatedServer {
             config = MemberIdentity.restarted(config, identity);
         }
         open();
+    }
+
+    @Override
+    public void startAndFail(int operations) {
+        if (hasProcess() || isSwitchedOff || hasJoinAddresses()) {
+            return;
+        }
+        narrate("fails while it starts");
+        var process = host.boot();
+        disk().losePowerAfter(operations);
+        startOrFail(process, () -> openStores().close());
+        process.control().crash();
     }
 
     private void onDiscovered(ClusterDiscovery.Result result) {
@@ -537,6 +553,7 @@ public final class SimulatedServer {
     }
 
     /// Ends the process like a power failure, which may tear a write.
+    @Override
     public void crash() {
         endDiscovery();
         if (checking != null) {
@@ -572,6 +589,14 @@ public final class SimulatedServer {
         return isSwitchedOff;
     }
 
+    @Override
+    public void loseDisk() {
+        crash();
+        narrate("loses its disk");
+        cluster.redundancy().onDataLost();
+        disk().wipe();
+    }
+
     /// Empties its data directory. It must be down.
     public void wipe() {
         disk().wipe();
@@ -601,6 +626,7 @@ public final class SimulatedServer {
     }
 
     /// Lets this share of disk reads fail, which may stop the member. 0 ends that.
+    @Override
     public void failReads(double share) {
         hasBadReads = share > 0;
         hadBadReads |= hasBadReads;
@@ -632,6 +658,7 @@ public final class SimulatedServer {
     }
 
     /// Adds a line about this member to the story, and counts it.
+    @Override
     public void narrate(String what) {
         world.count("a member " + what);
         world.narrate(() -> this + " " + what);
@@ -640,6 +667,7 @@ public final class SimulatedServer {
     // ---- State ----
 
     /// While a member with join addresses has no data, an id that no member has.
+    @Override
     public MemberId id() {
         if (hasJoinAddresses()) {
             return identity == null ? Identity.NONE.member() : identity.member();
@@ -663,6 +691,16 @@ public final class SimulatedServer {
 
     public Host host() {
         return host;
+    }
+
+    @Override
+    public SimulatedMachine machine() {
+        return host.machine();
+    }
+
+    @Override
+    public @Nullable SimulatedRuntime process() {
+        return incarnation == null ? null : incarnation.process().control();
     }
 
     /// The disk with its log, its snapshots and its revision files.

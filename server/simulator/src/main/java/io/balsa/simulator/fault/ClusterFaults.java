@@ -4,44 +4,85 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.core.FollowerProgress;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.testkit.fault.Fault;
+import io.balsa.raft.testkit.fault.FaultInjector;
+import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.simulation.FileCorruption;
-import io.balsa.raft.testkit.world.ProcessingDelays;
+import io.balsa.raft.testkit.world.SimulatedNetwork;
+import io.balsa.raft.testkit.world.SimulatedTime;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.network.Connection;
 import io.balsa.simulator.world.Choice;
-import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/// Injects faults into a cluster, and into its leader more often than into other members.
+/// Injects the faults of a plan, and those that workloads ask for at chosen instants. The faults of
+/// machines and of the network between them are those of [FaultInjector].
 public final class ClusterFaults {
-    private static final int SLOWER_DISK = 100;
     private static final long JUMP_NANOS_MAX = SECONDS.toNanos(600);
 
     private final SimulatedCluster cluster;
     private final World world;
-    private final List<Runnable> repairs = new ArrayList<>();
-    private final Partitions partitions;
+    private final FaultInjector<SimulatedServer> faults;
     private Consumer<SimulatedServer> bitRotListener = _ -> {};
     private boolean hasDeposedALeader;
     private boolean hasSetAWallClock;
-    private boolean hasEnded;
     private long suspendedUntil;
 
     public ClusterFaults(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world();
-        this.partitions = new Partitions(cluster);
+        this.faults = new FaultInjector<>(new Members());
+        cluster.cutJoinRequests(faults.network()::isCut);
+        cluster.onStart(_ -> faults.network().applyCuts());
+    }
+
+    private final class Members implements FaultTarget.Cluster<SimulatedServer> {
+        @Override
+        public List<SimulatedServer> members() {
+            return cluster.members();
+        }
+
+        @Override
+        public @Nullable SimulatedServer leader() {
+            return cluster.leader();
+        }
+
+        @Override
+        public boolean canSpareDiskOf(MemberId member) {
+            return canSpareADisk();
+        }
+
+        @Override
+        public void onDiskReplaced(SimulatedServer member) {
+            readmitWhenIsolated(member);
+        }
+
+        @Override
+        public SimulatedNetwork network() {
+            return cluster.peers();
+        }
+
+        @Override
+        public SimulatedTime time() {
+            return world.time();
+        }
+
+        @Override
+        public void narrate(Supplier<String> line) {
+            world.narrate(line);
+        }
     }
 
     /// Injects the fault at its time, and repairs it when it has lasted long enough.
@@ -50,10 +91,11 @@ public final class ClusterFaults {
                 .at(
                         incident.atNanos(),
                         () -> {
-                            var repair = hasEnded || isSuspended() ? null : inject(incident);
+                            var repair =
+                                    faults.hasEnded() || isSuspended() ? null : inject(incident);
                             if (repair != null) {
                                 world.count("fault " + incident.kind());
-                                repairAfter(incident.nanos(), repair);
+                                faults.repairAfter(incident.nanos(), repair);
                             }
                         });
     }
@@ -63,7 +105,7 @@ public final class ClusterFaults {
     /// at once, because a leader steps down about when its followers start to campaign.
     public void deposeLeaderUnnoticed(long nanos) {
         var leader = cluster.leader();
-        if (hasEnded || isSuspended() || leader == null || !cluster.isHealthy()) {
+        if (faults.hasEnded() || isSuspended() || leader == null || !cluster.isHealthy()) {
             return;
         }
         var voters = leader.state().membership().voters();
@@ -76,13 +118,13 @@ public final class ClusterFaults {
                         .sorted()
                         .limit(voters.size() / 2 + 1)
                         .toList();
-        repairAfter(
+        faults.repairAfter(
                 nanos,
-                partitions.deafen(
-                        cluster.members().stream()
-                                .map(SimulatedServer::id)
-                                .filter(id -> !majority.contains(id))
-                                .toList()));
+                faults.network()
+                        .deafen(
+                                cluster.members().stream()
+                                        .filter(member -> !majority.contains(member.id()))
+                                        .toList()));
         hasDeposedALeader = true;
         world.count("fault UNNOTICED_DEPOSAL");
         leader.narrate("is deposed without noticing it");
@@ -109,44 +151,45 @@ public final class ClusterFaults {
 
     /// Cuts a member off from the others, unless the faults have ended.
     public void isolate(SimulatedServer member, long nanos) {
-        if (!hasEnded) {
-            repairAfter(nanos, partitions.isolate(member));
+        if (!faults.hasEnded()) {
+            faults.repairAfter(nanos, faults.network().isolate(member));
         }
     }
 
     /// Drops the messages to a member, unless the faults have ended.
     public void deafen(SimulatedServer member, long nanos) {
-        if (!hasEnded) {
-            repairAfter(nanos, partitions.deafen(List.of(member.id())));
+        if (!faults.hasEnded()) {
+            faults.repairAfter(nanos, faults.network().deafen(List.of(member)));
         }
     }
 
     /// Pauses a member, unless it is down or the faults have ended.
     public void pause(SimulatedServer member, long nanos) {
-        if (!hasEnded && member.isUp()) {
-            repairAfter(nanos, pause(member.toString(), member.running().process()));
+        var repair = faults.hasEnded() ? null : faults.pause(member);
+        if (repair != null) {
+            faults.repairAfter(nanos, repair);
         }
     }
 
     /// Pauses a client, unless the faults have ended.
     public void pause(SimulatedApiClient client, long nanos) {
-        if (!hasEnded) {
-            repairAfter(nanos, pause(client.toString(), client.process()));
+        if (!faults.hasEnded()) {
+            faults.repairAfter(nanos, pause(client));
         }
     }
 
     /// Lets the disks of all members hang, like shared storage, unless the faults have ended. No
     /// member can then take over from the leader.
     public void hangAllDisks(long nanos) {
-        if (!hasEnded) {
-            cluster.members().forEach(member -> repairAfter(nanos, hangDisk(member)));
+        if (!faults.hasEnded()) {
+            cluster.members().forEach(member -> faults.repairAfter(nanos, faults.hangDisk(member)));
         }
     }
 
     /// Lets all reads from a member's disk fail, unless the faults have ended.
     public void failReads(SimulatedServer member, long nanos) {
-        if (!hasEnded) {
-            repairAfter(nanos, makeUnreadable(member, 1));
+        if (!faults.hasEnded()) {
+            faults.repairAfter(nanos, faults.failReads(member, 1));
         }
     }
 
@@ -154,9 +197,9 @@ public final class ClusterFaults {
     ///
     /// @return false if the faults have ended, or the cluster cannot spare the disk
     public boolean replaceDisk(SimulatedServer member) {
-        var isPossible = !hasEnded && canSpareADisk();
+        var isPossible = !faults.hasEnded() && canSpareADisk();
         if (isPossible) {
-            loseDisk(member).run();
+            faults.loseDisk(member).run();
         }
         return isPossible;
     }
@@ -165,10 +208,10 @@ public final class ClusterFaults {
     ///
     /// @return false if one is
     public boolean trySuspend(long nanos) {
-        if (repairs.isEmpty()) {
+        if (faults.isCalm()) {
             suspendedUntil = world.now() + nanos;
         }
-        return repairs.isEmpty();
+        return faults.isCalm();
     }
 
     public boolean isSuspended() {
@@ -176,86 +219,36 @@ public final class ClusterFaults {
     }
 
     public boolean hasEnded() {
-        return hasEnded;
-    }
-
-    private void repairAfter(long nanos, Runnable repair) {
-        repairs.add(repair);
-        world.time().after(nanos, () -> end(repair));
-    }
-
-    private void end(Runnable repair) {
-        if (repairs.remove(repair)) {
-            repair.run();
-        }
+        return faults.hasEnded();
     }
 
     /// Injects no more faults, repairs the present ones, and starts all members.
     public void end() {
-        hasEnded = true;
-        List.copyOf(repairs).forEach(this::end);
-        cluster.members().forEach(member -> member.disk().cancelPowerFailure());
-        cluster.members().forEach(SimulatedServer::start);
+        faults.end();
     }
 
     /// Returns the repair, or null if the fault is not possible now.
     private @Nullable Runnable inject(Incident incident) {
         var random = new SplittableRandom(incident.seed());
-        var leader = random.nextInt(3) > 0 ? cluster.leader() : null;
-        var victim = leader != null ? leader : Choice.any(cluster.members(), random);
-        return switch (incident.kind()) {
-            case CRASH -> crash(victim, random);
-            case CRASH_OF_ALL ->
-                    all(cluster.members().stream().map(each -> crash(each, random)).toList());
-            case KILL -> kill(victim);
+        if (!(incident.kind() instanceof ServerFault kind)) {
+            return faults.inject((Fault) incident.kind(), incident.nanos(), random);
+        }
+        var victim = faults.victim(random);
+        return switch (kind) {
             case RESTART -> restart(victim);
-            case PAUSE ->
-                    victim.isUp() ? pause(victim.toString(), victim.running().process()) : null;
-            case PARTITION -> partitions.split(victim, random);
-            case ONE_WAY_PARTITION -> partitions.cutOneWay(victim, random);
-            case REFUSED_CONNECTIONS -> partitions.refuse(victim, incident.nanos(), random);
-            case LOSSY_NETWORK -> partitions.degrade(random);
-            case SLOW_DISK -> slowDisk(victim);
-            case HANGING_DISK -> hangDisk(victim);
-            case FULL_DISK -> fillDisk(victim);
-            case UNREADABLE_DISK -> makeUnreadable(victim, random.nextDouble(0.01, 1));
-            case LOST_DISK ->
-                    canSpareADisk() ? loseDisk(Choice.any(cluster.members(), random)) : null;
             case CORRUPT_FILE -> canSpareADisk() ? corrupt(victim, random) : null;
             case BIT_ROT -> canSpareADisk() ? rot(victim, random) : null;
-            case BAD_CLOCK -> skewClock(victim, random);
             case WALL_CLOCK_JUMP -> jumpWallClock(victim, random);
             case CONNECTION_RESET -> resetConnections(random);
             case CONNECTION_STALL -> stallConnections(incident.nanos(), random);
-            case CLIENT_PAUSE -> pauseAClient(random);
+            case CLIENT_PAUSE ->
+                    cluster.clients().isEmpty()
+                            ? null
+                            : pause(Choice.any(cluster.clients(), random));
         };
-    }
-
-    private static Runnable all(List<Runnable> repairs) {
-        return () -> repairs.forEach(Runnable::run);
     }
 
     // ---- Processes ----
-
-    /// A member may crash during a disk operation, and again while it recovers.
-    private Runnable crash(SimulatedServer member, SplittableRandom random) {
-        if (random.nextBoolean() || !member.isUp()) {
-            member.crash();
-        } else {
-            member.disk().losePowerAfter(random.nextInt(6), member::crash);
-        }
-        return () -> {
-            member.disk().cancelPowerFailure();
-            member.crash();
-            member.start();
-        };
-    }
-
-    private Runnable kill(SimulatedServer member) {
-        member.crash();
-        cluster.peers().resetConnectionsOf(member.id());
-        return member::start;
-    }
 
     private Runnable restart(SimulatedServer member) {
         member.stop(true);
@@ -270,74 +263,15 @@ public final class ClusterFaults {
         }
     }
 
-    private Runnable pause(String who, SimulatedProcess process) {
-        world.narrate(() -> who + " is paused");
-        process.control().pause();
-        return () -> {
-            world.narrate(() -> who + " resumes");
-            process.control().resume();
-        };
-    }
-
-    private @Nullable Runnable pauseAClient(SplittableRandom random) {
-        if (cluster.clients().isEmpty()) {
-            return null;
-        }
-        var client = Choice.any(cluster.clients(), random);
-        return pause(client.toString(), client.process());
+    private Runnable pause(SimulatedApiClient client) {
+        world.narrate(() -> client + " is paused");
+        return faults.pause(client, client.process().control());
     }
 
     // ---- Disks ----
 
-    private Runnable slowDisk(SimulatedServer member) {
-        var normal = cluster.hardware().processing();
-        var machine = member.host().machine();
-        member.narrate("has a slow disk");
-        machine.setProcessingDelays(
-                new ProcessingDelays(normal.run(), normal.diskRun().times(SLOWER_DISK)));
-        return repair(member, () -> machine.setProcessingDelays(normal));
-    }
-
-    private Runnable hangDisk(SimulatedServer member) {
-        member.narrate("has a hanging disk");
-        member.host().machine().hangDisk();
-        return repair(member, member.host().machine()::unhangDisk);
-    }
-
-    private Runnable fillDisk(SimulatedServer member) {
-        member.narrate("has a full disk");
-        member.disk().limitCapacity(0);
-        return repair(member, () -> member.disk().limitCapacity(Long.MAX_VALUE));
-    }
-
-    private Runnable makeUnreadable(SimulatedServer member, double share) {
-        member.narrate("has an unreadable disk");
-        member.failReads(share);
-        return repair(member, () -> member.failReads(0));
-    }
-
-    /// The fault may have stopped the member, or kept it from starting.
-    private Runnable repair(SimulatedServer member, Runnable repair) {
-        return () -> {
-            member.narrate("has a working disk again");
-            repair.run();
-            member.start();
-        };
-    }
-
     private boolean canSpareADisk() {
         return cluster.redundancy().canSpareADisk();
-    }
-
-    private Runnable loseDisk(SimulatedServer member) {
-        member.crash();
-        member.narrate("loses its disk");
-        cluster.redundancy().onDataLost();
-        member.disk().wipe();
-        return () -> {
-            member.start();
-            readmitWhenIsolated(member);
-        };
     }
 
     /// A leader isolates a member that has lost what it acknowledged, until an operator replaces
@@ -391,7 +325,7 @@ public final class ClusterFaults {
             return member::start;
         }
         bitRotListener.accept(member);
-        return all(List.of());
+        return FaultInjector.all(List.of());
     }
 
     /// Calls `listener` whenever a bit has flipped at a member that keeps running.
@@ -400,14 +334,6 @@ public final class ClusterFaults {
     }
 
     // ---- Clocks ----
-
-    private Runnable skewClock(SimulatedServer member, SplittableRandom random) {
-        var isSlow = random.nextInt(4) > 0;
-        member.narrate(isSlow ? "has a slow clock" : "has a fast clock");
-        member.host().skewClock(isSlow ? random.nextDouble(0.1, 0.5) : random.nextDouble(2, 5));
-        Runnable restore = member.host()::restoreClock;
-        return random.nextInt(4) > 0 ? all(List.of(restore, partitions.isolate(member))) : restore;
-    }
 
     private Runnable jumpWallClock(SimulatedServer member, SplittableRandom random) {
         hasSetAWallClock = true;
@@ -426,7 +352,7 @@ public final class ClusterFaults {
 
     private Runnable resetConnections(SplittableRandom random) {
         someConnections(random).forEach(this::reset);
-        return all(List.of());
+        return FaultInjector.all(List.of());
     }
 
     private void reset(Connection connection) {
@@ -446,6 +372,6 @@ public final class ClusterFaults {
                 world.time().after(random.nextLong(nanos + 1), () -> reset(connection));
             }
         }
-        return all(List.of());
+        return FaultInjector.all(List.of());
     }
 }

@@ -20,16 +20,16 @@ public final class Host {
     private final World world;
     private final SplittableRandom random;
     private final SimulatedMachine machine;
-    private final double clockRate;
+
     private long wallClockOffsetNanos;
-    private boolean hasAccurateClock = true;
+
     private boolean hasAccurateTimeOfDay = true;
 
     /// @param drift the largest deviation of its clock's rate, as a fraction
     public Host(World world, SplittableRandom random, double drift, ProcessingDelays delays) {
         this.world = world;
         this.random = random;
-        this.clockRate = 1 + drift * (2 * random.nextDouble() - 1);
+        var clockRate = 1 + drift * (2 * random.nextDouble() - 1);
         var clock = new DriftingClock(random.nextLong(CLOCK_OFFSET_MAX), clockRate);
         this.machine = new SimulatedMachine(world.time(), random.split(), clock, delays);
     }
@@ -44,20 +44,9 @@ public final class Host {
         return machine;
     }
 
-    /// Lets the monotonic clock run at a rate beyond the normal drift.
-    public void skewClock(double rate) {
-        hasAccurateClock = false;
-        machine.setClockRate(rate);
-    }
-
-    /// Lets the monotonic clock run at its normal rate again.
-    public void restoreClock() {
-        machine.setClockRate(clockRate);
-    }
-
     /// Whether its monotonic clock has never been skewed.
     public boolean hasAccurateClock() {
-        return hasAccurateClock;
+        return machine.hasAccurateClock();
     }
 
     /// Sets the time of day ahead of the true one, or behind it if negative.

@@ -3,6 +3,8 @@ package io.balsa.verification.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.host.HostOptions;
 import io.balsa.raft.host.RaftHost;
@@ -80,12 +82,12 @@ class ConflictingOperationsTest {
             assertThat(cluster.time().now()).isLessThan(deadline);
             cluster.time().runUntil(cluster.time().now() + 10_000);
         }
-        cluster.hostOf(id(1)).pause();
+        requireNonNull(cluster.hostOf(id(1)).process()).pause();
         cluster.run(1);
         restart(2);
 
         await(host(2).create(GROUP, Set.of(id(2))));
-        cluster.hostOf(id(1)).resume();
+        requireNonNull(cluster.hostOf(id(1)).process()).resume();
         liveness.awaitSilence();
 
         assertThat(node(2).state().membership().voters()).isEqualTo(VOTERS);

@@ -5,8 +5,8 @@ import io.balsa.raft.host.HostOptions;
 import io.balsa.raft.host.RaftHost;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.testkit.checker.Violation;
-import io.balsa.raft.testkit.simulation.FaultInjector;
 import io.balsa.raft.testkit.simulation.FileCorruption;
+import io.balsa.raft.testkit.simulation.RandomFaults;
 import io.balsa.raft.testkit.simulation.Report;
 import io.balsa.raft.testkit.simulation.Scenario;
 
@@ -33,7 +33,7 @@ public final class HostSimulation {
     private final SplittableRandom random;
     private final SimulatedHosts cluster;
     private final HostClients clients;
-    private final FaultInjector faults;
+    private final RandomFaults faults;
 
     /// The hosts on which each group is created.
     private final Map<GroupId, List<MemberId>> initialHosts = new LinkedHashMap<>();
@@ -50,7 +50,7 @@ public final class HostSimulation {
                         random.nextBoolean());
         cluster = new SimulatedHosts(scenario, random.nextInt(3, 6), options, random.split());
         clients = new HostClients(cluster, random.split());
-        faults = new FaultInjector(scenario, cluster, cluster.time(), random.split());
+        faults = new RandomFaults(scenario, cluster, cluster.coverage(), random.split());
         for (var number = random.nextInt(2, 9); number > 0; number--) {
             var hosts = new ArrayList<>(cluster.ids());
             Collections.shuffle(hosts, random);

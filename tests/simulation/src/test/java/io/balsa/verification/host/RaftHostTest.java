@@ -3,6 +3,8 @@ package io.balsa.verification.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.core.Limits;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipChange;
@@ -168,7 +170,7 @@ class RaftHostTest {
         create(1);
         var third = cluster.hostOf(id(3));
 
-        third.crashInOperation(diskOperations);
+        third.machine().disk().losePowerAfter(diskOperations, third::crash);
         var _ = host(3).delete(GROUP);
         cluster.run(1);
         third.crash();
@@ -248,7 +250,7 @@ class RaftHostTest {
     void commandsThatWaitForTheLeaderCountTowardsTheMemoryBudget() {
         create(1);
         var command = new RegisterMap().command("key", new Register.Action.Put("v".repeat(15_000)));
-        cluster.hostOf(id(1)).pause();
+        requireNonNull(cluster.hostOf(id(1)).process()).pause();
 
         for (var i = 0; i < 2; i++) {
             var _ = node(2, GROUP).propose(command);
@@ -256,7 +258,7 @@ class RaftHostTest {
         }
 
         assertThat(host(2).status().memoryBytes()).isGreaterThan(MEMORY_BYTES);
-        cluster.hostOf(id(1)).resume();
+        requireNonNull(cluster.hostOf(id(1)).process()).resume();
         liveness.awaitSilence();
         assertThat(host(2).status().memoryBytes()).isZero();
     }

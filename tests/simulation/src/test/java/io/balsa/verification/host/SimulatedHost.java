@@ -20,8 +20,8 @@ import io.balsa.raft.node.SnapshotPolicy;
 import io.balsa.raft.node.StateMachine;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.testkit.checker.Violation;
+import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.history.Register.Result;
-import io.balsa.raft.testkit.simulation.FaultTarget;
 import io.balsa.raft.testkit.simulation.FileCorruption;
 import io.balsa.raft.testkit.simulation.RegisterMap;
 import io.balsa.raft.testkit.world.ReadFaults;
@@ -163,13 +163,6 @@ final class SimulatedHost implements FaultTarget {
     }
 
     @Override
-    public void crashInOperation(int number) {
-        if (incarnation != null) {
-            machine.disk().losePowerAfter(number, this::crash);
-        }
-    }
-
-    @Override
     public void loseDisk() {
         crash();
         machine.disk().wipe();
@@ -188,7 +181,7 @@ final class SimulatedHost implements FaultTarget {
     /// Crashes the host, and corrupts a file in `directory`. Its next start has to repair that.
     void corrupt(String directory, FileCorruption corruption) {
         crash();
-        restoreReads();
+        failReads(0);
         machine.disk().cancelPowerFailure();
         machine.disk().powerOn();
         try {
@@ -202,29 +195,24 @@ final class SimulatedHost implements FaultTarget {
     }
 
     @Override
-    public void pause() {
-        if (incarnation != null) {
-            incarnation.process.pause();
-        }
-    }
-
-    @Override
-    public void resume() {
-        if (incarnation != null) {
-            incarnation.process.resume();
-        }
+    public @Nullable SimulatedRuntime process() {
+        return incarnation == null ? null : incarnation.process;
     }
 
     @Override
     public void failReads(double share) {
-        hasBadReads = true;
+        hasBadReads = share > 0;
         machine.disk().setReadFaults(new ReadFaults(share, 0));
     }
 
     @Override
-    public void restoreReads() {
-        hasBadReads = false;
-        machine.disk().setReadFaults(ReadFaults.NONE);
+    public void narrate(String what) {
+        cluster.note("host " + what);
+    }
+
+    @Override
+    public String toString() {
+        return "host " + id;
     }
 
     /// The time from a start to the next crash.

@@ -11,9 +11,9 @@ import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.testkit.checker.Violation;
+import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.simulation.CheckedGroup;
 import io.balsa.raft.testkit.simulation.Coverage;
-import io.balsa.raft.testkit.simulation.FaultTarget;
 import io.balsa.raft.testkit.simulation.Scenario;
 import io.balsa.raft.testkit.world.DriftingClock;
 import io.balsa.raft.testkit.world.SimulatedMachine;
@@ -37,9 +37,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// The hosts of a simulation, the network between them, and a checker for each group.
-final class SimulatedHosts implements FaultTarget.Cluster {
+final class SimulatedHosts implements FaultTarget.Cluster<SimulatedHost> {
     private static final long CLOCK_OFFSET_MAX = 1_000_000_000_000L;
 
     private final SimulatedTime time = new SimulatedTime();
@@ -80,7 +81,8 @@ final class SimulatedHosts implements FaultTarget.Cluster {
         }
     }
 
-    SimulatedTime time() {
+    @Override
+    public SimulatedTime time() {
         return time;
     }
 
@@ -123,7 +125,7 @@ final class SimulatedHosts implements FaultTarget.Cluster {
 
     /// Null, because every host leads some groups.
     @Override
-    public @Nullable FaultTarget leader() {
+    public @Nullable SimulatedHost leader() {
         return null;
     }
 
@@ -241,7 +243,12 @@ final class SimulatedHosts implements FaultTarget.Cluster {
     }
 
     @Override
-    public void note(String what) {
+    public void narrate(Supplier<String> line) {
+        trace.note(0, line);
+    }
+
+    /// Records and counts an event.
+    void note(String what) {
         coverage.count(what);
         trace.note(what.hashCode(), () -> what);
     }

@@ -1,7 +1,7 @@
 package io.balsa.verification.server;
 
 import io.balsa.simulator.WorkloadKind;
-import io.balsa.simulator.fault.FaultKind;
+import io.balsa.simulator.fault.Incident;
 
 import java.util.stream.Stream;
 
@@ -113,7 +113,7 @@ final class RequiredSituations {
     private RequiredSituations() {}
 
     static Stream<String> all() {
-        var faults = Stream.of(FaultKind.values()).map(kind -> "fault " + kind);
+        var faults = Incident.KINDS.stream().map(kind -> "fault " + kind);
         var workloads =
                 Stream.of(WorkloadKind.values())
                         .filter(kind -> kind != WorkloadKind.AUTOPILOT)

@@ -1,7 +1,7 @@
 package io.balsa.verification.simulation;
 
+import io.balsa.raft.testkit.fault.Fault;
 import io.balsa.raft.testkit.simulation.Coverage;
-import io.balsa.raft.testkit.simulation.Fault;
 import io.balsa.raft.testkit.simulation.OperatorTask;
 
 import java.util.List;
@@ -20,7 +20,7 @@ final class RequiredCoverage {
                     "members: crashes",
                     "members: fails while it starts",
                     "members: loses its disk",
-                    "members: pauses",
+                    "members: is paused",
                     "members: stops because of its disk",
                     "members: cannot start because of its disk",
                     "requests: rejected: DiskFull",
@@ -51,7 +51,7 @@ final class RequiredCoverage {
 
     /// What the seeds covered too rarely.
     static List<String> uncovered(Coverage coverage) {
-        var faults = Stream.of(Fault.values()).map(Fault::name);
+        var faults = Stream.of(Fault.values()).map(fault -> "fault " + fault);
         var tasks = Stream.of(OperatorTask.values()).map(task -> "operator: " + task);
         var results = Stream.concat(FAULT_EFFECTS.stream(), OPERATOR_EFFECTS.stream());
         return Stream.concat(Stream.concat(faults, tasks), results)

@@ -7,6 +7,7 @@ import io.balsa.raft.node.MergePolicy;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotPolicy;
 import io.balsa.raft.node.SnapshotTransferLimits;
+import io.balsa.raft.testkit.fault.Fault;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.NetworkConditions;
 import io.balsa.raft.testkit.world.ProcessingDelays;

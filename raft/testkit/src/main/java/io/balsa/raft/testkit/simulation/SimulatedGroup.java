@@ -6,6 +6,7 @@ import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.testkit.checker.PropertyChecker;
+import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.world.DriftingClock;
 import io.balsa.raft.testkit.world.Fingerprint;
 import io.balsa.raft.testkit.world.SimulatedMachine;
@@ -22,9 +23,10 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /// The members of a simulated group, and the network between them.
-final class SimulatedGroup<R> implements FaultTarget.Cluster {
+final class SimulatedGroup<R> implements FaultTarget.Cluster<SimulatedMember<R>> {
     private static final long CLOCK_OFFSET_MAX = 1_000 * Scenario.SECOND;
 
     private final Environment environment;
@@ -186,7 +188,17 @@ final class SimulatedGroup<R> implements FaultTarget.Cluster {
     }
 
     @Override
-    public void note(String what) {
+    public SimulatedTime time() {
+        return environment.time();
+    }
+
+    @Override
+    public void narrate(Supplier<String> line) {
+        trace().note(0, line);
+    }
+
+    /// Records and counts an event.
+    void note(String what) {
         coverage().count(what);
         note(what.hashCode(), what);
     }

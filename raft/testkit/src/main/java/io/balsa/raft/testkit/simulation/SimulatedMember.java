@@ -17,6 +17,7 @@ import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.testkit.checker.MembershipHistory;
 import io.balsa.raft.testkit.checker.Violation;
+import io.balsa.raft.testkit.fault.FaultTarget;
 import io.balsa.raft.testkit.world.ReadFaults;
 import io.balsa.raft.testkit.world.SimulatedMachine;
 import io.balsa.raft.testkit.world.SimulatedRuntime;
@@ -85,6 +86,11 @@ final class SimulatedMember<R> implements FaultTarget {
         return machine;
     }
 
+    @Override
+    public @Nullable SimulatedRuntime process() {
+        return incarnation == null ? null : incarnation.process();
+    }
+
     boolean isUp() {
         return incarnation != null;
     }
@@ -125,12 +131,12 @@ final class SimulatedMember<R> implements FaultTarget {
         if (incarnation != null || isDecommissioned) {
             return;
         }
-        note("starts");
+        narrate("starts");
         var process = machine.boot();
         var stores = open();
         var registers = stores == null ? null : openStateMachine();
         if (stores == null || registers == null) {
-            note("cannot start because of its disk");
+            narrate("cannot start because of its disk");
             process.crash();
             return;
         }
@@ -151,7 +157,7 @@ final class SimulatedMember<R> implements FaultTarget {
                         observer);
         var node = begin(world, registers);
         if (node == null) {
-            note("cannot start because of its disk");
+            narrate("cannot start because of its disk");
             process.crash();
             return;
         }
@@ -224,13 +230,13 @@ final class SimulatedMember<R> implements FaultTarget {
         if (incarnation != null || isDecommissioned) {
             return;
         }
-        note("fails while it starts");
+        narrate("fails while it starts");
         var process = machine.boot();
         machine.disk().losePowerAfter(operations);
         try {
             openStores();
         } catch (DiskFullException full) {
-            note("cannot start because of its disk");
+            narrate("cannot start because of its disk");
         } catch (IOException failure) {
             if (machine.disk().hasPower() && !hasBadReads) {
                 throw new Violation(
@@ -243,7 +249,7 @@ final class SimulatedMember<R> implements FaultTarget {
     @Override
     public void crash() {
         if (incarnation != null) {
-            note("crashes");
+            narrate("crashes");
             var process = incarnation.process();
             incarnation = null;
             process.crash();
@@ -262,7 +268,7 @@ final class SimulatedMember<R> implements FaultTarget {
     }
 
     private void wipeDisk() {
-        note("loses its disk");
+        narrate("loses its disk");
         machine.disk().wipe();
         group.checker().onDiskLost(id);
     }
@@ -291,7 +297,7 @@ final class SimulatedMember<R> implements FaultTarget {
             if (!stores.log().recovery().ballot().unproven()) {
                 return false; // The log did not need that byte any more.
             }
-            note("replaces its corrupt log");
+            narrate("replaces its corrupt log");
             group.checker().onLogReplaced(id, stores.log().recovery().ballot());
             return true;
         } catch (IOException full) {
@@ -311,7 +317,7 @@ final class SimulatedMember<R> implements FaultTarget {
         try {
             var file = corruption.inflict(disk, places);
             if (file != null) {
-                note(
+                narrate(
                         "has %s in a %s file"
                                 .formatted(corruption, file.substring(file.indexOf('.') + 1)));
                 repair();
@@ -330,7 +336,7 @@ final class SimulatedMember<R> implements FaultTarget {
         try (var stores = MemberStores.open(segments, machine.disk(), true)) {
             var ballot = stores.log().recovery().ballot();
             if (ballot.unproven()) {
-                note("replaces its log after random corruption");
+                narrate("replaces its log after random corruption");
                 group.checker().onLogReplaced(id, ballot);
             }
         }
@@ -345,27 +351,14 @@ final class SimulatedMember<R> implements FaultTarget {
     void decommission() {
         crash();
         isDecommissioned = true;
-        note("is stopped permanently");
+        narrate("is stopped permanently");
         group.coverage().add("torn writes", machine.disk().tornWrites());
     }
 
     @Override
-    public void crashInOperation(int number) {
-        if (incarnation != null) {
-            machine.disk().losePowerAfter(number, this::crash);
-        }
-    }
-
-    @Override
     public void failReads(double share) {
-        hasBadReads = true;
+        hasBadReads = share > 0;
         machine.disk().setReadFaults(new ReadFaults(share, 0));
-    }
-
-    @Override
-    public void restoreReads() {
-        hasBadReads = false;
-        machine.disk().setReadFaults(ReadFaults.NONE);
     }
 
     /// Lets a state machine with files fetch what it lacks, as if it had found a damaged file.
@@ -377,27 +370,11 @@ final class SimulatedMember<R> implements FaultTarget {
                                 .trigger()
                                 .fetchFiles()
                                 .whenComplete((_, failure) ->
-                                        note(
+                                        narrate(
                                                 failure == null
                                                         ? "fetches files"
                                                         : "cannot fetch files"));
             });
-        }
-    }
-
-    @Override
-    public void pause() {
-        if (incarnation != null) {
-            note("pauses");
-            incarnation.process().pause();
-        }
-    }
-
-    @Override
-    public void resume() {
-        if (incarnation != null && incarnation.process().isPaused()) {
-            note("resumes");
-            incarnation.process().resume();
         }
     }
 
@@ -423,7 +400,7 @@ final class SimulatedMember<R> implements FaultTarget {
         }
         var cause = reason instanceof CompletionException ? reason.getCause() : reason;
         if ((hasBadReads && cause instanceof IOException) || isDiskFaultOfStateMachine(cause)) {
-            note("stops because of its disk");
+            narrate("stops because of its disk");
             crash();
         } else {
             group.checker().fail(new Violation("NoUnexpectedStop", id + " stopped: " + reason));
@@ -444,8 +421,14 @@ final class SimulatedMember<R> implements FaultTarget {
         return false;
     }
 
-    private void note(String what) {
+    @Override
+    public void narrate(String what) {
         group.coverage().count("members: " + what);
         group.note(SimulatedGroup.fingerprint(id, what), id + " " + what);
+    }
+
+    @Override
+    public String toString() {
+        return "member " + id;
     }
 }

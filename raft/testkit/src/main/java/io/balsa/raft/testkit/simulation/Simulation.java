@@ -28,7 +28,7 @@ public final class Simulation<R> {
     private final CheckedGroup checked;
     private final DurabilityOfAcknowledgedWrites durability;
     private final SimulatedGroup<R> group;
-    private final FaultInjector faultInjector;
+    private final RandomFaults faults;
     private final SimulatedOperator<R> operator;
     private final List<SimulatedClient<R>> clients = new ArrayList<>();
 
@@ -42,7 +42,7 @@ public final class Simulation<R> {
         durability = checked.durability();
         var environment = new SimulatedGroup.Environment(time, trace, coverage, checked.checker());
         group = new SimulatedGroup<>(environment, scenario, systemUnderTest, random.split());
-        faultInjector = new FaultInjector(scenario, group, time, random.split());
+        faults = new RandomFaults(scenario, group, coverage, random.split());
         operator = new SimulatedOperator<>(scenario, group, time, random.split());
         this.random = random;
         var shared =
@@ -88,7 +88,7 @@ public final class Simulation<R> {
     private void runBothPhases() {
         group.members().forEach(SimulatedMember::start);
         clients.forEach(SimulatedClient::begin);
-        faultInjector.begin();
+        faults.begin();
         operator.begin();
         var corruption = new SplittableRandom(Long.reverse(seed));
         var repairs = new SplittableRandom(~seed);
@@ -103,7 +103,7 @@ public final class Simulation<R> {
         trace.note(0, () -> "the faults stop");
         clients.forEach(SimulatedClient::end);
         operator.end();
-        faultInjector.end();
+        faults.end();
         var livenessCheck = new LivenessCheck<>(group, time, scenario);
         livenessCheck.run(clients.getFirst());
         livenessCheck.runWithFaultyDisks(clients.getFirst(), random);

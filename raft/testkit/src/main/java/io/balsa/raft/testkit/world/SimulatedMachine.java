@@ -8,9 +8,12 @@ import java.util.SplittableRandom;
 public final class SimulatedMachine {
     private final SimulatedTime time;
     private final SplittableRandom random;
+    private final double normalClockRate;
     private DriftingClock clock;
+    private boolean hasAccurateClock = true;
     private final SimulatedDisk disk;
     private ProcessingDelays processingDelays;
+    private int diskSlowdown = 1;
     private @Nullable SimulatedRuntime process;
     private boolean isDiskHanging;
 
@@ -22,6 +25,7 @@ public final class SimulatedMachine {
         this.time = time;
         this.random = random;
         this.clock = clock;
+        this.normalClockRate = clock.rate();
         this.disk = new SimulatedDisk(random.split());
         this.processingDelays = processingDelays;
     }
@@ -58,9 +62,28 @@ public final class SimulatedMachine {
         return clock;
     }
 
-    /// Changes the speed of the clock.
-    public void setClockRate(double rate) {
+    /// Lets the clock run at another rate than its normal one.
+    public void skewClock(double rate) {
+        hasAccurateClock = false;
         clock = clock.withRate(rate, time.now());
+    }
+
+    public void restoreClock() {
+        clock = clock.withRate(normalClockRate, time.now());
+    }
+
+    /// Whether its clock has never been skewed.
+    public boolean hasAccurateClock() {
+        return hasAccurateClock;
+    }
+
+    /// From now on, work with the disk takes `factor` times as long as normal.
+    public void slowDiskBy(int factor) {
+        diskSlowdown = factor;
+    }
+
+    Delay diskDelay() {
+        return processingDelays.diskRun().times(diskSlowdown);
     }
 
     public ProcessingDelays processingDelays() {

@@ -64,6 +64,10 @@ public final class SimulatedNetwork {
         return new SimulatedTransport(this, member, process);
     }
 
+    public NetworkConditions conditions() {
+        return conditions;
+    }
+
     public void setConditions(NetworkConditions conditions) {
         this.conditions = conditions;
     }

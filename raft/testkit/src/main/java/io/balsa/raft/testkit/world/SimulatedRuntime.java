@@ -131,8 +131,7 @@ public final class SimulatedRuntime implements NodeRuntime {
     }
 
     void soon(boolean withDisk, Runnable run) {
-        var processingDelays = machine.processingDelays();
-        var delay = withDisk ? processingDelays.diskRun() : processingDelays.run();
+        var delay = withDisk ? machine.diskDelay() : machine.processingDelays().run();
         time.after(delay.draw(random), () -> reach(run));
     }
 

@@ -84,7 +84,7 @@ final class Application {
                 later(FAULT_INTERVAL_MILLIS, this::injectFault);
             }
             case 2 -> {
-                client.host().skewClock(SUSPENDED_RATE);
+                client.host().machine().skewClock(SUSPENDED_RATE);
                 pause("is suspended");
             }
             default -> pause("is paused");
@@ -116,7 +116,7 @@ final class Application {
     }
 
     private void resume() {
-        running.client.host().restoreClock();
+        running.client.host().machine().restoreClock();
         running.client.process().control().resume();
     }
 
