@@ -2,6 +2,7 @@ package io.balsa.simulator;
 
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.simulation.Coverage;
+import io.balsa.raft.testkit.simulation.Report;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,4 +18,10 @@ public record SeedReport(
         long endNanos,
         Coverage coverage,
         @Nullable Violation violation,
-        String story) {}
+        String story) {
+
+    /// The same for a [io.balsa.raft.testkit.simulation.SeedRunner].
+    public Report summary() {
+        return new Report(plan.seed(), digest, coverage, violation, story);
+    }
+}

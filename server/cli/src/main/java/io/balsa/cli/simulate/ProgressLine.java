@@ -3,7 +3,7 @@ package io.balsa.cli.simulate;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.cli.terminal.Terminal;
-import io.balsa.simulator.SeedRunner;
+import io.balsa.raft.testkit.simulation.SeedRunner;
 
 import java.io.PrintWriter;
 import java.time.Duration;

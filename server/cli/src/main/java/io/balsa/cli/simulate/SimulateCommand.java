@@ -11,9 +11,9 @@ import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.Logging;
 import io.balsa.cli.terminal.OutputOption;
+import io.balsa.raft.testkit.simulation.SeedRunner;
 import io.balsa.simulator.Plan;
 import io.balsa.simulator.SeedReport;
-import io.balsa.simulator.SeedRunner;
 import io.balsa.simulator.ServerSimulation;
 import io.balsa.simulator.Shrinker;
 import io.balsa.simulator.Story;
@@ -29,11 +29,9 @@ import picocli.CommandLine.Spec;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 
 /// `balsa simulate`.
 @Command(
@@ -113,18 +111,14 @@ public final class SimulateCommand implements Callable<Integer> {
             output.print(json(report).put("story", story), story);
             return report.violation() == null ? ExitCode.OK : ExitCode.FAILED;
         }
-        var isOneSeed = seed != null && duration == null;
-        var runner =
-                new SeedRunner(
-                        this::plan,
-                        first,
-                        requireNonNullElse(seeds, isOneSeed ? 1 : Long.MAX_VALUE));
+        var runner = new SeedRunner(number -> ServerSimulation.run(plan(number)).summary(), first);
         var progress = new ProgressLine(spec.commandLine().getErr(), runner);
-        run(runner, progress);
+        progress.showUntil(runner.start(threads, mayContinue(progress)));
         var summary = new Summary(first, runner.passed(), runner.coverage(), progress.elapsed());
         output.printText(summary.text());
         var json = summary.json();
-        var failure = runner.failure();
+        var failed = runner.failure();
+        var failure = failed == null ? null : ServerSimulation.run(plan(failed.seed()));
         if (failure == null) {
             output.print(json, "");
         } else {
@@ -163,17 +157,12 @@ public final class SimulateCommand implements Callable<Integer> {
         return Math.max(1, (Runtime.getRuntime().maxMemory() >> 20) / SEED_MIB);
     }
 
-    private void run(SeedRunner runner, ProgressLine progress) throws InterruptedException {
+    private LongPredicate mayContinue(ProgressLine progress) {
+        var isOneSeed = seed != null && duration == null;
+        long seedsMax = requireNonNullElse(seeds, isOneSeed ? 1 : Long.MAX_VALUE);
         var limit = duration == null && seed == null && seeds == null ? DEFAULT_DURATION : duration;
-        BooleanSupplier mayContinue =
-                () -> limit == null || progress.elapsed().compareTo(limit) < 0;
-        var workers = new ArrayList<CompletableFuture<Void>>();
-        for (var count = 0; count < threads; count++) {
-            workers.add(
-                    CompletableFuture.runAsync(
-                            () -> runner.work(mayContinue), Thread.ofPlatform().daemon()::start));
-        }
-        progress.showUntil(CompletableFuture.allOf(workers.toArray(CompletableFuture<?>[]::new)));
+        return started ->
+                started < seedsMax && (limit == null || progress.elapsed().compareTo(limit) < 0);
     }
 
     private static ObjectNode json(SeedReport report) {

@@ -1,47 +1,28 @@
 package io.balsa.verification.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.balsa.raft.testkit.simulation.Coverage;
+import static java.util.concurrent.TimeUnit.HOURS;
+
 import io.balsa.raft.testkit.simulation.Seeds;
 
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Timeout;
 
-import java.util.stream.LongStream;
+import java.util.List;
 
-/// Runs [HostSimulation]. `-Dsim.seed` and `-Dsim.seeds` choose the seeds; with `-Dsim.trace=true`,
-/// a failure shows all events.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/// Runs [HostSimulation]. With `-Dsim.trace=true`, a failure shows all events.
+@Timeout(value = 1, unit = HOURS)
 class HostSimulationTest {
-    /// Few, to keep the build short.
-    private static final int BUILD_SEEDS = 4;
+    private static final Seeds SEEDS =
+            new Seeds(
+                    HostSimulation::run,
+                    seed -> "-Dsim.seed=" + seed + "\n" + HostSimulation.run(seed).text());
 
-    private final Coverage coverage = new Coverage();
-
-    static LongStream seeds() {
-        return System.getProperty("sim.seeds") == null
-                ? Seeds.chosen().limit(BUILD_SEEDS)
-                : Seeds.chosen();
-    }
-
-    @ParameterizedTest(name = "-Dsim.seed={0}")
-    @MethodSource("seeds")
-    void everyGroupStaysSafeUnderFaultsAndRecoversWithoutRequests(long seed) {
-        var report = HostSimulation.run(seed);
-        if (report.violation() != null) {
-            throw new AssertionError(
-                    "-Dsim.seed=" + seed + "\n" + report.text(), report.violation());
-        }
-        coverage.add(report.coverage());
+    @Test
+    void everyGroupStaysSafeUnderFaultsAndRecoversWithoutRequests() {
+        SEEDS.verify(4, List.of(), 1);
     }
 
     @Test
@@ -51,11 +32,10 @@ class HostSimulationTest {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE)
-    void coversWhatAHostDoes() {
-        assumeTrue(coverage.of("the faults stop") >= Seeds.DEFAULT_COUNT, "too few seeds");
-        assertThat(coverage.counts())
-                .containsKeys(
+    @Tag("nightly")
+    void meetsAllThatAHostDoes() {
+        var situations =
+                List.of(
                         "messages: Quiesce",
                         "messages: Wake",
                         "operator: move succeeded",
@@ -71,5 +51,6 @@ class HostSimulationTest {
                         "replicas that returned to a host",
                         "snapshots installed",
                         "disks lost");
+        SEEDS.verify(50, situations, 1);
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// The simulation finds bugs that let a client read or change something without permission.
 @Tag("nightly")
 class AccessBugsTest {
-    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.USERS);
+    private static final BugSearch BUGS = BugSearch.with(WorkloadKind.USERS);
 
     private static final String STORE = "server/store/src/main/java/io/balsa/kv/store/";
     private static final String LOGIN =

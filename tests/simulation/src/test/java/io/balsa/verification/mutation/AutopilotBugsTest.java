@@ -5,6 +5,7 @@ import io.balsa.simulator.property.autopilot.LearnersStabilize;
 import io.balsa.simulator.property.autopilot.NamesAreUnique;
 import io.balsa.simulator.property.autopilot.OnlyOneCluster;
 import io.balsa.simulator.property.autopilot.RemovalsAreJustified;
+import io.balsa.verification.mutation.BugSearch.Simulator;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
 import org.junit.jupiter.api.Tag;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// The simulation finds bugs in the creation and the repair of a cluster.
 @Tag("nightly")
 class AutopilotBugsTest {
-    private static final ServerBugs BUGS = ServerBugs.ofAutopilot();
+    private static final BugSearch BUGS = BugSearch.in(Simulator.AUTOPILOT);
 
     private static void assertFound(String what, String file, Change change, Class<?> property)
             throws Exception {

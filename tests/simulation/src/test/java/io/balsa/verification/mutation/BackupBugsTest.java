@@ -6,6 +6,7 @@ import io.balsa.simulator.property.backup.NoObjectIsOverwritten;
 import io.balsa.simulator.property.backup.NoPartialBackups;
 import io.balsa.simulator.property.backup.RestorePointsEqualTheStore;
 import io.balsa.simulator.property.backup.RestoresServeTheBackup;
+import io.balsa.verification.mutation.BugSearch.Simulator;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
 import org.junit.jupiter.api.Tag;
@@ -14,8 +15,8 @@ import org.junit.jupiter.api.Test;
 /// The simulation finds bugs in backups and restores.
 @Tag("nightly")
 class BackupBugsTest {
-    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.BACKUPS);
-    private static final ServerBugs CONTINUOUS = ServerBugs.ofBackup();
+    private static final BugSearch BUGS = BugSearch.with(WorkloadKind.BACKUPS);
+    private static final BugSearch CONTINUOUS = BugSearch.in(Simulator.BACKUP);
 
     @Test
     void aFailedUploadIsNotRepeated() throws Exception {

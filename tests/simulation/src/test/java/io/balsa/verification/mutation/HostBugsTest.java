@@ -1,8 +1,6 @@
 package io.balsa.verification.mutation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.balsa.verification.host.HostSimulation;
+import io.balsa.verification.mutation.BugSearch.Simulator;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
 import org.junit.jupiter.api.Tag;
@@ -11,24 +9,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
-import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 
 /// Tests the simulation of hosts: it must find each planted bug.
 @Tag("nightly")
 class HostBugsTest {
-    private static final int SEEDS_MAX = 200;
-
-    /// Runs a seed with the copy of Balsa that this class was loaded with. Returns the violated
-    /// property, or an empty string.
-    public static final class Finder implements LongFunction<String> {
-        @Override
-        public String apply(long seed) {
-            var violation = HostSimulation.run(seed).violation();
-            return violation == null ? "" : violation.property();
-        }
-    }
-
     static List<Arguments> bugs() {
         return List.of(
                 bug(
@@ -68,14 +52,7 @@ class HostBugsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    @SuppressWarnings("unchecked")
     void findsTheBug(PlantedBug bug, String property) throws Exception {
-        var type = PatchedClassLoader.of(bug).loadClass(Finder.class.getName());
-        var finder = (LongFunction<String>) type.getDeclaredConstructor().newInstance();
-
-        var found =
-                LongStream.rangeClosed(1, SEEDS_MAX).mapToObj(finder).filter(it -> !it.isEmpty());
-
-        assertThat(found.findFirst()).contains(property);
+        BugSearch.in(Simulator.HOSTS).assertFound(bug, property);
     }
 }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 /// Each guarantee of the KV API finds bugs that violate it.
 @Tag("nightly")
 class KeyValueBugsTest {
-    private static final ServerBugs BUGS =
-            ServerBugs.likelyIn(WorkloadKind.KEYS, WorkloadKind.IDEMPOTENT_WRITES);
+    private static final BugSearch BUGS =
+            BugSearch.with(WorkloadKind.KEYS, WorkloadKind.IDEMPOTENT_WRITES);
 
     private static final String STORE = "server/store/src/main/java/io/balsa/kv/store/";
     private static final String ETCD = "server/app/src/main/java/io/balsa/server/api/etcd/";

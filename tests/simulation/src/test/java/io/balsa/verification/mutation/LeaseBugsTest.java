@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// The simulation of the whole server finds bugs that are planted in leases.
 @Tag("nightly")
 class LeaseBugsTest {
-    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.LEASES);
+    private static final BugSearch BUGS = BugSearch.with(WorkloadKind.LEASES);
 
     @Test
     void findsAnExpiryThatIgnoresARenewal() throws Exception {

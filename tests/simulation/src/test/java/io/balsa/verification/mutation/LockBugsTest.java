@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 /// The simulation of the whole server finds bugs that are planted in locks and elections.
 @Tag("nightly")
 class LockBugsTest {
-    private static final ServerBugs BUGS =
-            ServerBugs.likelyIn(WorkloadKind.LOCKS, WorkloadKind.ELECTIONS);
+    private static final BugSearch BUGS =
+            BugSearch.with(WorkloadKind.LOCKS, WorkloadKind.ELECTIONS);
 
     @Test
     void findsACancellationThatReleasesTheLock() throws Exception {

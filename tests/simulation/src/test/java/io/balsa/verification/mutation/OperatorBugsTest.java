@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /// The simulation finds bugs in membership changes, upgrades and health checks.
 @Tag("nightly")
 class OperatorBugsTest {
-    private static final ServerBugs BUGS =
-            ServerBugs.likelyIn(WorkloadKind.MEMBERSHIP, WorkloadKind.UPGRADE);
+    private static final BugSearch BUGS =
+            BugSearch.with(WorkloadKind.MEMBERSHIP, WorkloadKind.UPGRADE);
 
     @Test
     void aLearnerThatWasAddedIsReportedAsRejected() throws Exception {

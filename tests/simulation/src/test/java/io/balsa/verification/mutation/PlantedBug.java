@@ -10,8 +10,7 @@ import java.util.List;
 /// @param name what is wrong, as a sentence
 /// @param file the source file, relative to the root of the repository
 /// @param changes the replacements; each text must occur exactly once
-/// @param seed the seed to try first, because it found the bug when it was chosen
-record PlantedBug(String name, Path file, List<Change> changes, long seed) {
+record PlantedBug(String name, Path file, List<Change> changes) {
     private static final Path ROOT = Path.of("../..");
 
     /// Replaces `right` by `wrong`.
@@ -27,7 +26,7 @@ record PlantedBug(String name, Path file, List<Change> changes, long seed) {
 
     /// @param file relative to the root of the repository
     static PlantedBug inFile(String name, String file, Change... changes) {
-        return new PlantedBug(name, Path.of(file), List.of(changes), 1);
+        return new PlantedBug(name, Path.of(file), List.of(changes));
     }
 
     /// @param type relative to the package `io.balsa.server.service`, such as `lock/Locks`
@@ -36,11 +35,7 @@ record PlantedBug(String name, Path file, List<Change> changes, long seed) {
     }
 
     private static PlantedBug in(String directory, String name, String type, Change... changes) {
-        return new PlantedBug(name, Path.of(directory, type + ".java"), List.of(changes), 1);
-    }
-
-    PlantedBug foundBy(long seed) {
-        return new PlantedBug(name, file, changes, seed);
+        return new PlantedBug(name, Path.of(directory, type + ".java"), List.of(changes));
     }
 
     /// The source with the bug.

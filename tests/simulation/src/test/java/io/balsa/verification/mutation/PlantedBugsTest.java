@@ -1,7 +1,6 @@
 package io.balsa.verification.mutation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.balsa.verification.mutation.BugSearch.Simulator;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
 import org.junit.jupiter.api.Order;
@@ -10,24 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// Tests the simulator: it must find each planted bug. `-Dsim.hunt=1000` runs that many seeds with
-/// each bug, and prints in how many each was found, and by which property; `-Dsim.bug=quorum` tries
-/// only the bugs with that word in their name.
+/// Tests the simulator: it must find each planted bug. `-Dsim.bug=quorum` tries only the bugs with
+/// that word in their name.
 @Order(1) // The slowest class starts first.
 @Tag("nightly")
 class PlantedBugsTest {
-    /// Each bug must be found by its own seed, or within this many.
-    private static final int SEEDS_MAX = 200;
-
-    /// Few, because `SimulationTest` runs hundreds of seeds where nothing is wrong.
-    private static final int SEEDS_WITHOUT_BUG = 5;
+    private static final BugSearch BUGS = BugSearch.in(Simulator.GROUP);
 
     private static final PlantedBug[] ALL = {
         PlantedBug.inCore(
@@ -35,10 +24,9 @@ class PlantedBugsTest {
                 "Outbox",
                 new Change("if (!ballotIsDurable) {", "if (false) {")),
         PlantedBug.inCore(
-                        "a member votes twice in a term",
-                        "Ballot",
-                        new Change("votedFor == null || votedFor.equals(candidate)", "true"))
-                .foundBy(16),
+                "a member votes twice in a term",
+                "Ballot",
+                new Change("votedFor == null || votedFor.equals(candidate)", "true")),
         PlantedBug.inCore(
                 "a member does not record its vote",
                 "Election",
@@ -57,12 +45,10 @@ class PlantedBugsTest {
                 "LeaderState",
                 new Change("reached >= firstIndexOfTerm", "reached > 0")),
         PlantedBug.inCore(
-                        "a candidate with an older log is elected",
-                        "Election",
-                        new Change(
-                                "return lastEntry.compareTo(state.log().lastEntry()) >= 0",
-                                "return true"))
-                .foundBy(6),
+                "a candidate with an older log is elected",
+                "Election",
+                new Change(
+                        "return lastEntry.compareTo(state.log().lastEntry()) >= 0", "return true")),
         PlantedBug.inCore(
                 "entries are acknowledged before they are durable",
                 "Outbox",
@@ -75,30 +61,24 @@ class PlantedBugsTest {
                 new Change("begun);\n                    complete(batch);", "begun);"),
                 new Change("current = batch;", "current = batch; complete(batch);")),
         PlantedBug.inCore(
-                        "a read is served without a quorum",
-                        "LeaderReads",
-                        new Change(
-                                "!waiting.isEmpty() && waiting.getFirst().stamp() <="
-                                        + " confirmedStamp",
-                                "!waiting.isEmpty()"))
-                .foundBy(14),
+                "a read is served without a quorum",
+                "LeaderReads",
+                new Change(
+                        "!waiting.isEmpty() && waiting.getFirst().stamp() <=" + " confirmedStamp",
+                        "!waiting.isEmpty()")),
         PlantedBug.inCore(
-                        "a new leader reads before it has committed",
-                        "LeaderReads",
-                        new Change("if (leaderState.hasCommittedInTerm()) {", "{"))
-                .foundBy(8),
+                "a new leader reads before it has committed",
+                "LeaderReads",
+                new Change("if (leaderState.hasCommittedInTerm()) {", "{")),
         PlantedBug.inCore(
-                        "a follower keeps entries that conflict with its leader",
-                        "CoreState",
-                        new Change(
-                                "            truncateAfter(difference - 1);\n",
-                                "            return;\n"))
-                .foundBy(6),
+                "a follower keeps entries that conflict with its leader",
+                "CoreState",
+                new Change(
+                        "            truncateAfter(difference - 1);\n", "            return;\n")),
         PlantedBug.inNode(
-                        "a duplicate of a forwarded proposal is appended again",
-                        "PendingProposals",
-                        new Change("!known.add(proposal)", "!known.add(proposal) && false"))
-                .foundBy(70),
+                "a duplicate of a forwarded proposal is appended again",
+                "PendingProposals",
+                new Change("!known.add(proposal)", "!known.add(proposal) && false")),
         PlantedBug.inCore(
                 "commits are counted by the old membership until the new one is committed",
                 "Followers",
@@ -108,53 +88,46 @@ class PlantedBugsTest {
                                 + " ? state.membership()"
                                 + " : state.committedMembership().membership();")),
         PlantedBug.inCore(
-                        "a joint membership is one large set of voters",
-                        "Membership",
-                        new Change(
-                                "for (var set : voterSets) {\n            reached",
-                                "for (var set : List.of(voters())) {\n            reached"))
-                .foundBy(1),
+                "a joint membership is one large set of voters",
+                "Membership",
+                new Change(
+                        "for (var set : voterSets) {\n            reached",
+                        "for (var set : List.of(voters())) {\n            reached")),
         PlantedBug.inCore(
-                        "one set of a joint membership elects a leader",
-                        "Membership",
-                        new Change(".allMatch(set ->", ".anyMatch(set ->"))
-                .foundBy(5),
+                "one set of a joint membership elects a leader",
+                "Membership",
+                new Change(".allMatch(set ->", ".anyMatch(set ->")),
         PlantedBug.inCore(
                 "voters change without a joint membership",
                 "Reconfiguration",
                 new Change(": current.jointWith(target)", ": target")),
         PlantedBug.inCore(
-                        "a removed leader keeps leading",
-                        "Reconfiguration",
-                        new Change("leaderState.transfer().retire();", ""))
-                .foundBy(9),
+                "a removed leader keeps leading",
+                "Reconfiguration",
+                new Change("leaderState.transfer().retire();", "")),
         PlantedBug.inCore(
-                        "a learner campaigns",
-                        "CampaignPolicy",
-                        new Change(
-                                "membershipStatus() == MembershipStatus.VOTER",
-                                "membershipStatus() != MembershipStatus.NOT_A_MEMBER"))
-                .foundBy(1),
+                "a learner campaigns",
+                "CampaignPolicy",
+                new Change(
+                        "membershipStatus() == MembershipStatus.VOTER",
+                        "membershipStatus() != MembershipStatus.NOT_A_MEMBER")),
         PlantedBug.inCore(
-                        "the id of a removed member is used again",
-                        "MembershipBuilder",
-                        new Change(
-                                "if (retired.contains(member)) {\n            return",
-                                "if (false) {\n            return"))
-                .foundBy(9),
+                "the id of a removed member is used again",
+                "MembershipBuilder",
+                new Change(
+                        "if (retired.contains(member)) {\n            return",
+                        "if (false) {\n            return")),
         PlantedBug.inCore(
-                        "leadership is transferred to a member that lacks entries",
-                        "LeadershipTransfer",
-                        new Change(
-                                "state.now() >= timeoutNowAt && matched(to) =="
-                                        + " state.log().lastIndex()",
-                                "state.now() >= timeoutNowAt"))
-                .foundBy(5),
+                "leadership is transferred to a member that lacks entries",
+                "LeadershipTransfer",
+                new Change(
+                        "state.now() >= timeoutNowAt && matched(to) =="
+                                + " state.log().lastIndex()",
+                        "state.now() >= timeoutNowAt")),
         PlantedBug.inCore(
-                        "a lease outlives a leadership transfer",
-                        "LeaderReads",
-                        new Change("&& !leaderState.mayHaveTransferred()", ""))
-                .foundBy(805),
+                "a lease outlives a leadership transfer",
+                "LeaderReads",
+                new Change("&& !leaderState.mayHaveTransferred()", "")),
         PlantedBug.inCore(
                 "a failover does not wait for the leader's lease",
                 "Election",
@@ -170,10 +143,9 @@ class PlantedBugsTest {
                 "raft/node/src/main/java/io/balsa/raft/node/apply/CommandsInDoubt.java",
                 new Change("absent.remove(entry.payload());", "")),
         PlantedBug.inCore(
-                        "an empty member is trusted immediately",
-                        "Ballot",
-                        new Change("new Ballot(0, null, true)", "new Ballot(0, null, false)"))
-                .foundBy(51),
+                "an empty member is trusted immediately",
+                "Ballot",
+                new Change("new Ballot(0, null, true)", "new Ballot(0, null, false)")),
         PlantedBug.inCore(
                 "a follower installs a snapshot older than its commit index",
                 "Snapshots",
@@ -189,53 +161,11 @@ class PlantedBugsTest {
     @ParameterizedTest
     @MethodSource("bugs")
     void findsTheBug(PlantedBug bug) throws Exception {
-        var seedSimulation = seedSimulation(bug);
-        var seeds = Integer.getInteger("sim.hunt", 0);
-        if (seeds > 0) {
-            printFindings(bug, seedSimulation, seeds);
-            return;
-        }
-        var tried =
-                LongStream.concat(LongStream.of(bug.seed()), LongStream.rangeClosed(1, SEEDS_MAX));
-        assertThat(tried.anyMatch(seed -> !seedSimulation.apply(seed).isEmpty()))
-                .as("found by one of %d seeds", SEEDS_MAX)
-                .isTrue();
+        BUGS.assertFound(bug);
     }
 
-    /// Otherwise a simulator that always reports a violation would pass.
     @Test
     void findsNothingWhereNothingIsWrong() throws Exception {
-        var seedSimulation = seedSimulation(PlantedBug.inCore("nothing", "Outbox"));
-
-        for (var seed = 1; seed <= SEEDS_WITHOUT_BUG; seed++) {
-            assertThat(seedSimulation.apply(seed)).isEmpty();
-        }
-    }
-
-    @SuppressWarnings("unchecked") // Loaded by another class loader.
-    private static LongFunction<String> seedSimulation(PlantedBug bug) throws Exception {
-        return (LongFunction<String>)
-                PatchedClassLoader.of(bug)
-                        .loadClass(SeedSimulation.class.getName())
-                        .getDeclaredConstructor()
-                        .newInstance();
-    }
-
-    private static void printFindings(
-            PlantedBug bug, LongFunction<String> seedSimulation, int seeds) {
-        Map<String, Integer> findings = new TreeMap<>();
-        var found = 0;
-        var first = 0L;
-        for (var seed = 1L; seed <= seeds; seed++) {
-            var property = seedSimulation.apply(seed);
-            if (!property.isEmpty()) {
-                found++;
-                first = first == 0 ? seed : first;
-                findings.merge(property, 1, Integer::sum);
-            }
-        }
-        System.out.printf(
-                "%-60s first found by seed %d, by %d of %d: %s%n",
-                bug, first, found, seeds, List.of(findings));
+        BUGS.assertFindsNothingWithoutABug();
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /// Each promise of the Java client's recipes finds a bug that breaks it.
 @Tag("nightly")
 class RecipeBugsTest {
-    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.RECIPES);
+    private static final BugSearch BUGS = BugSearch.with(WorkloadKind.RECIPES);
 
     private static final String TOKEN = "keys, createRevision, lease,";
 

@@ -15,10 +15,12 @@ public final class ShrunkStory implements LongFunction<String> {
     private static final int WORKLOADS = 2;
     private static final int FAULTS = 3;
 
+    private static final int SEEDS_MAX = 5_000;
+
     @Override
     public String apply(long firstSeed) {
         var failure =
-                LongStream.range(firstSeed, firstSeed + ServerSeeds.IN_A_BUILD)
+                LongStream.range(firstSeed, firstSeed + SEEDS_MAX)
                         .mapToObj(Plan::of)
                         .filter(plan -> plan.workloads().size() == WORKLOADS)
                         .filter(plan -> plan.incidents().size() == FAULTS)

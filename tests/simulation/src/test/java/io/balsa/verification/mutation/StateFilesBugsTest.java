@@ -1,9 +1,6 @@
 package io.balsa.verification.mutation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.balsa.raft.testkit.simulation.Simulation;
-import io.balsa.raft.testkit.simulation.SystemUnderTest;
+import io.balsa.verification.mutation.BugSearch.Simulator;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
 import org.junit.jupiter.api.Tag;
@@ -12,22 +9,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import java.util.List;
-import java.util.function.LongPredicate;
-import java.util.stream.LongStream;
 
 /// Tests the simulation of a state machine with files: it must find each planted bug.
 @Tag("nightly")
 class StateFilesBugsTest {
-    private static final int SEEDS_MAX = 300;
-    private static final int SEEDS_WITHOUT_BUG = 5;
-
-    /// Whether a seed finds a violation in the copy of Balsa that this class was loaded with.
-    public static final class Finder implements LongPredicate {
-        @Override
-        public boolean test(long seed) {
-            return Simulation.run(seed, SystemUnderTest.registersInFiles()).violation() != null;
-        }
-    }
+    private static final BugSearch BUGS = BugSearch.in(Simulator.STATE_FILES);
 
     static List<PlantedBug> bugs() {
         return List.of(
@@ -61,20 +47,11 @@ class StateFilesBugsTest {
     @ParameterizedTest
     @MethodSource("bugs")
     void findsTheBug(PlantedBug bug) throws Exception {
-        assertThat(LongStream.rangeClosed(1, SEEDS_MAX).anyMatch(finder(bug)))
-                .as("found by one of %d seeds", SEEDS_MAX)
-                .isTrue();
+        BUGS.assertFound(bug);
     }
 
     @Test
     void findsNothingWhereNothingIsWrong() throws Exception {
-        var finder = finder(bug("nothing", "FileReceiver"));
-
-        assertThat(LongStream.rangeClosed(1, SEEDS_WITHOUT_BUG).filter(finder)).isEmpty();
-    }
-
-    private static LongPredicate finder(PlantedBug bug) throws Exception {
-        var type = PatchedClassLoader.of(bug).loadClass(Finder.class.getName());
-        return (LongPredicate) type.getDeclaredConstructor().newInstance();
+        BUGS.assertFindsNothingWithoutABug();
     }
 }

@@ -1,6 +1,5 @@
 package io.balsa.verification.mutation;
 
-import io.balsa.simulator.WorkloadKind;
 import io.balsa.simulator.property.NoInternalErrors;
 import io.balsa.simulator.property.storage.DamageIsRepaired;
 import io.balsa.simulator.property.storage.FilesSurviveCrashes;
@@ -10,6 +9,7 @@ import io.balsa.simulator.property.storage.SizesAgree;
 import io.balsa.simulator.property.storage.SlowReadersKeepTheirValues;
 import io.balsa.simulator.property.storage.SpaceIsReclaimed;
 import io.balsa.simulator.property.storage.ValuesStayReadable;
+import io.balsa.verification.mutation.BugSearch.Simulator;
 import io.balsa.verification.mutation.PlantedBug.Change;
 
 import org.junit.jupiter.api.Tag;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// The simulation of the whole server finds bugs that are planted in the storage engine.
 @Tag("nightly")
 class StorageBugsTest {
-    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.values());
+    private static final BugSearch BUGS = BugSearch.in(Simulator.SERVER);
 
     @Test
     void findsACheckpointWithoutAnFsync() throws Exception {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// Each guarantee of watches finds a bug that violates it.
 @Tag("nightly")
 class WatchBugsTest {
-    private static final ServerBugs BUGS = ServerBugs.likelyIn(WorkloadKind.WATCHES);
+    private static final BugSearch BUGS = BugSearch.with(WorkloadKind.WATCHES);
 
     static final PlantedBug HIDDEN_COMPACTION =
             PlantedBug.inService(

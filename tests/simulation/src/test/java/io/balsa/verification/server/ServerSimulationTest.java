@@ -2,55 +2,99 @@ package io.balsa.verification.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.concurrent.TimeUnit.HOURS;
+
+import io.balsa.raft.testkit.simulation.Seeds;
 import io.balsa.simulator.Plan;
-import io.balsa.simulator.SeedRunner;
 import io.balsa.simulator.ServerSimulation;
 import io.balsa.simulator.Shrinker;
 import io.balsa.simulator.Story;
-import io.balsa.verification.mutation.ServerSeeds;
 
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
-/// The seeds of the whole server that every build runs. `balsa simulate` runs more.
+import java.util.List;
+import java.util.function.LongFunction;
+
+/// The seeds of the whole server that tests run. `balsa simulate` runs more.
+@Timeout(value = 1, unit = HOURS)
 class ServerSimulationTest {
-    private static final int PARTS = 10;
+    private static final Seeds AUTOPILOT = seeds(Plan::ofAutopilot, "--autopilot ");
+    private static final Seeds BACKUP = seeds(Plan::ofBackup, "--backup ");
 
-    private static final SeedRunner RUNNER = new SeedRunner(Plan::of, 1, ServerSeeds.IN_A_BUILD);
+    private static Seeds seeds(LongFunction<Plan> plans, String option) {
+        return new Seeds(
+                seed -> ServerSimulation.run(plans.apply(seed)).summary(),
+                seed -> {
+                    var shrunk = Shrinker.shrink(ServerSimulation.run(plans.apply(seed)));
+                    return "balsa simulate %s--seed %d%n%s"
+                            .formatted(option, seed, new Story(shrunk).brief());
+                });
+    }
 
-    /// In parts, because the timeout of a test is meant for a hang, not for the sum of all seeds.
-    @RepeatedTest(value = PARTS, failureThreshold = 1)
-    void allPropertiesHoldInTheSituationsThatMatter(RepetitionInfo part) {
-        var seeds = (long) ServerSeeds.IN_A_BUILD * part.getCurrentRepetition() / PARTS;
+    @Test
+    void allPropertiesHoldInTheSituationsThatMatter() {
+        seeds(Plan::of, "").verify(200, RequiredSituations.all().toList(), 1);
+    }
 
-        RUNNER.work(() -> RUNNER.passed() < seeds);
+    @Test
+    void allPropertiesHoldWithAutopilot() {
+        AUTOPILOT.verify(4, List.of(), 1);
+    }
 
-        var failure = RUNNER.failure();
-        if (failure != null) {
-            var story = new Story(Shrinker.shrink(failure)).brief();
-            throw new AssertionError(
-                    "balsa simulate --seed %d%n%s".formatted(failure.plan().seed(), story),
-                    failure.violation());
-        }
-        if (seeds == ServerSeeds.IN_A_BUILD) {
-            var coverage = RUNNER.coverage();
-            assertThat(RequiredSituations.all().filter(situation -> coverage.of(situation) == 0))
-                    .as("situations that no seed has met")
-                    .isEmpty();
-        }
+    @Test
+    void allPropertiesHoldWithAContinuousBackup() {
+        BACKUP.verify(2, List.of(), 1);
+    }
+
+    @Test
+    @Tag("nightly")
+    void autopilotMeetsTheSituationsThatMatter() {
+        var situations =
+                List.of(
+                        "a member loses its disk",
+                        "a member loses its disk while its cluster forms",
+                        "a member gets an older copy of its data",
+                        "a member is scaled down",
+                        "a member discards its data",
+                        "autopilot: a member is replaced",
+                        "autopilot: a dead voter is removed");
+        AUTOPILOT.verify(20, situations, 1);
+    }
+
+    @Test
+    @Tag("nightly")
+    void aContinuousBackupMeetsTheSituationsThatMatter() {
+        var situations =
+                List.of(
+                        "continuous backup: an object is uploaded twice",
+                        "continuous backup: restored to a time",
+                        "continuous backup: a gap");
+        BACKUP.verify(20, situations, 1);
     }
 
     /// Otherwise a failed seed could not be debugged.
     @Test
     void aSeedAlwaysGivesTheSameRunWhetherOrNotItIsNarrated() {
         for (var seed = 1; seed <= 10; seed++) {
-            var plain = ServerSimulation.run(Plan.of(seed));
-            var narrated = ServerSimulation.narrate(Plan.of(seed));
-
-            assertThat(narrated.digest()).as("seed %d", seed).isEqualTo(plain.digest());
-            assertThat(narrated.coverage()).hasToString(plain.coverage().toString());
-            assertThat(narrated.story()).contains("the faults end");
+            assertIsDeterministic(Plan.of(seed));
         }
+    }
+
+    @Test
+    @Tag("nightly")
+    void soDoesOneOfAutopilotOrOfABackup() {
+        assertIsDeterministic(Plan.ofAutopilot(1));
+        assertIsDeterministic(Plan.ofBackup(1));
+    }
+
+    private static void assertIsDeterministic(Plan plan) {
+        var plain = ServerSimulation.run(plan);
+        var narrated = ServerSimulation.narrate(plan);
+
+        assertThat(narrated.digest()).as("seed %d", plan.seed()).isEqualTo(plain.digest());
+        assertThat(narrated.coverage()).hasToString(plain.coverage().toString());
+        assertThat(narrated.story()).contains("the faults end");
     }
 }

@@ -1,66 +1,71 @@
 package io.balsa.verification.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.balsa.raft.testkit.simulation.Coverage;
+import static java.util.concurrent.TimeUnit.HOURS;
+
 import io.balsa.raft.testkit.simulation.Seeds;
 import io.balsa.raft.testkit.simulation.Simulation;
 import io.balsa.raft.testkit.simulation.SystemUnderTest;
 
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /// Complete members with the real key-value store, during faults and after them.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SimulationTest {
     private static final SystemUnderTest<?> BALSA = SystemUnderTest.onDisk(KvRegisters::new);
-    private static final Path TRACES = Path.of("target", "simulation");
 
-    /// The coverage of all successful runs.
-    private final Coverage coverage = new Coverage();
-
-    @ParameterizedTest(name = "-Dsim.seed={0}")
-    @MethodSource("io.balsa.raft.testkit.simulation.Seeds#chosen")
-    void staysSafeUnderFaultsAndRecoversOnceTheyEnd(long seed) throws IOException {
-        coverage.add(Seeds.verify(seed, BALSA, TRACES));
-    }
-
-    /// Otherwise faults without any effect would let every test pass.
     @Test
-    @Order(Integer.MAX_VALUE)
-    void reachesTheRequiredCoverageInTheSeedsOfABuild() {
-        assumeTrue(coverage.of("seeds") >= Seeds.DEFAULT_COUNT, "fewer seeds than in a build");
-
-        assertThat(RequiredCoverage.uncovered(coverage)).as(coverage.toString()).isEmpty();
+    @Timeout(value = 1, unit = HOURS)
+    void staysSafeUnderFaultsAndRecoversOnceTheyEnd() {
+        seeds(BALSA, "faults").verify(150, RequiredCoverage.common(), 1);
     }
 
-    static List<PinnedSeed> pinned() {
-        return PinnedSeed.ALL;
+    @Test
+    @Tag("nightly")
+    @Timeout(value = 1, unit = HOURS)
+    void meetsEvenTheRareSituationsSeveralTimes() {
+        seeds(BALSA, "faults").verify(1_000, RequiredCoverage.all(), 5);
     }
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("pinned")
-    void eachPinnedSeedCoversItsSituation(PinnedSeed pinned) throws IOException {
-        assumeTrue(Long.getLong("sim.seed") == null, "only one seed is wanted");
+    /// Bit rot and lost and misdirected writes at random positions, in addition to all other
+    /// faults.
+    @Test
+    @Timeout(value = 1, unit = HOURS)
+    void losesNothingToCorruption() {
+        seeds(BALSA.withFileCorruption(), "corruption")
+                .verify(40, RequiredCoverage.ofCorruption(), 1);
+    }
 
-        var coverageHere = Seeds.verify(pinned.seed(), BALSA, TRACES);
+    @Test
+    @Timeout(value = 1, unit = HOURS)
+    void sendsTheFilesOfAStateMachineForSnapshotsAndForRepairs() {
+        seeds(SystemUnderTest.registersInFiles(), "files")
+                .verify(50, RequiredCoverage.OF_STATE_FILES, 1);
+    }
 
-        assertThat(coverageHere.of(pinned.covers())).as(pinned.covers()).isPositive();
-        coverage.add(coverageHere);
+    /// All events of a failed seed are written to a file.
+    private static Seeds seeds(SystemUnderTest<?> system, String name) {
+        return new Seeds(
+                seed -> Simulation.run(seed, system),
+                seed -> {
+                    var file = Path.of("target", "simulation-%s-%d.txt".formatted(name, seed));
+                    try {
+                        Files.writeString(file, Simulation.trace(seed, system).text());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                    return "-Dsim.seed=%d: see %s".formatted(seed, file.toAbsolutePath());
+                });
     }
 
     @Test

@@ -1,43 +1,56 @@
 package io.balsa.raft.testkit.simulation;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.LongStream;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.LongFunction;
 
-/// The seeds that a test should run: `-Dsim.seed=42` selects one, `-Dsim.seeds=1000` the first
-/// thousand.
-public final class Seeds {
-    /// The number of seeds in every build.
-    public static final int DEFAULT_COUNT = 150;
+/// Runs a simulation as a test. `-Dsim.seed=42` selects one seed, `-Dsim.seeds=1000` their number,
+/// and `-Dsim.first=5000` where they begin.
+///
+/// @param simulation runs a seed
+/// @param explanation says how to reproduce a failed seed, and what has happened in it
+public record Seeds(LongFunction<Report> simulation, LongFunction<String> explanation) {
+    /// How many times the usual number of seeds may be needed to meet all situations.
+    private static final int SEARCH_FACTOR = 10;
 
-    private Seeds() {}
-
-    public static LongStream chosen() {
-        var chosen = Long.getLong("sim.seed");
-        return chosen != null
-                ? LongStream.of(chosen)
-                : LongStream.rangeClosed(1, Integer.getInteger("sim.seeds", DEFAULT_COUNT));
+    /// The seed to begin with.
+    public static long first() {
+        return Long.getLong("sim.seed", Long.getLong("sim.first", 1));
     }
 
-    /// Runs a seed, and throws the violation that it finds. In that case, or with `-Dsim.trace`,
-    /// all events are written to a file in `directory`.
+    /// Runs `count` seeds, unless the options say otherwise, and fails at the first violation.
     ///
-    /// @return the coverage, if there was no violation
-    public static <R> Coverage verify(long seed, SystemUnderTest<R> systemUnderTest, Path directory)
-            throws IOException {
-        var report = Simulation.run(seed, systemUnderTest);
-        var violation = report.violation();
-        var file = directory.resolve("sim-%d.txt".formatted(seed));
-        if (violation != null || Boolean.getBoolean("sim.trace")) {
-            Files.createDirectories(directory);
-            Files.writeString(file, Simulation.trace(seed, systemUnderTest).text());
+    /// Faults without an effect would let every seed pass. So it goes on until each of `situations`
+    /// has occurred `times` times, and fails if that takes ten times as many seeds. No seed is
+    /// pinned, because any change to the code shifts what a seed does. With fewer seeds than
+    /// `count`, the situations are not required.
+    ///
+    /// @param situations by their names in [Coverage]
+    public void verify(long count, Collection<String> situations, int times) {
+        var chosen = Long.getLong("sim.seed") != null ? 1 : Long.getLong("sim.seeds", count);
+        var required = chosen < count ? List.<String>of() : situations;
+        var runner = new SeedRunner(simulation, first());
+        runner.run(seeds ->
+                seeds < chosen
+                        || (seeds < SEARCH_FACTOR * count
+                                && !missing(required, times, runner.coverage()).isEmpty()));
+
+        var failure = runner.failure();
+        if (failure != null) {
+            throw new AssertionError(explanation.apply(failure.seed()), failure.violation());
         }
-        if (violation != null) {
+        System.out.printf(
+                "%,d seeds from %d on have passed:%n%s",
+                runner.passed(), first(), runner.coverage());
+        var missing = missing(required, times, runner.coverage());
+        if (!missing.isEmpty()) {
             throw new AssertionError(
-                    "-Dsim.seed=%d: %s%nsee %s".formatted(seed, violation.getMessage(), file),
-                    violation);
+                    "%,d seeds have met these situations less than %d times: %s"
+                            .formatted(runner.passed(), times, missing));
         }
-        return report.coverage();
+    }
+
+    private static List<String> missing(Collection<String> required, int times, Coverage coverage) {
+        return required.stream().filter(situation -> coverage.of(situation) < times).toList();
     }
 }

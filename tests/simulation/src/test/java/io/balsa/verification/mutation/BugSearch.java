@@ -1,0 +1,117 @@
+package io.balsa.verification.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.raft.testkit.simulation.Coverage;
+import io.balsa.raft.testkit.simulation.Report;
+import io.balsa.raft.testkit.simulation.SeedRunner;
+import io.balsa.raft.testkit.simulation.Seeds;
+import io.balsa.raft.testkit.simulation.Simulation;
+import io.balsa.raft.testkit.simulation.SystemUnderTest;
+import io.balsa.simulator.Plan;
+import io.balsa.simulator.ServerSimulation;
+import io.balsa.simulator.WorkloadKind;
+import io.balsa.verification.host.HostSimulation;
+
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/// Plants a bug in the source, and lets a simulation search for it within a budget of seeds. No
+/// seed is pinned, so a change that shifts the schedule needs no change here. If a search fails,
+/// the simulation has become weaker: make the situation more likely, instead of raising the budget.
+///
+/// @param workloads of the server, of which a seed must have one to be worth running
+public record BugSearch(Simulator simulator, List<String> workloads) {
+    private static final String FOUND = "found by seed ";
+
+    enum Simulator {
+        GROUP(seed -> Simulation.run(seed, SystemUnderTest.registers()), 10_000),
+        STATE_FILES(seed -> Simulation.run(seed, SystemUnderTest.registersInFiles()), 2_000),
+        HOSTS(HostSimulation::run, 500),
+        SERVER(seed -> ServerSimulation.run(Plan.of(seed)).summary(), 2_000),
+        AUTOPILOT(seed -> ServerSimulation.run(Plan.ofAutopilot(seed)).summary(), 500),
+        BACKUP(seed -> ServerSimulation.run(Plan.ofBackup(seed)).summary(), 500);
+
+        @SuppressWarnings("ImmutableEnumChecker") // It has no state.
+        private final LongFunction<Report> simulation;
+
+        private final int seedsMax;
+
+        Simulator(LongFunction<Report> simulation, int seedsMax) {
+            this.simulation = simulation;
+            this.seedsMax = seedsMax;
+        }
+    }
+
+    static BugSearch in(Simulator simulator) {
+        return new BugSearch(simulator, List.of());
+    }
+
+    /// In the seeds of the server that have one of these workloads.
+    static BugSearch with(WorkloadKind... kinds) {
+        return new BugSearch(Simulator.SERVER, Stream.of(kinds).map(WorkloadKind::name).toList());
+    }
+
+    /// Asserts that a seed violates any property once the bug is planted.
+    void assertFound(PlantedBug bug) throws Exception {
+        assertFound(bug, "");
+    }
+
+    /// Asserts that a seed violates `property` once the bug is planted.
+    void assertFound(PlantedBug bug, Class<?> property) throws Exception {
+        assertFound(bug, property.getSimpleName());
+    }
+
+    void assertFound(PlantedBug bug, String property) throws Exception {
+        var result = searchWith(bug, property, simulator.seedsMax);
+        System.out.printf("%s: %s%n", bug, result);
+        assertThat(result).as("a violation of '%s' although %s", property, bug).startsWith(FOUND);
+    }
+
+    /// Otherwise a search that always reports a violation would pass.
+    void assertFindsNothingWithoutABug() throws Exception {
+        assertThat(searchWith(PlantedBug.inCore("nothing", "Outbox"), "", 5))
+                .doesNotStartWith(FOUND);
+    }
+
+    private String searchWith(PlantedBug bug, String property, int seedsMax) throws Exception {
+        return (String)
+                PatchedClassLoader.of(bug)
+                        .loadClass(BugSearch.class.getName())
+                        .getMethod("search", String.class, List.class, String.class, int.class)
+                        .invoke(null, simulator.name(), workloads, property, seedsMax);
+    }
+
+    /// Runs in the patched copy of Balsa, which shares only the JDK's types with its caller.
+    ///
+    /// @param property empty for any
+    public static String search(
+            String simulator, List<String> workloads, String property, int seedsMax) {
+        var search = new BugSearch(Simulator.valueOf(simulator), workloads);
+        var runner = new SeedRunner(seed -> search.run(seed, property), Seeds.first());
+        runner.run(seeds -> seeds < seedsMax);
+        var failure = runner.failure();
+        return failure == null
+                ? "not found in %d seeds, which violate:%n%s".formatted(seedsMax, runner.coverage())
+                : FOUND + failure.seed() + ": " + failure.violation();
+    }
+
+    /// The report of a seed that does not find the bug only counts the other violations.
+    private Report run(long seed, String property) {
+        var others = new Coverage();
+        if (workloads.isEmpty()
+                || Plan.of(seed).workloads().keySet().stream()
+                        .anyMatch(kind -> workloads.contains(kind.name()))) {
+            var report = simulator.simulation.apply(seed);
+            var violation = report.violation();
+            if (violation != null
+                    && (property.isEmpty() || violation.property().equals(property))) {
+                return report;
+            } else if (violation != null) {
+                others.count(violation.property());
+            }
+        }
+        return new Report(seed, 0, others, null, "");
+    }
+}
