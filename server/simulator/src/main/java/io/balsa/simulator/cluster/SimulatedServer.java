@@ -546,6 +546,7 @@ public final class SimulatedServer implements FaultTarget {
         @Override
         public void releaseResources() {
             if (stopping.equals(incarnation)) {
+                disk().keepPageCache(true);
                 kill();
                 rejoinIfWanted();
             }

@@ -26,6 +26,7 @@ final class RequiredSituations {
             elections: a leader is observed
             a member starts and quarantines corrupt data
             a member cannot start because of its disk
+            a member loses power after a kill
             a member is readmitted by the operator
             membership: addition
             membership: promotion

@@ -16,6 +16,7 @@ final class RequiredCoverage {
     private static final List<String> FAULT_EFFECTS =
             List.of(
                     "members: crashes",
+                    "members: loses power after a kill",
                     "members: fails while it starts",
                     "members: loses its disk",
                     "members: is paused",

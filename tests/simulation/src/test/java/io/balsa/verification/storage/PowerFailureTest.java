@@ -11,7 +11,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/// The power fails during each I/O call in turn, and tears what was not synced.
+/// The power fails during each I/O call in turn, and tears what was not synced. Or the process is
+/// killed there, and the power fails once the next one is done.
 class PowerFailureTest {
     private static final int COMMANDS = 120;
 
@@ -59,23 +60,30 @@ class PowerFailureTest {
         var expected = new Replica(log, 0);
         expected.applyThrough(COMMANDS);
         var content = expected.content();
-        var calls = 0;
-        for (var hasFailed = true; hasFailed; calls++) {
-            var replica = new Replica(log, calls);
-            replica.disk.losePowerAfter(calls);
-            hasFailed = fails(life, replica);
-            replica.disk.cancelPowerFailure();
-            replica.restart();
-            // A partial file may have holes, which fails the first attempt to complete it.
-            if (fails(life, replica)) {
-                life.live(replica);
-            }
+        for (var isKill : List.of(false, true)) {
+            var calls = 0;
+            for (var hasFailed = true; hasFailed; calls++) {
+                var replica = new Replica(log, calls);
+                replica.disk.losePowerAfter(calls);
+                hasFailed = fails(life, replica);
+                replica.disk.cancelPowerFailure();
+                replica.disk.keepPageCache(isKill);
+                replica.restart();
+                // A partial file may have holes, which fails the first attempt to complete it.
+                if (fails(life, replica)) {
+                    life.live(replica);
+                }
+                if (isKill) {
+                    replica.restart();
+                    replica.applyThrough(COMMANDS);
+                }
 
-            assertThat(replica.content())
-                    .as("after a failure in call %d", calls)
-                    .isEqualTo(content);
+                assertThat(replica.content())
+                        .as("after a %s in call %d", isKill ? "kill" : "failure", calls)
+                        .isEqualTo(content);
+            }
+            assertThat(calls).isGreaterThan(50);
         }
-        assertThat(calls).isGreaterThan(50);
     }
 
     private static boolean fails(Life life, Replica replica) {

@@ -57,6 +57,29 @@ public abstract class SnapshotStoreCrashContract {
         assertThat(found).containsExactlyInAnyOrder(0L, 1L, 2L, 3L);
     }
 
+    /// The next process finds data that the killed one has not synced.
+    @Test
+    void keepsASnapshotThatItFinishesAfterAKillWhenThePowerFails() throws IOException {
+        for (var seed = 1L; seed <= FAILING_SEEDS; seed++) {
+            var isDone = false;
+            for (var operations = 0; !isDone; operations++) {
+                var disk = disk(seed);
+                var workload = new SnapshotWorkload();
+                disk.losePowerAfter(operations);
+                isDone = runsToCompletion(workload, disk);
+                disk.keepPageCache(true);
+                disk.powerOn();
+                recover(workload, disk);
+
+                disk.powerOn();
+
+                try (var store = checked(disk)) {
+                    assertThat(latest(store)).isEqualTo(3);
+                }
+            }
+        }
+    }
+
     private boolean runsToCompletion(SnapshotWorkload workload, Disk disk) throws IOException {
         try (var store = checked(disk)) {
             workload.run(store);

@@ -116,6 +116,32 @@ public abstract class StateFilesContract<R, M extends StateMachine<R>> {
         }
     }
 
+    /// The next process finds files that the killed one has not synced.
+    @Test
+    void keepsATransferThatItFinishesAfterAKillWhenThePowerFails() throws IOException {
+        var sender = after(AHEAD, disk(1));
+        var snapshot = WrittenSnapshot.of(sender);
+        var isFinished = false;
+        for (var operations = 0; !isFinished; operations++) {
+            var disk = disk(operations);
+            var receiver = after(BEHIND, disk);
+            var own = WrittenSnapshot.of(receiver);
+            disk.losePowerAfter(operations);
+            isFinished = trySend(snapshot, receiver, disk);
+            disk.keepPageCache(true);
+            disk.powerOn();
+            var restarted = open(disk);
+            restarted.restore(own.content());
+            resend(snapshot, restarted);
+
+            disk.powerOn();
+
+            var last = open(disk);
+            last.restore(snapshot.content());
+            assertThat(state(last)).isEqualTo(state(sender));
+        }
+    }
+
     /// Whether the transfer finishes before the power fails.
     private boolean trySend(WrittenSnapshot snapshot, M receiver, SimulatedDisk disk)
             throws IOException {

@@ -6,7 +6,8 @@ public enum Fault {
     CRASH,
     /// All members lose power at the same instant.
     CRASH_OF_ALL,
-    /// A member's process is killed, so that the others lose their connections at once.
+    /// A member's process is killed, so that the others lose their connections at once. It restarts
+    /// on what the page cache has kept, and may then lose power.
     KILL,
     /// A member's process is paused.
     PAUSE,

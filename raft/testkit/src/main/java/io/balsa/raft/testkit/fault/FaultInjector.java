@@ -104,12 +104,18 @@ public final class FaultInjector<M extends FaultTarget> {
     // ---- Processes ----
 
     private Runnable crash(M member, RandomGenerator random) {
-        if (random.nextBoolean() || member.process() == null) {
-            member.crash();
-        } else {
-            member.machine().disk().losePowerAfter(random.nextInt(6), member::crash);
-        }
+        member.machine().disk().keepPageCache(false);
+        endProcess(member, member::crash, random);
         return () -> restart(member, random);
+    }
+
+    /// At once, or during one of its next disk operations.
+    private void endProcess(M member, Runnable end, RandomGenerator random) {
+        if (random.nextBoolean() || member.process() == null) {
+            end.run();
+        } else {
+            member.machine().disk().losePowerAfter(random.nextInt(6), end);
+        }
     }
 
     /// A member may fail again while it recovers.
@@ -124,10 +130,28 @@ public final class FaultInjector<M extends FaultTarget> {
         }
     }
 
+    /// A power failure soon after the restart takes whatever the member has mistaken for durable.
     private Runnable kill(M member, RandomGenerator random) {
-        member.crash();
-        cluster.network().resetConnectionsOf(member.id());
-        return () -> restart(member, random);
+        member.machine().disk().keepPageCache(true);
+        Runnable kill =
+                () -> {
+                    member.crash();
+                    cluster.network().resetConnectionsOf(member.id());
+                };
+        endProcess(member, kill, random);
+        Runnable losePower =
+                () -> {
+                    if (!hasEnded) {
+                        member.narrate("loses power after a kill");
+                        repairAfter(random.nextLong(AFTERMATH_NANOS_MAX), crash(member, random));
+                    }
+                };
+        return () -> {
+            restart(member, random);
+            if (!hasEnded && random.nextBoolean()) {
+                repairAfter(random.nextLong(AFTERMATH_NANOS_MAX), losePower);
+            }
+        };
     }
 
     /// Returns null if the member is down.

@@ -27,6 +27,7 @@ public final class SimulatedDisk implements Disk {
     private long capacityBytes = Long.MAX_VALUE;
     private ReadFaults readFaults = ReadFaults.NONE;
     private boolean failsNextSync;
+    private boolean keepsPageCache;
     private long writes;
     private long tornWrites;
     private long faultyReads;
@@ -211,11 +212,22 @@ public final class SimulatedDisk implements Disk {
         power.cut();
     }
 
-    /// Starts the disk again. Open files from before can no longer be used, and unsynced data of
-    /// growing files is lost, or a part of it.
+    /// Decides whether the failure before the next [#powerOn()] ends only the process, like `kill
+    /// -9`. The next process then reads unsynced data from the page cache, and cannot tell that a
+    /// power failure may still take it. Names are durable either way, because
+    /// [io.balsa.raft.log.disk.FileDisk#open] syncs them.
+    public void keepPageCache(boolean isKept) {
+        keepsPageCache = isKept;
+    }
+
+    /// Starts the disk again. Open files from before can no longer be used. Unsynced data of
+    /// growing files is lost, or a part of it, unless the [page cache is kept][#keepPageCache].
     public void powerOn() {
         power.on();
-        files.values().forEach(contents -> contents.losePower(random));
+        if (!keepsPageCache) {
+            files.values().forEach(contents -> contents.losePower(random));
+        }
+        keepsPageCache = false;
     }
 
     /// Whether the power is on.

@@ -86,8 +86,8 @@ public final class SimulatedRuntime implements NodeRuntime {
         }
     }
 
-    /// Ends the process at once, like `kill -9` or a power failure. Any part of a write in progress
-    /// may be on disk.
+    /// Ends the process at once, like a power failure, or like `kill -9` if the disk [keeps its
+    /// page cache][SimulatedDisk#keepPageCache]. Any part of a write in progress may be on disk.
     public void crash() {
         if (!alive) {
             return;
