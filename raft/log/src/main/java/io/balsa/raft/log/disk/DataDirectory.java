@@ -90,6 +90,7 @@ public final class DataDirectory implements AutoCloseable {
                 Files.deleteIfExists(path.resolve(DISCARDED));
             } else {
                 checkIdentity(path, expected);
+                FileDisk.syncWithParent(path);
             }
             return new DataDirectory(path, lockFile, isNew);
         } catch (IOException | RuntimeException failure) {

@@ -49,14 +49,12 @@ public final class FileDisk implements Disk {
 
     /// Opens a directory, and creates it if necessary. Deletes files that a crash left unfinished,
     /// so only one disk may use a directory at a time. [DataDirectory] ensures that.
+    ///
+    /// The directory and the names in it are durable when this returns. A process that was killed
+    /// may have left them in the page cache only, where they look no different.
     public static FileDisk open(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-            sync(
-                    requireNonNull(
-                            directory.toAbsolutePath().getParent(),
-                            "a new directory has a parent"));
-        }
+        createDirectory(directory.toAbsolutePath());
+        syncWithParent(directory);
         var disk = new FileDisk(directory);
         for (var name : disk.names()) {
             if (name.endsWith(UNFINISHED)) {
@@ -278,6 +276,15 @@ public final class FileDisk implements Disk {
     public static void sync(Path directory) throws IOException {
         try (var channel = FileChannel.open(directory, READ)) {
             channel.force(true);
+        }
+    }
+
+    /// Fsyncs a directory that a killed process may have created or changed.
+    static void syncWithParent(Path directory) throws IOException {
+        sync(directory);
+        var parent = directory.toAbsolutePath().getParent();
+        if (parent != null && Files.isWritable(parent) && Files.isReadable(parent)) {
+            sync(parent); // Otherwise no such process has created it.
         }
     }
 
