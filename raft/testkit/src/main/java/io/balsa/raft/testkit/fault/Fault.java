@@ -20,6 +20,8 @@ public enum Fault {
     REFUSED_CONNECTIONS,
     /// Messages are lost, duplicated, delayed and reordered.
     LOSSY_NETWORK,
+    /// Links get a delay and a bandwidth of their own: those of one member, or all, as in a WAN.
+    SLOW_LINKS,
     /// A member's disk becomes a hundred times slower.
     SLOW_DISK,
     /// Writes to a member's disk do not return.

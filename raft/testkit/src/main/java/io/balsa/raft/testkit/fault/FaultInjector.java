@@ -45,6 +45,7 @@ public final class FaultInjector<M extends FaultTarget> {
             case ONE_WAY_PARTITION -> network.cutOneWay(victim, random);
             case REFUSED_CONNECTIONS -> network.refuse(victim, nanos, random);
             case LOSSY_NETWORK -> network.degrade(random);
+            case SLOW_LINKS -> network.slowDown(victim, random);
             case SLOW_DISK -> slowDisk(victim);
             case HANGING_DISK -> hangDisk(victim);
             case FULL_DISK -> fillDisk(victim);

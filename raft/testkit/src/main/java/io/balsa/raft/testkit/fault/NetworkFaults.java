@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.balsa.raft.testkit.world.Delay;
 import io.balsa.raft.testkit.world.NetworkConditions;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -103,6 +104,27 @@ public final class NetworkFaults<M extends FaultTarget> {
             more.forEach(cuts::remove);
             applyCuts();
         };
+    }
+
+    /// Each direction gets a delay of up to 300 ms, and between 4 KiB and 4 MiB per second.
+    Runnable slowDown(M victim, RandomGenerator random) {
+        var isEveryLink = random.nextBoolean();
+        var repairs = new ArrayList<Runnable>();
+        for (var sender : cluster.members()) {
+            for (var receiver : allBut(List.of(sender))) {
+                if (isEveryLink || sender.equals(victim) || receiver.equals(victim)) {
+                    var from = sender.id();
+                    var to = receiver.id();
+                    var delay = Duration.ofMillis(random.nextLong(300) >> random.nextInt(4));
+                    cluster.network().slowDown(from, to, delay, 4_096L << random.nextInt(11));
+                    repairs.add(() -> cluster.network().speedUp(from, to));
+                }
+            }
+        }
+        var what = (isEveryLink ? "all links" : "the links of " + victim) + " are slow";
+        cluster.narrate(() -> what);
+        repairs.add(() -> cluster.narrate(() -> "no longer: " + what));
+        return FaultInjector.all(repairs);
     }
 
     Runnable degrade(RandomGenerator random) {

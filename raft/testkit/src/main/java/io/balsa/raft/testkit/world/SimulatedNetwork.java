@@ -2,6 +2,8 @@ package io.balsa.raft.testkit.world;
 
 import static io.balsa.raft.core.Check.check;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
@@ -9,6 +11,7 @@ import io.balsa.raft.node.Transport;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,13 +21,20 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /// The network between simulated members. It loses, duplicates, delays and reorders messages
-/// according to its conditions, and delivers nothing across a cut.
+/// according to its conditions, and delivers nothing across a cut. A link can have a delay and a
+/// bandwidth of its own.
 public final class SimulatedNetwork {
     /// Larger messages, as measured by [PeerMessage#bytes], are dropped.
     public static final int MESSAGE_BYTES_MAX = 16 << 20;
 
     private static final long REDIAL_NANOS_MIN = 20_000_000;
     private static final long REDIAL_NANOS_MAX = 2_000_000_000;
+
+    /// A slow link drops what would have to wait longer for its turn.
+    private static final long QUEUE_NANOS_MAX = 1_000_000_000;
+
+    /// What a message takes on a link besides its payload.
+    private static final int HEADER_BYTES = 64;
 
     private final SimulatedTime time;
     private final RandomGenerator random;
@@ -33,6 +43,7 @@ public final class SimulatedNetwork {
     private final Map<Place, SimulatedLink> links = new LinkedHashMap<>();
     private final Set<Route> cuts = new HashSet<>();
     private final Map<Route, Long> latestArrival = new HashMap<>();
+    private final Map<Route, SlowLink> slowLinks = new HashMap<>();
     private NetworkConditions conditions;
 
     /// Is notified of every message when it is sent.
@@ -45,6 +56,25 @@ public final class SimulatedNetwork {
 
     /// One direction between two members.
     private record Route(MemberId from, MemberId to) {}
+
+    /// Sends one message after the other.
+    private static final class SlowLink {
+        final long delayNanos;
+        final long bytesPerSecond;
+        long busyUntil;
+
+        SlowLink(Duration delay, long bytesPerSecond) {
+            this.delayNanos = delay.toNanos();
+            this.bytesPerSecond = bytesPerSecond;
+        }
+
+        /// Queues a message, and returns when it reaches the other end.
+        long send(long now, PeerMessage message) {
+            var bytes = HEADER_BYTES + message.bytes();
+            busyUntil = Math.max(now, busyUntil) + SECONDS.toNanos(bytes) / bytesPerSecond;
+            return busyUntil + delayNanos;
+        }
+    }
 
     public SimulatedNetwork(
             SimulatedTime time,
@@ -75,6 +105,17 @@ public final class SimulatedNetwork {
     /// Stops all messages in this direction.
     public void cut(MemberId from, MemberId to) {
         cuts.add(new Route(from, to));
+    }
+
+    /// Gives this direction a bandwidth, and a delay in addition to that of the network.
+    public void slowDown(MemberId from, MemberId to, Duration delay, long bytesPerSecond) {
+        slowLinks.put(new Route(from, to), new SlowLink(delay, bytesPerSecond));
+    }
+
+    /// Ends [#slowDown]. New messages may overtake those that are still on their way.
+    public void speedUp(MemberId from, MemberId to) {
+        slowLinks.remove(new Route(from, to));
+        latestArrival.remove(new Route(from, to));
     }
 
     /// Heals all cuts.
@@ -149,22 +190,25 @@ public final class SimulatedNetwork {
                 Fingerprint.mix(fingerprint, to.value()),
                 () -> from.member() + " -> " + to + " " + message);
         var route = new Route(from.member(), to);
+        var slow = slowLinks.get(route);
         if (cuts.contains(route)
+                || (slow != null && slow.busyUntil - time.now() > QUEUE_NANOS_MAX)
                 || message.bytes() > MESSAGE_BYTES_MAX
                 || random.nextDouble() < conditions.loss()) {
             drop(from, to);
             return;
         }
-        carry(route, from, message);
+        var sent = slow == null ? time.now() : slow.send(time.now(), message);
+        carry(route, from, message, sent);
         if (random.nextDouble() < conditions.duplication()) {
-            carry(route, from, message);
+            carry(route, from, message, sent);
         }
     }
 
-    private void carry(Route route, SimulatedLink from, PeerMessage message) {
+    private void carry(Route route, SimulatedLink from, PeerMessage message, long sent) {
         var straggles = random.nextDouble() < conditions.straggling();
         var delay = straggles ? conditions.straggler() : conditions.delay();
-        var arrival = time.now() + delay.draw(random);
+        var arrival = sent + delay.draw(random);
         if (conditions.inOrder() && !straggles) {
             arrival = Math.max(arrival, latestArrival.getOrDefault(route, 0L));
             latestArrival.put(route, arrival);

@@ -14,6 +14,7 @@ import io.balsa.raft.node.Transport;
 
 import org.junit.jupiter.api.Test;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -63,6 +64,23 @@ class SimulatedNetworkTest {
         assertThat(arrived).hasSizeGreaterThan((int) arrived.stream().distinct().count());
         assertThat(arrived).isNotEqualTo(arrived.stream().sorted().toList());
         assertThat(inboxOfOne.unreachable).isNotEmpty().containsOnly(TWO);
+    }
+
+    @Test
+    void aSlowLinkSendsOneMessageAfterTheOtherAndDropsWhatWouldWaitTooLong() {
+        var bytes = 64 + message(1).bytes();
+        network.slowDown(ONE, TWO, Duration.ofMillis(250), 10 * bytes);
+        sendHundred();
+        linkOfTwo.send(ONE, message(1));
+
+        time.runUntil(349_000_000);
+        assertThat(inboxOfOne.numbers).as("the other direction").hasSize(1);
+        assertThat(inboxOfTwo.numbers).isEmpty();
+        time.runUntil(551_000_000);
+        assertThat(inboxOfTwo.numbers).isEqualTo(numbersUpTo(3));
+        time.runUntil(60_000_000_000L);
+        assertThat(inboxOfTwo.numbers).isEqualTo(numbersUpTo(11));
+        assertThat(inboxOfOne.unreachable).contains(TWO);
     }
 
     @Test
