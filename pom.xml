@@ -130,6 +130,7 @@
     <jetcd.version>0.8.7</jetcd.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
+    <lincheck.version>3.7</lincheck.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.17.2</micrometer.version>
     <microprofile-config.version>3.1</microprofile-config.version>

@@ -45,6 +45,12 @@
       <artifactId>balsa-simulator</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.jetbrains.lincheck</groupId>
+      <artifactId>lincheck</artifactId>
+      <version>${lincheck.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Runs the tests of the core against its mutants. -->
     <dependency>
       <groupId>org.junit.platform</groupId>

@@ -145,6 +145,7 @@ public final class WatchHub implements AutoCloseable {
         this.schedule = new ProgressSchedule(limits.progressIntervalNanos(), random);
         this.revisionBefore = log.lastRevision();
         this.lane = environment.lanes.apply(this::run);
+        log.listen(this::onChanges);
     }
 
     /// Starts a hub, which becomes the only listener of the store's changes.
@@ -159,10 +160,7 @@ public final class WatchHub implements AutoCloseable {
                         new SplittableRandom(runtime.random().nextLong()),
                         task -> runtime.lane("watches", task),
                         new DiskReads(store::pin, runtime.pool("watch-reader-", READER_THREADS)));
-        var hub = new WatchHub(log, encoder, limits, price, environment);
-        log.listen(hub::onChanges);
-
-        return hub;
+        return new WatchHub(log, encoder, limits, price, environment);
     }
 
     /// Changes the limits. Existing watches stay.

@@ -1,0 +1,184 @@
+package io.balsa.raft.node.loop;
+
+import static io.balsa.verification.race.RaceCheck.check;
+import static io.balsa.verification.race.RaceCheck.inParallel;
+
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Timing;
+import io.balsa.raft.log.Entry;
+import io.balsa.raft.log.LogStore;
+import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.log.MemoryLog;
+import io.balsa.raft.log.RecoveredLog;
+import io.balsa.raft.node.Applied;
+import io.balsa.raft.node.NodeLimits;
+import io.balsa.raft.node.RaftException;
+import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.node.apply.Applier;
+import io.balsa.raft.node.apply.PendingRequest;
+import io.balsa.raft.node.metrics.Observer;
+import io.balsa.raft.node.monitor.NodeMetrics;
+import io.balsa.raft.testkit.network.MemoryNetwork;
+import io.balsa.verification.race.CheckedLanes;
+import io.balsa.verification.race.RaceCheck;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// The hand-overs between the threads of a member, for [io.balsa.verification.race.RaceCheck].
+public final class LaneRaces {
+    private static final MemberId SELF = MemberId.of(1);
+    private static final Timing TIMING = new Timing(50_000_000, 1_000_000_000, 2_000_000_000);
+
+    private final NodeMetrics metrics = new NodeMetrics(SELF, TIMING, () -> 0, Observer.NONE);
+    private final CheckedLanes lanes = new CheckedLanes();
+    private final AtomicReference<Runnable> wakeLoop = new AtomicReference<>(() -> {});
+    private final Inbox<Integer> inbox =
+            new Inbox<>(NodeLimits.DEFAULT, metrics, () -> false, () -> wakeLoop.get().run(), null);
+
+    /// The loop takes every request.
+    public void inbox() {
+        var loop = lanes.lane("loop", () -> inbox.drain(1_024, LaneRaces::complete));
+        wakeLoop.set(loop::wake);
+        inParallel(() -> offer().join(), () -> offer().join());
+        lanes.close();
+    }
+
+    /// A request that arrives while the member stops fails.
+    public void closingInbox() {
+        var late = new AtomicReference<CompletableFuture<?>>();
+        inParallel(
+                () -> late.set(offer()), () -> inbox.close(new RaftException.Stopped("", false)));
+        check(late.get().isCompletedExceptionally(), "a request is left in a closed inbox");
+    }
+
+    private CompletableFuture<?> offer() {
+        var future = new CompletableFuture<Applied<Integer>>();
+        inbox.offer(
+                new Inbox.Item.Propose<>(
+                        new PendingRequest.Command<>(ByteBuffer.allocate(1), future)));
+        return future;
+    }
+
+    private static void complete(Inbox.Item<Integer> item) {
+        ((Inbox.Item.Propose<Integer>) item).pending().future().complete(null);
+    }
+
+    /// Every job is written and reported, in order, by a log that completes on another thread.
+    public void diskWriter() {
+        var syncing = new ArrayList<Thread>();
+        var log = new MemoryLog();
+        var store =
+                new LogStore() {
+                    @Override
+                    public RecoveredLog recovery() {
+                        return log.recovery();
+                    }
+
+                    @Override
+                    public void write(LogWrite write) {
+                        log.write(write);
+                    }
+
+                    @Override
+                    public void submit(LogWrite write, Completion done) {
+                        var thread = new Thread(() -> LogStore.super.submit(write, done));
+                        syncing.add(thread);
+                        thread.start();
+                    }
+
+                    @Override
+                    public void purge(EntryId through) {}
+
+                    @Override
+                    public List<Entry> read(long first, long last, long bytesMax) {
+                        return List.of();
+                    }
+
+                    @Override
+                    public void close() {}
+                };
+        var persisted = new CompletableFuture<Long>();
+        var loop =
+                lanes.lane(
+                        "loop",
+                        () ->
+                                inbox.drain(
+                                        1_024,
+                                        item -> {
+                                            if (item
+                                                            instanceof
+                                                            Inbox.Item.Persisted<Integer>(var job)
+                                                    && job == 2) {
+                                                persisted.complete(job);
+                                            }
+                                        }));
+        wakeLoop.set(loop::wake);
+        var writer =
+                new DiskWriter(
+                        environment(store), null, inbox, metrics, persisted::completeExceptionally);
+
+        for (var index = 1; index <= 2; index++) {
+            var write = new LogWrite(null, index - 1, List.of(Entry.blank(new EntryId(1, index))));
+            writer.add(new DiskWriter.Job(index, write, List.of()));
+        }
+
+        persisted.join();
+        check(log.read(1, 2, Long.MAX_VALUE).size() == 2, "a job is reported, but not written");
+        lanes.close();
+        syncing.forEach(RaceCheck::join);
+    }
+
+    /// A read on its caller's thread sees the state between two commands, and none is lost.
+    public void applier() {
+        var state = new int[2];
+        StateMachine<Integer> machine = (_, _) -> state[0]++ + state[1]++;
+        var setup = RaftSetup.of(SELF, TIMING, null, environment(new MemoryLog()), machine);
+        var applied = new CompletableFuture<Applied<Integer>>();
+        var applier =
+                new Applier<>(
+                        setup,
+                        RestoredState.of(setup).state(),
+                        null,
+                        applied::completeExceptionally);
+        var reading = new ArrayList<Thread>();
+        Executor reader =
+                task -> {
+                    reading.add(new Thread(task));
+                    reading.getLast().start();
+                };
+        var isWhole = new CompletableFuture<Boolean>();
+        var id = new EntryId(1, 1);
+
+        applier.read(
+                0,
+                List.of(
+                        new PendingRequest.Read<>(
+                                () -> state[0] == state[1],
+                                isWhole,
+                                Long.MAX_VALUE,
+                                reader,
+                                false)));
+        applier.expect(id, List.of(new PendingRequest.Command<>(ByteBuffer.allocate(1), applied)));
+        applier.apply(1, List.of(new Entry(id, Entry.Kind.COMMAND, ByteBuffer.allocate(1))));
+        applier.wake();
+
+        applied.join();
+        check(isWhole.join(), "a read has seen half of a command");
+        reading.forEach(RaceCheck::join);
+        lanes.close();
+    }
+
+    private RaftSetup.Environment environment(LogStore store) {
+        var transport = new MemoryNetwork().open(SELF);
+        return new RaftSetup.Environment(
+                lanes, store, transport, new SplittableRandom(1), Observer.NONE);
+    }
+}

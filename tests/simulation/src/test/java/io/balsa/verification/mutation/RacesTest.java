@@ -1,0 +1,131 @@
+package io.balsa.verification.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.verification.mutation.PlantedBug.Change;
+import io.balsa.verification.race.RaceCheck;
+import io.balsa.verification.race.RaceCheck.Scenario;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/// Runs each scenario of [RaceCheck] as it is, and with a planted race, which it must find in as
+/// many interleavings. `-Drace.interleavings` sets their number.
+@Tag("nightly")
+class RacesTest {
+    private static final int INTERLEAVINGS = Integer.getInteger("race.interleavings", 2_000);
+
+    @TempDir private Path directory;
+
+    @ParameterizedTest
+    @EnumSource
+    void findsNoRace(Scenario scenario) throws Exception {
+        assertThat(check(scenario)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void findsAPlantedRace(Scenario scenario) throws Exception {
+        var race = raceOf(scenario);
+        var classes = PatchedClassLoader.compile(race.name(), Map.of(race.file(), race.source()));
+        for (var patched : classes.entrySet()) {
+            var file = directory.resolve(patched.getKey().replace('.', '/') + ".class");
+            Files.createDirectories(file.getParent());
+            Files.write(file, patched.getValue());
+        }
+
+        assertThat(check(scenario)).as(race.name()).contains("LincheckAssertionError");
+    }
+
+    private static PlantedBug raceOf(Scenario scenario) {
+        return switch (scenario) {
+            case INBOX ->
+                    PlantedBug.inNode(
+                            "a producer wakes the loop before it adds its request",
+                            "Inbox",
+                            new Change(
+                                    "requestItems.add(timed(request));",
+                                    "wake.run(); requestItems.add(timed(request));"),
+                            new Change(
+                                    "!(request instanceof Item.Propose<R>) || !suppressesWakeUps.getAsBoolean()",
+                                    "false"));
+            case CLOSING_INBOX ->
+                    PlantedBug.inNode(
+                            "a producer checks whether the inbox is closed before it adds its request",
+                            "Inbox",
+                            new Change(
+                                    "requestItems.add(timed(request));",
+                                    "var wasClosed = isClosed(); requestItems.add(timed(request));"),
+                            new Change(
+                                    "failIfClosed();\n        }\n        return limit;",
+                                    "if (wasClosed) failIfClosed(); } return limit;"));
+            case DISK_WRITER ->
+                    PlantedBug.inNode(
+                            "a completed write looks for further jobs before it frees the lane",
+                            "DiskWriter",
+                            new Change(
+                                    "current = null;\n        if (isAsynchronous && (isFull || !jobs.isEmpty())) {",
+                                    "var hasJobs = !jobs.isEmpty(); current = null; if (isAsynchronous && (isFull || hasJobs)) {"));
+            case APPLIER ->
+                    PlantedBug.inFile(
+                            "the apply lane does not wait for a direct read",
+                            "raft/node/src/main/java/io/balsa/raft/node/apply/Applier.java",
+                            new Change(
+                                    "direct.runExclusively(this::runAndNotify)", "runAndNotify()"));
+            case VALUE_CACHE ->
+                    PlantedBug.inFile(
+                            "a reader does not check that its bytes were still there",
+                            "server/store/src/main/java/io/balsa/kv/store/files/ValueCache.java",
+                            new Change(
+                                    "var isIntact = isIntact(position);", "var isIntact = true;"));
+            case READ_VIEW ->
+                    PlantedBug.inFile(
+                            "a worker reads the live index",
+                            "server/store/src/main/java/io/balsa/kv/store/KvStore.java",
+                            new Change(
+                                    "return store.freeze().latest();",
+                                    "return store.now().latest();"));
+            case WATCH_DELIVERY ->
+                    PlantedBug.inService(
+                            "the hub sleeps without a last look at the changes",
+                            "watch/WatchHub",
+                            new Change(
+                                    "if (idle.hasWork()) {\n            lane.wake();",
+                                    "if (false) {"));
+        };
+    }
+
+    /// Returns what the checker has printed, if it has failed.
+    private String check(Scenario scenario) throws Exception {
+        var output = directory.resolve("output.txt");
+        var checker =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:+EnableDynamicAgentLoading",
+                                "--add-opens=java.base/java.util=ALL-UNNAMED",
+                                "-XX:+UseSerialGC",
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                directory
+                                        + File.pathSeparator
+                                        + System.getProperty("java.class.path"),
+                                RaceCheck.class.getName(),
+                                scenario.name(),
+                                "" + INTERLEAVINGS)
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile())
+                        .start();
+        try {
+            return checker.waitFor() == 0 ? "" : "failed: " + Files.readString(output);
+        } finally {
+            checker.destroyForcibly();
+        }
+    }
+}
