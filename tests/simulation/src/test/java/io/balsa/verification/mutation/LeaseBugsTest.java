@@ -87,6 +87,16 @@ class LeaseBugsTest {
                 RemainingTtlCountsDown.class);
     }
 
+    @Test
+    void findsAnExpiryThatIsRetriedLate() throws Exception {
+        BUGS.assertFound(
+                PlantedBug.inService(
+                        "an expiry whose proposal has failed is retried only after two seconds",
+                        "lease/LeaseExpiryTask",
+                        new Change("leases.onFailed(due);", "")),
+                NoLeaseOutlivesItsTtl.class);
+    }
+
     private static PlantedBug inStore(String name, String type, Change change) {
         var file = "server/store/src/main/java/io/balsa/kv/store/lease/" + type + ".java";
         return PlantedBug.inFile(name, file, change);

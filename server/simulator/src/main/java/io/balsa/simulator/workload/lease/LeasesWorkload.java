@@ -11,11 +11,14 @@ import io.balsa.simulator.property.lease.NoLeaseExpiresEarly;
 import io.balsa.simulator.property.lease.NoLeaseOutlivesItsTtl;
 import io.balsa.simulator.property.lease.OutagesDoNotExpireLeases;
 import io.balsa.simulator.property.lease.RemainingTtlCountsDown;
+import io.balsa.simulator.workload.UnaryCall;
 import io.balsa.simulator.workload.Workload;
 import io.balsa.simulator.workload.WorkloadContext;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.LeaseTimeToLiveRequest;
+import io.balsa.wire.etcd.MaintenanceGrpc;
+import io.balsa.wire.etcd.MoveLeaderRequest;
 import io.balsa.wire.etcd.PutRequest;
 
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,8 @@ public final class LeasesWorkload implements Workload {
     private static final long STALLED_TTL_MILLIS = 400;
 
     private static final long STALL_NANOS = MILLISECONDS.toNanos(STALLED_TTL_MILLIS + 100);
+
+    private static final long TRANSFER_DELAY_NANOS = MILLISECONDS.toNanos(STALLED_TTL_MILLIS - 50);
 
     private static final long OUTAGE_TTL_MILLIS = 2_500;
     private static final long OUTAGE_NANOS = MILLISECONDS.toNanos(2_200);
@@ -69,6 +74,8 @@ public final class LeasesWorkload implements Workload {
             stallAnExpiry(context.cluster().newClient("holder of a short lease"));
         } else if (context.oneIn(4)) {
             pauseAQuorum(context.cluster().newClient("holder of a long lease"));
+        } else if (context.oneIn(2)) {
+            rejectAnExpiry(context.cluster().newClient("holder of a short lease"));
         }
     }
 
@@ -86,6 +93,31 @@ public final class LeasesWorkload implements Workload {
                             .filter(member -> !member.equals(spared))
                             .forEach(member -> context.faults().pause(member, OUTAGE_NANOS));
                 });
+    }
+
+    /// Lets a lease become due while the leader rejects all proposals, but keeps its quorum: it
+    /// transfers its leadership to a member that does not respond.
+    private void rejectAnExpiry(SimulatedApiClient client) {
+        RenewedLease.grant(
+                context,
+                client,
+                STALLED_TTL_MILLIS,
+                lease -> {
+                    granted.add(lease.id());
+                    lease.abandon();
+                    client.startAfter(TRANSFER_DELAY_NANOS, () -> transferToNoAvail(client));
+                });
+    }
+
+    private void transferToNoAvail(SimulatedApiClient client) {
+        var leader = context.cluster().leader();
+        var target = context.anyFollower();
+        if (leader != null && target != null && !context.faults().hasEnded()) {
+            context.faults().isolate(target, STALL_NANOS);
+            var request = MoveLeaderRequest.newBuilder().setTargetID(target.id().value()).build();
+            new UnaryCall(client, leader.address(), context.asRoot(), UnaryCall.TIMEOUT_NANOS)
+                    .send(MaintenanceGrpc.getMoveLeaderMethod(), request, (_, _) -> {});
+        }
     }
 
     /// Lets the deadline of a lease pass while no member can write to its disk.
