@@ -134,6 +134,7 @@ record MavenModule(String directory, String packages, List<String> uses, List<St
                                     "javax.naming..",
                                     "javax.net.ssl",
                                     "com.auth0.jwt..",
+                                    "com.fasterxml.jackson.core",
                                     "com.google.protobuf",
                                     "org.bouncycastle.crypto..")),
                     module(

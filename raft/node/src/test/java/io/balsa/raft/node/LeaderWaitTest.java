@@ -58,7 +58,7 @@ class LeaderWaitTest {
 
         var command = group.node(2).propose(UTF_8.encode("late"), brief);
         var read = group.node(2).read(Consistency.LINEARIZABLE, () -> true, brief);
-        var patient = propose(2, "patient");
+        var waiting = propose(2, "waiting");
         group.pass(Duration.ofMillis(999).toNanos());
         assertThat(List.of(command, read)).noneMatch(it -> it.isDone());
         group.pass(Duration.ofMillis(1).toNanos());
@@ -67,8 +67,8 @@ class LeaderWaitTest {
         assertThat(read.exceptionNow()).isInstanceOf(RaftException.NoLeader.class);
         group.reconnect(1, 2, 3);
         group.pass(ELECTION_NANOS);
-        assertThat(patient).isCompleted();
-        assertThat(words(2)).containsExactly("patient");
+        assertThat(waiting).isCompleted();
+        assertThat(words(2)).containsExactly("waiting");
     }
 
     @ParameterizedTest

@@ -86,21 +86,22 @@ class LastCopyTest {
     }
 
     @Test
-    void aFounderWhoseSettingsListNoPeersRecoversFromTheMembersThatJoinedIt() throws IOException {
-        var founder = members.alone(SMALL_FILES);
-        var membership = founder.running().member().node().membership();
+    void aFirstMemberWhoseSettingsListNoPeersRecoversFromTheMembersThatJoinedIt()
+            throws IOException {
+        var first = members.alone(SMALL_FILES);
+        var membership = first.running().member().node().membership();
         for (var id = 2; id <= 3; id++) {
-            var joiner = members.start(VirtualMembers.joining(id, List.of(founder)));
+            var joiner = members.start(VirtualMembers.joining(id, List.of(first)));
             var address = Map.of(joiner.id(), joiner.config().node().advertised().toString());
             members.await(membership.change(new AddVoters(new TreeMap<>(address))));
         }
         fill(members.cluster().members());
-        members.stop(founder);
-        founder.storeDisk().delete(finishedFiles(founder).getFirst());
+        members.stop(first);
+        first.storeDisk().delete(finishedFiles(first).getFirst());
 
-        founder.start();
+        first.start();
 
-        awaitRecovery(founder);
+        awaitRecovery(first);
     }
 
     private static String value(int key) {
