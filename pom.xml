@@ -40,9 +40,7 @@
     <module>deploy/shaded-client</module>
     <module>server/simulator</module>
     <module>server/cli</module>
-    <module>tests/simulation</module>
     <module>deploy/packages</module>
-    <module>tests/scenarios</module>
     <module>server/embedded</module>
     <module>deploy/shaded-embedded</module>
     <module>integrations/bom</module>
@@ -964,7 +962,9 @@
       </activation>
       <modules>
         <module>tests/integration</module>
+        <module>tests/scenarios</module>
         <module>tests/api</module>
+        <module>tests/simulation</module>
         <module>tests/report</module>
       </modules>
     </profile>

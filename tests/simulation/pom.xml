@@ -60,6 +60,26 @@
   </dependencies>
 
   <profiles>
+    <!--
+      Like tests/api, and after it.
+    -->
+    <profile>
+      <id>after-real-time-tests</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.balsa</groupId>
+          <artifactId>balsa-api-tests</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>nightly</id>
       <activation>
