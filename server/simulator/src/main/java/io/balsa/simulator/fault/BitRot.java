@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /// Flips one bit in the revision files of a member.
@@ -19,8 +20,7 @@ record BitRot(SimulatedServer member, Ledger ledger, SplittableRandom random) {
     /// Returns the name of the file, or null if no file has any content.
     @Nullable String inflict() {
         try {
-            var names = new ArrayList<>(member.storeDisk().list());
-            names.removeIf(name -> !name.endsWith(".rev") && !name.endsWith(".tail"));
+            var names = new ArrayList<>(revisionFiles(member));
             while (!names.isEmpty()) {
                 var name = names.remove(random.nextInt(names.size()));
                 var content = content(name);
@@ -34,6 +34,12 @@ record BitRot(SimulatedServer member, Ledger ledger, SplittableRandom random) {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    static List<String> revisionFiles(SimulatedServer member) throws IOException {
+        return member.storeDisk().list().stream()
+                .filter(name -> name.endsWith(".rev") || name.endsWith(".tail"))
+                .toList();
     }
 
     /// Values are tiny here, so the latest ones are preferred. Otherwise nearly all flips would hit

@@ -306,7 +306,12 @@ public final class ClusterFaults {
         member.disk().powerOn();
         member.failReads(0);
         try {
-            var _ = corruption.inflict(member.disk(), random);
+            var revisionFiles = BitRot.revisionFiles(member);
+            if (revisionFiles.isEmpty() || random.nextBoolean()) {
+                var _ = corruption.inflict(member.disk(), random);
+            } else {
+                member.storeDisk().delete(Choice.any(revisionFiles, random));
+            }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

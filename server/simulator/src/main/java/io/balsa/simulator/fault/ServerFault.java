@@ -4,8 +4,9 @@ package io.balsa.simulator.fault;
 public enum ServerFault {
     /// A member is shut down gracefully, and restarted.
     RESTART,
-    /// A member restarts with bit rot, or a lost or misdirected write, in its log or a snapshot.
-    /// Only while the cluster can tolerate the loss of that disk.
+    /// A member restarts with bit rot, or a lost or misdirected write, in its log or a snapshot, or
+    /// without one of its revision files. Only while the cluster can tolerate the loss of that
+    /// disk.
     CORRUPT_FILE,
     /// A bit flips in a revision file of a member, which is running or then restarts. Only while
     /// the cluster can tolerate the loss of that disk.
