@@ -1,4 +1,4 @@
-package io.balsa.client;
+package io.balsa.server;
 
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
@@ -15,26 +15,22 @@ import io.balsa.wire.v1.KVServiceGrpc;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
-import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.Status;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.StreamObserver;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A server with scripted failures that are rare with real members. Without a script, it responds
 /// normally.
-final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
+final class ScriptedMember extends KVGrpc.KVImplBase {
     private static final Metadata.Key<ErrorDetail> DETAIL =
             Metadata.Key.of(
                     "balsa-error-bin",
@@ -42,8 +38,8 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
 
     private static final ResponseHeader HEADER = ResponseHeader.newBuilder().setRevision(7).build();
 
-    private final Queue<Step> script = new ConcurrentLinkedQueue<>();
-    private final Server server;
+    private final Queue<Step> script = new ArrayDeque<>();
+    private final String endpoint;
 
     private static final Metadata.Key<IdempotencyKey> ONCE =
             Metadata.Key.of(
@@ -53,20 +49,19 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
     private static final Context.Key<IdempotencyKey> NUMBER =
             Context.keyWithDefault("once", IdempotencyKey.getDefaultInstance());
 
-    final List<Request> requests = new CopyOnWriteArrayList<>();
+    final List<Request> requests = new ArrayList<>();
 
     /// @param once the idempotency key of a write; the default message if it has none
     record Request(Object message, IdempotencyKey once) {}
 
-    ScriptedMember() throws IOException {
-        server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .addService(this)
-                        .addService(new Sessions())
-                        .intercept(new Numbers())
-                        .build()
-                        .start();
+    ScriptedMember(VirtualMembers members, String endpoint) {
+        this.endpoint = endpoint;
+        var process = members.cluster().newClient(endpoint).process();
+        var services =
+                List.of(
+                        ServerInterceptors.intercept(this, new Numbers()),
+                        new Sessions().bindService());
+        members.cluster().clientNetwork().listen(endpoint, process, services);
     }
 
     private sealed interface Step {
@@ -78,7 +73,7 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
     }
 
     String endpoint() {
-        return "127.0.0.1:" + server.getPort();
+        return endpoint;
     }
 
     /// Responds to one request.
@@ -150,10 +145,5 @@ final class ScriptedMember extends KVGrpc.KVImplBase implements AutoCloseable {
                 client.onCompleted();
             }
         }
-    }
-
-    @Override
-    public void close() {
-        server.shutdownNow();
     }
 }
