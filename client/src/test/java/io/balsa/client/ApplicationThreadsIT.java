@@ -4,33 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.client.call.DefaultClientRuntime;
-import io.balsa.client.internal.ClientRuntime;
 import io.balsa.client.internal.InProcessTransport;
+import io.balsa.server.Server;
 import io.grpc.ManagedChannelBuilder;
 
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /// The application's threads and callbacks may block or starve. The client does not wait for them.
-@Timeout(60)
 class ApplicationThreadsIT {
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final ClientOptions WRONG_PORT =
-            ClientOptions.of("127.0.0.1:1").withTimeout(Duration.ofMillis(300));
+            ClientOptions.of("127.0.0.1:1").withTimeout(LONG);
 
     @RegisterExtension final LiveCluster cluster = new LiveCluster();
+    private final ManualClock clock = new ManualClock();
+
+    /// A closing client gives up after 2 s, so tests of closing stop its clock.
+    private BalsaClient clientOnTheClock(Server server) {
+        return cluster.keep(clock.client(LiveCluster.options(server)));
+    }
 
     private CompletableFuture<Void> testEnd() {
         var end = new CompletableFuture<Void>();
@@ -54,14 +54,15 @@ class ApplicationThreadsIT {
         var client =
                 cluster.keep(BalsaClient.of(WRONG_PORT, transport, new DefaultClientRuntime()));
 
-        Thread.startVirtualThread(() -> catchThrowable(() -> client.keys().get("a"))).join();
+        Thread.startVirtualThread(() -> catchThrowable(() -> client.keys().get("a")));
 
         assertThat(connecting.get().isVirtual()).isFalse();
     }
 
     @Test
     void writesThatFailTogetherDoNotWaitForEachOthersCallbacks() throws Exception {
-        var keys = cluster.client(WRONG_PORT).asyncKeys();
+        clock.stop();
+        var keys = cluster.keep(clock.client(WRONG_PORT)).asyncKeys();
         var end = testEnd();
         var failed = new CountDownLatch(2);
 
@@ -75,6 +76,7 @@ class ApplicationThreadsIT {
                                     },
                                     Runnable::run);
         }
+        clock.advance(LONG.multipliedBy(96).dividedBy(100)); // Only opening the session times out.
 
         failed.await();
     }
@@ -100,9 +102,9 @@ class ApplicationThreadsIT {
 
     @Test
     void aLeaderWhoseClientIsClosedKeepsItsKeyUntilItsTaskHasReturned() throws Exception {
-        var servers = List.of(cluster.alone());
-        var client = cluster.client(servers);
-        var other = cluster.client(servers);
+        var server = cluster.alone();
+        var client = clientOnTheClock(server);
+        var other = cluster.client(List.of(server));
         var lock = client.recipes().withTtl(LONG).lock("l").acquire();
         var leads = new CountDownLatch(1);
         var end = testEnd();
@@ -117,82 +119,44 @@ class ApplicationThreadsIT {
                         });
         leads.await();
 
+        clock.stop();
         var closed = Stream.generate(client::closeAsync).limit(2).toList();
-        closed.forEach(CompletableFuture::join);
+        LiveCluster.await(() -> other.keys().get(lock.key()).isEmpty());
+        assertThat(closed).noneMatch(CompletableFuture::isDone);
+        LiveCluster.await(() -> {
+            clock.advance(Duration.ofSeconds(2));
+            return closed.stream().allMatch(CompletableFuture::isDone);
+        });
 
-        assertThat(other.keys().get(lock.key())).isEmpty();
         assertThat(other.recipes().election("e").leader()).isPresent();
     }
 
     @Test
-    void aWaitingCandidateWhoseClientIsClosedEndsWithoutAWarning() throws Exception {
+    void waitingCandidatesLeaveWithoutAWarning() throws Exception {
         var server = cluster.alone();
         var other = cluster.client(List.of(server));
-        other.recipes().election("e").campaign("other");
-        var runtime = new RecordingRuntime();
-        var options = ClientOptions.of(LiveCluster.endpoint(server));
-        var client = BalsaClient.of(options.withTimeout(LiveCluster.TIMEOUT), runtime);
-        var candidacy = client.recipes().withTtl(LONG).election("e").run("me", _ -> {});
-        LiveCluster.await(() -> other.keys().range(KeyRange.startingWith("e/")).count() == 2);
+        other.recipes().withTtl(LONG).election("e").campaign("other");
+        var queue = KeyRange.startingWith("e/");
+        var client = clientOnTheClock(server);
+        var election = client.recipes().withTtl(LONG).election("e");
+        var closedFirst = election.run("a", _ -> {});
+        var closedLast = election.run("b", _ -> {});
+        LiveCluster.await(() -> other.keys().range(queue).count() == 3);
 
+        clock.stop();
+        closedFirst.close();
+        LiveCluster.await(() -> other.keys().range(queue).count() == 2);
         client.close();
-        candidacy.close();
+        closedLast.close();
 
-        assertThat(runtime.warnings).isEmpty();
-        assertThat(other.keys().range(KeyRange.startingWith("e/")).count()).isOne();
-    }
-
-    private static final class RecordingRuntime implements ClientRuntime {
-        private final ClientRuntime real = new DefaultClientRuntime();
-        private final List<String> warnings = new CopyOnWriteArrayList<>();
-
-        @Override
-        public long nanoTime() {
-            return real.nanoTime();
-        }
-
-        @Override
-        public void control(Runnable task) {
-            real.control(task);
-        }
-
-        @Override
-        public void controlAfter(long nanos, Runnable task) {
-            real.controlAfter(nanos, task);
-        }
-
-        @Override
-        public void start(Runnable task) {
-            real.start(task);
-        }
-
-        @Override
-        public void startAfter(long nanos, Runnable task) {
-            real.startAfter(nanos, task);
-        }
-
-        @Override
-        public RandomGenerator random() {
-            return real.random();
-        }
-
-        @Override
-        public void log(Level level, String line, @Nullable Throwable failure) {
-            if (level != Level.DEBUG) {
-                warnings.add(line);
-            }
-        }
-
-        @Override
-        public void close() {
-            real.close();
-        }
+        assertThat(clock.lines()).isEmpty();
+        assertThat(other.keys().range(queue).count()).isOne();
     }
 
     @Test
     void aLeaderWhoseClientIsClosedResignsWhenItsTaskReturns() throws Exception {
-        var servers = List.of(cluster.alone());
-        var client = cluster.client(servers);
+        var server = cluster.alone();
+        var client = clientOnTheClock(server);
         var leads = new CountDownLatch(1);
         client.recipes()
                 .withTtl(LONG)
@@ -205,8 +169,30 @@ class ApplicationThreadsIT {
                         });
         leads.await();
 
+        clock.stop();
         client.close();
 
-        assertThat(cluster.client(servers).recipes().election("e").leader()).isEmpty();
+        assertThat(cluster.client(List.of(server)).recipes().election("e").leader()).isEmpty();
+    }
+
+    @Test
+    void closedClientsLeaveNoThreads() throws Exception {
+        var server = cluster.alone();
+        var threads = new ThreadGroup("clients");
+        Runnable twentyClients =
+                () -> {
+                    for (var i = 0; i < 20; i++) {
+                        try (var client = BalsaClient.of(LiveCluster.options(server))) {
+                            client.connection().onChange(_ -> {});
+                            client.keys().put("k", "1");
+                        }
+                    }
+                };
+
+        Thread.ofPlatform().group(threads).start(twentyClients).join();
+
+        var written = cluster.client(List.of(server)).keys().get("k").orElseThrow();
+        assertThat(written.version()).isEqualTo(20);
+        LiveCluster.await(() -> threads.activeCount() == 0);
     }
 }

@@ -17,6 +17,11 @@ final class LiveCluster extends TestCluster {
         return keep(BalsaClient.of(options));
     }
 
+    /// With one member, a slow attempt is not worth retrying, and a grant would leave two leases.
+    static ClientOptions options(Server server) {
+        return ClientOptions.of(endpoint(server)).withTimeout(TIMEOUT).withAttemptTimeout(TIMEOUT);
+    }
+
     static Endpoint endpointOf(Server server) {
         return Endpoint.parse(endpoint(server));
     }
