@@ -1,19 +1,14 @@
 package io.balsa.client;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A port that accepts connections and closes them at once.
 final class ClosingPort implements AutoCloseable {
-    /// gRPC's own reconnect backoff for this many connections adds up to more than 12 s.
-    private static final int CONNECTIONS = 6;
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /// gRPC's own reconnect backoff for this many connections adds up to more than 10 minutes.
+    private static final int CONNECTIONS = 20;
 
     private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final AtomicInteger connections = new AtomicInteger();
@@ -37,15 +32,13 @@ final class ClosingPort implements AutoCloseable {
         return "127.0.0.1:" + socket.getLocalPort();
     }
 
-    /// Repeats `attempt` until there were several new connections, which must not take long.
+    /// Repeats `attempt` until there were many new connections.
     void awaitConnections(Runnable attempt) {
         var enough = connections.get() + CONNECTIONS;
-        var start = System.nanoTime();
         LiveCluster.await(() -> {
             attempt.run();
             return connections.get() >= enough;
         });
-        assertThat(System.nanoTime() - start).isLessThan(TIMEOUT.toNanos());
     }
 
     @Override
