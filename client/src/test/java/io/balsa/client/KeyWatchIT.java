@@ -3,12 +3,10 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.raft.testkit.network.FaultProxy;
-import io.balsa.raft.testkit.network.FreePorts;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -130,16 +128,6 @@ class KeyWatchIT {
 
         assertThat(failure(compacted.end()).reason()).isEqualTo(FailureReason.COMPACTED);
         assertThat(failure(empty.end())).hasMessageEndingWith("mvcc: watcher range is empty");
-    }
-
-    @Test
-    void givesUpWhenNoMemberIsReachable() throws Exception {
-        var options =
-                ClientOptions.of("127.0.0.1:" + FreePorts.one())
-                        .withTimeout(Duration.ofMillis(300));
-        var watch = cluster.client(options).asyncKeys().watch(KEY, this::add);
-
-        assertThat(failure(watch.end()).reason()).isEqualTo(FailureReason.UNREACHABLE);
     }
 
     private static CallFailure failure(CompletableFuture<Void> end) {

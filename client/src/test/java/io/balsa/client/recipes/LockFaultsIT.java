@@ -10,8 +10,7 @@ import io.balsa.client.ClientOptions;
 import io.balsa.client.FailureReason;
 import io.balsa.client.KeyRange;
 import io.balsa.client.LeaseState;
-import io.balsa.client.Operation;
-import io.balsa.client.Transaction;
+import io.balsa.client.ManualClock;
 import io.balsa.raft.testkit.network.FaultProxy;
 import io.balsa.server.Server;
 import io.balsa.testkit.TestCluster;
@@ -30,22 +29,27 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// No process believes that it holds a lock that another has acquired, whatever happens to it, its
-/// connection or the members. And no waiter is blocked by a holder that is gone.
+/// Faults of locks and elections that need threads or processes. `LockRecipesTest` has the others,
+/// in virtual time.
 @Order(2) // Slow classes start first.
 class LockFaultsIT {
     /// Silences Logback's status messages about its configuration.
     private static final String QUIET =
             "-Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener";
 
-    private static final Duration SHORT = Duration.ofSeconds(4);
     private static final Duration LONG = Duration.ofMinutes(10);
 
     @RegisterExtension final TestCluster cluster = new TestCluster();
+    private final ManualClock clock = new ManualClock();
 
     private BalsaClient client(String... endpoints) {
         return cluster.keep(
                 BalsaClient.of(ClientOptions.of(endpoints).withTimeout(TestCluster.TIMEOUT)));
+    }
+
+    private BalsaClient clientOnTheClock(FaultProxy proxy) {
+        var options = ClientOptions.of("127.0.0.1:" + proxy.port());
+        return cluster.keep(clock.client(options.withTimeout(TestCluster.TIMEOUT)));
     }
 
     private FaultProxy proxy(Server server) {
@@ -56,46 +60,6 @@ class LockFaultsIT {
 
     private static <T> T get(CompletableFuture<T> future) throws Exception {
         return future.get(60, TimeUnit.SECONDS);
-    }
-
-    @Test
-    void aDisconnectedHolderSeesTheLossBeforeTheNextOneHasTheLock() throws Exception {
-        var server = cluster.alone();
-        var proxy = proxy(server);
-        var cutOff = client("127.0.0.1:" + proxy.port());
-        var other = client(TestCluster.endpoint(server));
-        var old = get(cutOff.recipes().withTtl(SHORT).lock("a").acquireAsync());
-        var next = other.recipes().withTtl(LONG).lock("a").acquireAsync();
-        var stateThen = next.thenApply(held -> old.state());
-
-        proxy.cut();
-
-        assertThat(get(stateThen)).isEqualTo(LeaseState.LOST);
-        assertThat(get(next).fencingToken()).isGreaterThan(old.fencingToken());
-        proxy.heal();
-        var late = Transaction.when(old.stillHeld()).then(Operation.put("b", "late"));
-        assertThat(cutOff.keys().commit(late).succeeded()).isFalse();
-        old.close();
-        assertThat(get(next).state()).isEqualTo(LeaseState.HELD);
-        assertThat(other.recipes().lock("a").tryAcquire(Duration.ZERO)).isEmpty();
-    }
-
-    @Test
-    void aLostReleaseDelaysTheNextHolderByAtMostTheTtl() throws Exception {
-        var server = cluster.alone();
-        var proxy = proxy(server);
-        var cutOff =
-                cluster.keep(
-                        BalsaClient.of(
-                                ClientOptions.of("127.0.0.1:" + proxy.port())
-                                        .withTimeout(Duration.ofSeconds(5))));
-        var held = get(cutOff.recipes().withTtl(SHORT).lock("a").acquireAsync());
-        var next = client(TestCluster.endpoint(server)).recipes().lock("a").acquireAsync();
-
-        proxy.cut();
-        held.close();
-
-        assertThat(get(next).state()).isEqualTo(LeaseState.HELD);
     }
 
     @Test
@@ -150,35 +114,18 @@ class LockFaultsIT {
     }
 
     @Test
-    void theQueueSurvivesAMemberFailure() throws Exception {
-        var servers = cluster.three();
-        var endpoints = TestCluster.endpoints(servers).split(",");
-        var holder = client(endpoints);
-        var waiting = client(endpoints);
-        var first = get(holder.recipes().withTtl(LONG).lock("a").acquireAsync());
-        var second = waiting.recipes().withTtl(LONG).lock("a").acquireAsync();
-        TestCluster.await(() -> queue(holder) == 2);
-        var third = holder.recipes().withTtl(LONG).lock("a").acquireAsync();
-        TestCluster.await(() -> queue(holder) == 3);
-
-        servers.getFirst().close();
-        assertThat(queue(holder)).isEqualTo(3);
-        first.close();
-
-        assertThat(get(second).fencingToken()).isGreaterThan(first.fencingToken());
-        assertThat(third).isNotDone();
-    }
-
-    @Test
     void aCandidateWhoComesBackLeadsOnlyAfterTheOthers() throws Exception {
         var server = cluster.alone();
         var proxy = proxy(server);
-        var cutOff = client("127.0.0.1:" + proxy.port());
+        var cutOff = clientOnTheClock(proxy);
         var other = client(TestCluster.endpoint(server));
-        try (var first = run(cutOff, "first", SHORT)) {
+        try (var first = run(cutOff, "first")) {
             TestCluster.await(first::isLeading);
-            try (var second = run(other, "second", LONG)) {
+            try (var second = run(other, "second")) {
                 proxy.cut();
+                clock.advance(LONG);
+                var expired = other.recipes().election("e").leader().orElseThrow().lease();
+                other.leases().revoke(expired);
                 TestCluster.await(second::isLeading);
                 assertThat(first.isLeading()).isFalse();
                 proxy.heal();
@@ -197,7 +144,7 @@ class LockFaultsIT {
     void blockedListenersAndCallbacksDelayNoSignalOfALoss() throws Exception {
         var server = cluster.alone();
         var proxy = proxy(server);
-        var recipes = client("127.0.0.1:" + proxy.port()).recipes().withTtl(SHORT);
+        var recipes = clientOnTheClock(proxy).recipes().withTtl(LONG);
         var testEnd = new CompletableFuture<Void>();
         var leading = new CompletableFuture<HeldLock>();
         var interrupted = new CompletableFuture<Void>();
@@ -212,9 +159,11 @@ class LockFaultsIT {
                                     interrupted.complete(null);
                                 }));
         var leadership = get(leading);
+        var blocked = new CompletableFuture<Void>();
         var lost = new CompletableFuture<Void>();
         leadership.onChange(state -> {
             if (state != LeaseState.HELD) {
+                blocked.complete(null);
                 testEnd.join();
             }
         });
@@ -228,14 +177,17 @@ class LockFaultsIT {
         var _ = leadership.end().whenComplete((_, _) -> testEnd.join());
 
         proxy.cut();
+        clock.advance(LONG.multipliedBy(2).dividedBy(3));
+        get(blocked);
+        clock.advance(LONG.dividedBy(3));
 
         get(CompletableFuture.allOf(interrupted, lost, ended));
         proxy.heal();
     }
 
-    private static Candidacy run(BalsaClient client, String name, Duration ttl) {
+    private static Candidacy run(BalsaClient client, String name) {
         return client.recipes()
-                .withTtl(ttl)
+                .withTtl(LONG)
                 .election("e")
                 .run(
                         name,

@@ -287,6 +287,13 @@ class ClientWatchTest {
     }
 
     @Test
+    void aWatchThatReachesNoMemberFails() {
+        var keys = client(ClientOptions.of("10.0.0.1:1")).asyncKeys();
+
+        assertThat(reason(keys.watch(A, seen))).isEqualTo(FailureReason.UNREACHABLE);
+    }
+
+    @Test
     void aSilentMemberDelaysWatchesCachesAndWaitersByAFewSeconds() {
         assertLeftSoon(member -> member.running().process().control().pause());
     }

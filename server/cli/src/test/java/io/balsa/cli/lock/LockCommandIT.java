@@ -112,9 +112,8 @@ class LockCommandIT {
     void theCommandCanWriteForAsLongAsTheLockIsHeld() throws Exception {
         var members = TestCluster.endpoint(cluster.alone());
         var write = " \"$@\" cas k 1 --if-lock-held --timeout 60s -e " + members;
-        var arguments =
-                new ArrayList<>(
-                        List.of("a", "--", "sh", "-c", write + "; BALSA_FENCING_TOKEN=1" + write));
+        var script = write + "; BALSA_FENCING_TOKEN=1" + write;
+        var arguments = new ArrayList<>(List.of("a", "--ttl", "10m", "--", "sh", "-c", script));
         arguments.add("sh");
         arguments.addAll(CliProcess.command());
         var process = start(members, "lock", arguments.toArray(String[]::new));

@@ -17,6 +17,7 @@ import io.balsa.client.recipes.Recipes;
 import io.balsa.server.VirtualMembers;
 import io.balsa.simulator.cluster.RequestProxy;
 import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.etcd.LeaseGrpc;
 import io.balsa.wire.etcd.WatchGrpc;
 
 import org.junit.jupiter.api.Tag;
@@ -39,6 +40,7 @@ class LockRecipesTest {
     /// So that no renewal reveals a loss.
     private static final Duration TTL = Duration.ofHours(1);
 
+    private static final Duration SHORT_TTL = Duration.ofSeconds(4);
     private static final Duration MOMENT = Duration.ofMillis(100);
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
@@ -148,6 +150,45 @@ class LockRecipesTest {
         proxy.pass(WatchGrpc.getWatchMethod());
 
         assertThatThrownBy(() -> members.await(held.end())).hasMessageContaining("was deleted");
+    }
+
+    @Test
+    void aDisconnectedHolderSeesTheLossBeforeTheNextOneHasTheLock() {
+        var proxy = new RequestProxy(members.client());
+        var cutOff = proxy.client(options);
+        var old = members.await(cutOff.recipes().withTtl(SHORT_TTL).lock("x").acquireAsync());
+        var next = request(Kind.LOCK, "x");
+        var stateThen = next.thenApply(_ -> old.state());
+
+        proxy.hold(LeaseGrpc.getLeaseKeepAliveMethod());
+        proxy.hold(LeaseGrpc.getLeaseRevokeMethod());
+        proxy.hold(WatchGrpc.getWatchMethod());
+        members.client().resetConnections();
+
+        assertThat(members.await(stateThen)).isEqualTo(LeaseState.LOST);
+        assertThat(next.join().fencingToken()).isGreaterThan(old.fencingToken());
+        proxy.pass(LeaseGrpc.getLeaseRevokeMethod());
+        var late = Transaction.when(old.stillHeld()).then(Operation.put("protected", ""));
+        assertThat(members.await(cutOff.asyncKeys().commit(late)).succeeded()).isFalse();
+        members.await(old.release());
+        assertThat(next.join().state()).isEqualTo(LeaseState.HELD);
+        assertThat(count("x/")).isOne();
+    }
+
+    @Test
+    void aLostReleaseDelaysTheNextHolderByAtMostTheTtl() {
+        var proxy = new RequestProxy(members.client());
+        var lock = proxy.client(options).recipes().withTtl(SHORT_TTL).lock("x");
+        var held = members.await(lock.acquireAsync());
+        var next = request(Kind.LOCK, "x");
+
+        proxy.hold(LeaseGrpc.getLeaseRevokeMethod());
+        var _ = held.release();
+        members.advance(MOMENT);
+        assertThat(next).isNotDone();
+        members.advance(SHORT_TTL);
+
+        assertThat(next).isCompleted();
     }
 
     @Test
