@@ -32,16 +32,19 @@ import java.util.stream.Stream;
 
 /// Everything that the client does with Balsa also works with etcd.
 class EtcdContractIT {
-    private static final Duration TTL = Duration.ofSeconds(20);
+    private static final Duration TTL = Duration.ofMinutes(10);
 
     @RegisterExtension final LiveCluster cluster = new LiveCluster();
 
     /// With one member, a slow attempt is not worth retrying, and a grant would leave two leases.
+    private ClientOptions options(ServerKind kind) throws Exception {
+        return ClientOptions.of(kind.start(cluster))
+                .withTimeout(LiveCluster.TIMEOUT)
+                .withAttemptTimeout(LiveCluster.TIMEOUT);
+    }
+
     private BalsaClient client(ServerKind kind) throws Exception {
-        return cluster.client(
-                ClientOptions.of(kind.start(cluster))
-                        .withTimeout(LiveCluster.TIMEOUT)
-                        .withAttemptTimeout(LiveCluster.TIMEOUT));
+        return cluster.client(options(kind));
     }
 
     /// etcd would apply it twice. `ExactlyOnceIT` shows what happens with Balsa.
@@ -170,7 +173,7 @@ class EtcdContractIT {
     @EnumSource
     void keepsLeases(ServerKind kind) throws Exception {
         var client = client(kind);
-        var lease = client.leases().keepAlive(Duration.ofMinutes(10));
+        var lease = client.leases().keepAlive(TTL);
         client.keys().put("a", "1", lease.id());
         var status = client.leases().status(lease.id(), true).orElseThrow();
         assertThat(status.keys()).containsExactly(Bytes.of("a"));
@@ -181,18 +184,16 @@ class EtcdContractIT {
         assertThat(client.leases().status(lease.id(), false)).isEmpty();
     }
 
+    /// After two thirds of its TTL, only a renewal that the server has acknowledged holds a lease.
     @ParameterizedTest
     @EnumSource
     void renewsLeases(ServerKind kind) throws Exception {
-        var leases = client(kind).leases();
-        var ttl = Duration.ofSeconds(2);
-        var lease = leases.keepAlive(ttl);
+        var clock = new ManualClock();
+        var lease = cluster.keep(clock.client(options(kind))).leases().keepAlive(TTL);
 
-        var end = System.nanoTime() + 2 * ttl.toNanos();
-        LiveCluster.await(() -> System.nanoTime() > end);
-
-        if (leases.status(lease.id(), false).isEmpty()) { // This machine may have paused.
-            assertThat(lease.state()).isEqualTo(LeaseState.LOST);
+        for (var round = 0; round < 3; round++) {
+            clock.advance(TTL.multipliedBy(2).dividedBy(3));
+            LiveCluster.await(() -> lease.state() == LeaseState.HELD);
         }
     }
 
