@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.client.BalsaClient;
-import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
-import io.balsa.client.FailureReason;
 import io.balsa.client.KeyRange;
 import io.balsa.client.LeaseState;
 import io.balsa.client.Operation;
@@ -83,7 +81,7 @@ class RecipesIT {
     @Test
     void aLocksKeyNamesItsHolder() throws Exception {
         var client = client();
-        try (var held = client.recipes().lock("a").acquire()) {
+        try (var held = client.recipes().withTtl(LONG).lock("a").acquire()) {
             assertThat(client.keys().range(KeyRange.startingWith("a/")).keyValues())
                     .singleElement()
                     .satisfies(entry -> {
@@ -337,33 +335,6 @@ class RecipesIT {
         TestCluster.await(() -> found.all().equals(List.of(one.instance())));
     }
 
-    /// Health checks need a short TTL, so a pause may expire the lease at any point.
-    @Test
-    void servicesAreFoundWhileTheyAreHealthy() throws Exception {
-        var client = client();
-        var registry = client.recipes().withTtl(Duration.ofSeconds(2)).registry("services");
-        var isHealthy = new AtomicBoolean();
-        var found = cluster.keep(registry.discover("web"));
-        var one = cluster.keep(registry.register("web", "10.0.0.1:80", isHealthy::get));
-        isHealthy.set(true);
-        TestCluster.await(() -> found.all().equals(List.of(one.instance())));
-
-        isHealthy.set(false);
-        TestCluster.await(() -> found.all().isEmpty());
-        isHealthy.set(true);
-        TestCluster.await(() -> found.all().equals(List.of(one.instance())));
-
-        // As after a long pause of the process.
-        try {
-            var key = client.keys().range(KeyRange.startingWith("services/")).first();
-            key.ifPresent(registered -> client.leases().revoke(registered.lease()));
-        } catch (CallFailure expired) {
-            assertThat(expired.reason()).isEqualTo(FailureReason.NOT_FOUND);
-        }
-        awaitKeys(client, "services/", 1);
-        TestCluster.await(() -> found.all().equals(List.of(one.instance())));
-    }
-
     private record Web(long port, Duration timeout) {
         static Web of(Settings settings) {
             return new Web(
@@ -448,7 +419,7 @@ class RecipesIT {
 
     @Test
     void aFencedFileRejectsAStaleToken(@TempDir Path directory) throws Exception {
-        var recipes = client().recipes();
+        var recipes = client().recipes().withTtl(LONG);
         var file = new FencedFile(directory.resolve("report"));
         var first = recipes.lock("a").acquire();
         file.write(first, new byte[] {'1'});

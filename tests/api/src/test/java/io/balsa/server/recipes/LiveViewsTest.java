@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -213,6 +214,35 @@ class LiveViewsTest {
                 .extracting(ServiceInstance::address)
                 .containsExactlyInAnyOrder("here", "there");
         assertThat(leader.current().map(KeyValue::text)).contains("me");
+    }
+
+    @Test
+    void anInstanceIsFoundOnlyWhileItIsHealthy() {
+        var isHealthy = new AtomicBoolean();
+        var found = members.await(recipes.registry("a").discoverAsync("web"));
+        var instance = register("a", "web", isHealthy::get).instance();
+
+        for (var health : List.of(false, true, false, true)) {
+            isHealthy.set(health);
+            members.advance(TTL.dividedBy(3).plus(MOMENT));
+            assertThat(found.all()).isEqualTo(health ? List.of(instance) : List.of());
+        }
+    }
+
+    /// As after a long pause of the process.
+    @Test
+    void anInstanceWhoseLeaseIsRevokedRegistersWithANewOne() {
+        var found = members.await(recipes.registry("a").discoverAsync("web"));
+        var instance = register("a", "web", () -> true).instance();
+        var lease = members.await(client.asyncLeases().list()).getFirst();
+
+        members.await(client.asyncLeases().revoke(lease));
+        members.advance(MOMENT);
+        assertThat(found.all()).isEmpty();
+        members.advance(TTL.dividedBy(3));
+
+        assertThat(found.all()).containsExactly(instance);
+        assertThat(members.await(client.asyncLeases().list())).hasSize(1).doesNotContain(lease);
     }
 
     @Test
