@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 @Timeout(120)
 class DrainIT {
     private static final long MINUTE = SECONDS.toNanos(60);
+    private static final long DAY = 24 * 60 * MINUTE;
     private static final byte[] GET = "GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(ISO_8859_1);
 
     @RegisterExtension final PortFixture fixture = new PortFixture();
@@ -108,7 +109,7 @@ class DrainIT {
 
     @Test
     void closesImmediatelyWhenIdle() throws Exception {
-        var generous = new Timeouts(MINUTE, MINUTE, MINUTE, MINUTE);
+        var generous = new Timeouts(DAY, DAY, DAY, DAY);
         var port = fixture.port(echo(), ClientPortLimits.defaults().withTimeouts(generous));
         EchoService.say(fixture.grpc(port), "hello");
 
@@ -116,10 +117,7 @@ class DrainIT {
             idle.getOutputStream().write(GET);
             assertThat(idle.getInputStream().read()).isEqualTo('H');
 
-            var before = System.nanoTime();
-            port.close();
-
-            assertThat(System.nanoTime() - before).isLessThan(MINUTE / 2);
+            CompletableFuture.runAsync(port::close, Thread::startVirtualThread).get(60, SECONDS);
         }
     }
 

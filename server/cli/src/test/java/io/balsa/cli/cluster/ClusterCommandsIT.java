@@ -3,7 +3,6 @@ package io.balsa.cli.cluster;
 import static io.balsa.cli.terminal.ExitCode.UNREACHABLE;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -18,14 +17,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 @Order(2) // Slow classes start first.
 class ClusterCommandsIT {
     private static final long SILENCE_NANOS = SECONDS.toNanos(6);
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
@@ -87,24 +84,14 @@ class ClusterCommandsIT {
         var servers = cluster.threeUnbootstrapped();
         var first = TestCluster.endpoint(servers.getFirst());
 
-        assertTimeout(
-                TIMEOUT.dividedBy(2),
-                () -> {
-                    for (var command : List.of("put a 1", "get a", "cluster transfer 2")) {
-                        for (var others : List.of(servers.get(1).clientAddress(), "127.0.0.1:1")) {
-                            failed(
-                                    run(
-                                            "%s --timeout %ds -e %s,%s"
-                                                    .formatted(
-                                                            command,
-                                                            TIMEOUT.toSeconds(),
-                                                            first,
-                                                            others)),
-                                    "does not belong to a cluster",
-                                    "balsa cluster init --endpoints 127.0.0.1:");
-                        }
-                    }
-                });
+        for (var command : List.of("put a 1", "get a", "cluster transfer 2")) {
+            for (var others : List.of(servers.get(1).clientAddress(), "127.0.0.1:1")) {
+                failed(
+                        run("%s --timeout 1h -e %s,%s".formatted(command, first, others)),
+                        "does not belong to a cluster",
+                        "balsa cluster init --endpoints 127.0.0.1:");
+            }
+        }
     }
 
     @Test

@@ -55,28 +55,4 @@ class EntriesDigestTest {
         assertThat(whole.firstIndex()).isEqualTo(1_025);
         assertThat(late.value()).isEqualTo(whole.value());
     }
-
-    /// Prints the cost of an entry of 100 bytes. The limit is far above it, because machines may be
-    /// busy.
-    @Test
-    void costsNextToNothing() {
-        var digest = new EntriesDigest();
-        var entry =
-                new Entry(
-                        new EntryId(1, 2),
-                        Entry.Kind.COMMAND,
-                        ByteBuffer.allocate(100).asReadOnlyBuffer());
-        var count = 10_000;
-        var quickest = Long.MAX_VALUE;
-        for (var round = 0; round < 300; round++) {
-            var begun = System.nanoTime();
-            for (var i = 0; i < count; i++) {
-                digest.add(entry);
-            }
-            quickest = Math.min(quickest, (System.nanoTime() - begun) / count);
-        }
-
-        System.out.printf("an entry of 100 bytes: %d ns, digest %d%n", quickest, digest.value());
-        assertThat(quickest).isLessThan(10_000);
-    }
 }

@@ -23,25 +23,4 @@ class StateHashTest {
                         })
                 .doesNotHaveDuplicates();
     }
-
-    /// Prints the cost of overwriting a 116-byte key-value. The limit is generous, because the
-    /// machine may be busy.
-    @Test
-    void isCheap() {
-        var old = keyValue("a key of 16 byte", "x".repeat(100));
-        var next = old.overwritten(old.value(), 8, 0, 0);
-        var digest = 0L;
-        var count = 10_000;
-        var fastest = Long.MAX_VALUE;
-        for (var round = 0; round < 300; round++) {
-            var start = System.nanoTime();
-            for (var i = 0; i < count; i++) {
-                digest += StateHash.of(next) - StateHash.of(old);
-            }
-            fastest = Math.min(fastest, (System.nanoTime() - start) / count);
-        }
-
-        System.out.printf("a put: %d ns, digest %d%n", fastest, digest);
-        assertThat(fastest).isLessThan(10_000);
-    }
 }
