@@ -4,6 +4,8 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.CallFailure;
 import io.balsa.client.ClientOptions;
 import io.balsa.client.Endpoint;
+import io.balsa.client.FailureReason;
+import io.balsa.client.KeyRange;
 import io.balsa.client.admin.Admin;
 import io.balsa.client.admin.Member;
 import io.balsa.client.admin.MemberAddress;
@@ -34,6 +36,7 @@ final class ChaosCluster {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
+    private static final String PROBE = "probe";
 
     private final Cluster cluster;
     private final NetworkNamespaces networks;
@@ -157,8 +160,8 @@ final class ChaosCluster {
         }
     }
 
-    /// Returns when all members serve requests. Members that lost their disks are removed, and new
-    /// ones take their place.
+    /// Returns when all members serve reads and the cluster accepts puts. Members that lost their
+    /// disks are removed, and new ones take their place.
     ///
     /// @throws AssertionError if that takes too long, or a member has exited unexpectedly
     void recover() throws Exception {
@@ -174,6 +177,40 @@ final class ChaosCluster {
                     () -> admin().addLearner(learner, Promotion.AUTOMATIC));
         }
         Polling.untilTrue("all members are ready", RECOVERY_TIMEOUT, this::isReady);
+        awaitPuts();
+    }
+
+    /// If the history has filled a disk, follows the runbook for `NOSPACE`: one compaction.
+    private void awaitPuts() throws Exception {
+        Polling.untilTrue(
+                "a put is accepted, or the history has filled a disk",
+                RECOVERY_TIMEOUT,
+                () -> putFailure().map(this::isCausedByHistory).orElse(true));
+        var keys = everywhere.keys();
+        if (putFailure().filter(this::isCausedByHistory).isPresent()) {
+            retry(
+                    "the history is compacted",
+                    () -> keys.compact(keys.range(KeyRange.of(PROBE)).origin().revision()));
+            System.out.println("compacted the history, which had filled a disk");
+            retry("a put is accepted after the compaction", () -> keys.put(PROBE, ""));
+        }
+    }
+
+    /// Why the cluster rejects a put. Empty if it accepts it.
+    Optional<FailureReason> putFailure() {
+        requireAllRunning();
+        try {
+            everywhere.keys().put(PROBE, "");
+            return Optional.empty();
+        } catch (CallFailure failure) {
+            return Optional.of(failure.reason());
+        }
+    }
+
+    /// `NOSPACE` also lasts for a moment after a disk that the test had filled is freed.
+    private boolean isCausedByHistory(FailureReason reason) {
+        return reason == FailureReason.STORE_FULL
+                && slots.values().stream().anyMatch(MemberSlot::isShortOfSpace);
     }
 
     private void retry(String what, Runnable change) throws Exception {

@@ -16,7 +16,7 @@ final class MemberSlot {
     /// Whether members use different logs.
     private static final boolean IS_MIXED = "mixed".equals(System.getProperty("chaos.storage"));
 
-    /// Enough for the log and the history, which these members keep short, and a snapshot's files.
+    /// Enough for the log, which these members keep short, and about two minutes of history.
     private static final int DISK_MEBIBYTES = 96;
 
     /// RocksDB has larger files, and its log reserves 128 MiB.
@@ -59,8 +59,6 @@ final class MemberSlot {
                 .set("raft.log_retention_entries", 500)
                 .set("raft.log_retention_bytes", 4 << 20)
                 .set("raft.log_segment_bytes", 1 << 20)
-                .set("history.retention_secs", 10)
-                .set("storage.file_bytes", 2 << 20)
                 .set("snapshot.entries_max", 2_000)
                 .set("snapshot.bytes_max", 16 << 20)
                 .set("storage.log", usesRocksDb() ? "rocksdb" : "segmented");
@@ -95,6 +93,12 @@ final class MemberSlot {
     boolean hasLoggedFullDisk(int offset) {
         var log = process.log();
         return DISK_FULL_MESSAGES.stream().anyMatch(message -> log.indexOf(message, offset) >= 0);
+    }
+
+    /// Whether less than a quarter of the disk is free.
+    boolean isShortOfSpace() {
+        var root = mountPoint.toFile();
+        return root.getUsableSpace() < root.getTotalSpace() / 4;
     }
 
     void freeDisk() throws IOException {

@@ -1,12 +1,15 @@
 package io.balsa.scenarios.chaos;
 
 import io.balsa.client.CallFailure;
+import io.balsa.client.FailureReason;
 import io.balsa.client.admin.MemberAddress;
 import io.balsa.client.admin.OtherMembers;
+import io.balsa.scenarios.Polling;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +62,21 @@ final class Nemesis {
             cluster.recover();
             print("recovered");
         }
+        fillDisksWithHistory();
         return steps;
+    }
+
+    /// No member compacts by itself, so a long run gets here during its faults too.
+    private void fillDisksWithHistory() throws Exception {
+        print("filling the disks with history");
+        workload.flood(true);
+        Polling.untilTrue(
+                "NOSPACE",
+                ChaosCluster.RECOVERY_TIMEOUT,
+                () -> cluster.putFailure().equals(Optional.of(FailureReason.STORE_FULL)));
+        workload.flood(false);
+        cluster.recover();
+        print("recovered");
     }
 
     /// The number of faults of each kind.
