@@ -27,15 +27,5 @@ case "$*" in
     ;;
 esac
 
-run() {
-  # shellcheck source=/dev/null
-  . "${0%/*}/../java.sh" "${arguments[@]}"
-}
-
-# `cluster status` gives each member only two seconds, whatever the timeout.
-if [[ $* = 'cluster status'* ]]; then
-  for _ in 1 2 3 4; do
-    status=$(run) && echo "$status" && exit
-  done
-fi
-run
+# shellcheck source=/dev/null
+. "${0%/*}/../java.sh" "${arguments[@]}"
