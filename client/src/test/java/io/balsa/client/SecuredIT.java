@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 class SecuredIT {
@@ -41,6 +42,29 @@ class SecuredIT {
 
         keys.put("a", "1");
 
+        assertThat(keys.text("a")).hasValue("1");
+    }
+
+    @Test
+    void logsInOverTls() throws Exception {
+        var server = server("tls.client_cert_auth", "false");
+        var endpoint = LiveCluster.endpoint(server);
+        var password = "secret";
+        var users = client(server, null).users();
+        users.addRole("root");
+        for (var name : List.of("root", "web")) {
+            users.add(new ClientOptions.Login(name, password));
+            users.grantRole(name, "root");
+        }
+        users.enable();
+
+        var options =
+                ClientOptions.of(endpoint)
+                        .withSecurity(new ConnectionSecurity.Tls(directory.resolve("ca.pem")))
+                        .withLogin(new ClientOptions.Login("web", password));
+
+        var keys = cluster.client(options.withTimeout(LiveCluster.TIMEOUT)).keys();
+        keys.put("a", "1");
         assertThat(keys.text("a")).hasValue("1");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
+import io.balsa.micrometer.example.Prices;
 import io.balsa.testkit.TestCluster;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 

@@ -3,6 +3,7 @@ package io.balsa.shedlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.shedlock.example.DailyReport;
 import io.balsa.testkit.TestCluster;
 
 import net.javacrumbs.shedlock.core.ClockProvider;

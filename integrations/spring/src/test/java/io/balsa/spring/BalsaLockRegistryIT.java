@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.KeyRange;
+import io.balsa.spring.example.Checkout;
 import io.balsa.testkit.TestCluster;
 
 import org.junit.jupiter.api.Test;

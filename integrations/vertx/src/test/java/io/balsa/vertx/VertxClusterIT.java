@@ -8,6 +8,7 @@ import io.balsa.client.KeyRange;
 import io.balsa.embedded.EmbeddedMember;
 import io.balsa.embedded.MemberOptions;
 import io.balsa.raft.testkit.contract.Polling;
+import io.balsa.vertx.example.Greeter;
 import io.vertx.core.Vertx;
 
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.balsa.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
 
 import org.junit.jupiter.api.Test;
 
@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Checks that every code block in README.md and `docs` is tested, or says why it cannot be.
-/// docs/README.md describes the markers. `DocumentedCommandsIT` runs the commands.
+/// docs/README.md describes the markers. `DocumentedCommandsIT` runs the commands, and
+/// `JavaBlocksIT` the Java programs.
 class CodeBlocksTest {
     private static final Pattern FENCED =
             Pattern.compile("(?ms)^(?: *<!-- (?!setup: )([^\n]*) -->\n)? *```(\\w*)\n(.*?)^ *```$");
@@ -26,6 +28,10 @@ class CodeBlocksTest {
             Pattern.compile(
                     "<groupId>io.balsa</groupId>\\s*(<artifactId>.*</artifactId>)\\s*"
                             + "(<version>.*</version>)?");
+
+    /// A method that no framework calls, because it has no annotation and is not `main`.
+    private static final Pattern PLAIN_METHOD =
+            Pattern.compile("(?m)^(?! *@).*\n {4}\\w[^=(;\n]* (?!main\\()([a-z]\\w*)\\((?!@)");
 
     /// The languages that are checked without a marker, here or by running them.
     private static final Set<String> CHECKED = Set.of("sh", "console", "toml", "java", "xml");
@@ -80,45 +86,83 @@ class CodeBlocksTest {
                             || (block.language.equals("text")
                                     && !COMMAND.matcher(block.content).find());
             case "background" -> block.language.matches("sh|console");
+            case "three-processes" -> block.language.equals("java");
             case "file", "not-runnable" -> parts.length == 2 && !block.language.isEmpty();
-            case "tested-by" -> parts.length == 2 && readsPage(parts[1], block.page);
+            case "tested-by" ->
+                    parts.length == 2
+                            && block.language.equals("java")
+                            && isRunBy(parts[1], block.content);
             default -> false;
         };
     }
 
-    private static boolean readsPage(String test, Path page) {
-        return SourceTree.withExtension("java").stream()
-                .filter(file -> file.endsWith(test + ".java"))
-                .anyMatch(file -> SourceTree.read(file).contains(page.getFileName() + "\""));
+    @Test
+    void rejectsAJavaBlockThatIsOnlyCompiled() {
+        var removal = "node.membership().remove(id).join();";
+
+        assertThat(isRunBy("OperationsIT", removal)).isTrue();
+        assertThat(isRunBy("CounterIT", removal)).isFalse();
+        assertThat(isRunBy("OperationsIT", "import java.util.Map;\n" + removal)).isFalse();
+        assertThat(hasUncalledMethod("{\n    void a() {}\n}", "void a() {}")).isTrue();
     }
 
-    /// If this fails, quote a source file, or add the code to `Snippets` in `tests/scenarios`.
-    @Test
-    void javaBlocksAreTakenFromCompiledSources() {
-        var sources =
-                SourceTree.withExtension("java").stream()
-                        .map(file -> tokens(SourceTree.read(file)))
-                        .toList();
+    /// Whether `code` is quoted from a class that the test uses, and that has no method without a
+    /// caller. If it shows imports, it must show those of that class.
+    private static boolean isRunBy(String test, String code) {
+        return SourceTree.withExtension("java").stream()
+                .filter(file -> file.endsWith(test + ".java"))
+                .map(CodeBlocksTest::sourcesUsedBy)
+                .anyMatch(used ->
+                        used.stream()
+                                .filter(source -> tokens(source).contains(tokens(code)))
+                                .filter(source ->
+                                        imports(code).isEmpty()
+                                                || imports(code).equals(imports(source)))
+                                .anyMatch(source ->
+                                        !hasUncalledMethod(source, String.join("\n", used))));
+    }
 
-        assertThat(unmarked("java"))
-                .filteredOn(block -> {
-                    var code = tokens(block.content);
-                    return sources.stream().noneMatch(source -> source.contains(code));
-                })
-                .isEmpty();
+    /// The test, and the classes of its module that it names, directly or through each other.
+    private static List<String> sourcesUsedBy(Path test) {
+        var name = SourceTree.name(test);
+        var module = SourceTree.ROOT.resolve(name.substring(0, name.indexOf("/src/")));
+        var unused = new ArrayList<>(SourceTree.withExtension("java"));
+        unused.removeIf(file -> !file.startsWith(module) || file.equals(test));
+        var used = new ArrayList<>(List.of(withoutComments(SourceTree.read(test))));
+        for (var i = 0; i < used.size(); i++) {
+            var words = words(used.get(i)).collect(toSet());
+            for (var file : List.copyOf(unused)) {
+                if (words.contains(file.getFileName().toString().replace(".java", ""))) {
+                    unused.remove(file);
+                    used.add(withoutComments(SourceTree.read(file)));
+                }
+            }
+        }
+        return used;
+    }
+
+    private static boolean hasUncalledMethod(String source, String callers) {
+        return PLAIN_METHOD
+                .matcher(source)
+                .results()
+                .anyMatch(method -> words(callers).filter(method.group(1)::equals).count() < 2);
+    }
+
+    private static Stream<String> words(String java) {
+        return Stream.of(java.split("\\W+"));
+    }
+
+    private static List<String> imports(String java) {
+        return java.lines().filter(line -> line.startsWith("import ")).toList();
     }
 
     /// Java code without imports, comments and white space.
     private static String tokens(String java) {
-        return java.lines()
-                .filter(line -> !line.startsWith("import "))
-                .map(line -> withoutComment(line).strip().replace(" ", ""))
-                .collect(joining());
+        return withoutComments(java).replaceAll("(?m)^import .*|\\s", "");
     }
 
-    private static String withoutComment(String line) {
-        var start = (" " + line).indexOf(" //");
-        return start < 0 ? line : line.substring(0, start);
+    private static String withoutComments(String java) {
+        return java.replaceAll("(?m)(^| )//.*", "");
     }
 
     @Test

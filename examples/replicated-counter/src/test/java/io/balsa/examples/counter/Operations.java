@@ -7,11 +7,19 @@ import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipChange.Promote;
 import io.balsa.raft.core.MembershipChange.ReplaceVoters;
 import io.balsa.raft.core.RaftOptions;
+import io.balsa.raft.member.RaftMember;
+import io.balsa.raft.member.RaftMemberBuilder;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.SnapshotOptions;
 import io.balsa.raft.node.SnapshotTransferLimits;
+import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.transport.TransportOptions;
+import io.balsa.tls.Credentials;
+import io.balsa.tls.TlsException;
+import io.balsa.tls.TlsFiles;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -81,6 +89,17 @@ final class Operations {
         var throttled = SnapshotTransferLimits.DEFAULT.withBytesPerSecondMax(10 << 20);
         var options = SnapshotOptions.DEFAULT.withTransfer(throttled);
         return options;
+    }
+
+    /// A member that authenticates its peers and encrypts its traffic.
+    static <R> RaftMemberBuilder<R> withTls(
+            StateMachine<R> machine, Path certificate, Path key, Path authority)
+            throws TlsException {
+        var files = new TlsFiles(new TlsFiles.CertificateAndKey(certificate, key), authority);
+        var credentials = Credentials.open("member", files);
+        var builder =
+                RaftMember.of(machine).transportOptions(TransportOptions.DEFAULT.with(credentials));
+        return builder;
     }
 
     private static boolean hasFollowers(RaftState state) {

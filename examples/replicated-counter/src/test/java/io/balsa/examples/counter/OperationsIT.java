@@ -8,8 +8,11 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.member.MemberAddresses;
 import io.balsa.raft.member.RaftMember;
+import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftNode;
+import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.tls.TlsException;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,17 +35,21 @@ class OperationsIT {
     private MemberAddresses addresses = MemberAddresses.NONE;
 
     @BeforeEach
-    void startMembersThatBelongToNoGroup() throws IOException {
+    void startMembersThatBelongToNoGroup() throws IOException, TlsException {
+        var authority = TestAuthority.named("members");
+        var trusted = authority.write(directory.resolve("ca.pem"));
+        var own = authority.issue("member").write(directory, "member");
         addresses = MemberAddresses.parse(FreePorts.members(4));
         for (var id = 1; id <= 4; id++) {
             var counter = new Counter();
             counters.put(id, counter);
             members.put(
                     id,
-                    RaftMember.of(counter)
+                    Operations.withTls(counter, own.certificate(), own.key(), trusted)
                             .id(id)
                             .listen(address(id))
                             .contacts(addresses)
+                            .options(Operations.leaseReads())
                             .snapshotOptions(Operations.gentleSnapshots())
                             .dataDirectory(directory.resolve("data-" + id))
                             .checked()
@@ -76,7 +83,7 @@ class OperationsIT {
         node(1).await().leader(MemberId.of(4), Operations.TIMEOUT).join();
         Operations.remove(node(1), MemberId.of(2));
         assertThat(node(4).state().effective().membership().isVoter(MemberId.of(2))).isFalse();
-        assertThat(Operations.leaseReads().hasLease()).isTrue();
+        assertThat(node(4).read(Consistency.LEASE, counter(4)::value).join()).isEqualTo(13);
     }
 
     private RaftNode<Long> node(int id) {

@@ -19,6 +19,7 @@ import io.balsa.raft.node.Transport;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.micrometer.core.instrument.FunctionTimer;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
@@ -47,7 +48,13 @@ class RaftMetersTest {
     @AutoClose private final RaftNode<Integer> node = start(ONE, alone());
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
-    @AutoClose private final RaftMeters meters = new RaftMeters(node, Tags.of("group", "orders"));
+    @AutoClose private final RaftMeters meters = bind(node, registry);
+
+    private static RaftMeters bind(RaftNode<?> node, MeterRegistry registry) {
+        var meters = new RaftMeters(node, Tags.of("group", "orders"));
+        meters.bindTo(registry);
+        return meters;
+    }
 
     private RaftNode<Integer> start(MemberId member, @Nullable Membership bootstrap) {
         var environment =
@@ -69,7 +76,6 @@ class RaftMetersTest {
 
     @Test
     void showsTheStateOfAMember() {
-        meters.bindTo(registry);
         node.await().role(Role.Leader.class, LONG).join();
         node.propose(UTF_8.encode("x")).join();
         node.await().committed(3, LONG).join();
@@ -88,7 +94,6 @@ class RaftMetersTest {
 
     @Test
     void countsWhatAMemberDoes() {
-        meters.bindTo(registry);
         node.await().role(Role.Leader.class, LONG).join();
         node.propose(UTF_8.encode("x")).join();
         assertThat(node.propose(ByteBuffer.allocate(101))).isCompletedExceptionally();
@@ -102,8 +107,6 @@ class RaftMetersTest {
 
     @Test
     void everyMeterHasADescriptionAndQuantitiesHaveAUnit() {
-        meters.bindTo(registry);
-
         assertThat(registry.getMeters())
                 .allSatisfy(meter -> assertThat(meter.getId().getDescription()).isNotBlank());
         assertThat(unit("raft.voters")).isEqualTo("members");
@@ -120,7 +123,6 @@ class RaftMetersTest {
 
     @Test
     void timesEntriesAndWritesInSeconds() {
-        meters.bindTo(registry);
         node.await().role(Role.Leader.class, LONG).join();
         var median =
                 registry.get("raft.entry.percentile")
@@ -150,7 +152,6 @@ class RaftMetersTest {
 
     @Test
     void timesAreHistogramsThatPrometheusCanRead() {
-        meters.bindTo(registry);
         node.await().role(Role.Leader.class, LONG).join();
         node.propose(UTF_8.encode("x")).join();
         node.close();
@@ -168,7 +169,6 @@ class RaftMetersTest {
 
     @Test
     void showsWhatALeaderKnowsOfItsFollowers() {
-        meters.bindTo(registry);
         node.await().role(Role.Leader.class, LONG).join();
         try (var _ = start(TWO, null)) {
             node.membership().addLearner(TWO, "nowhere", false).join();

@@ -18,16 +18,12 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /// The classes in docs/use/quarkus.md are those of this package. They work in a container for CDI,
 /// the standard that Quarkus follows.
 class QuarkusGuideIT {
-    private static final Path SOURCES = Path.of("src/test/java/io/balsa/embedded/shop");
-
     /// Replaces `application.properties`. The container subclasses it.
     static class Settings implements Extension {
         private final Map<String, String> values;
@@ -59,15 +55,6 @@ class QuarkusGuideIT {
                 .addExtensions(new Settings(settings))
                 .addBeanClasses(SettingsProducer.class, Reports.class, producer)
                 .initialize();
-    }
-
-    @Test
-    void showsClassesThatCompile() throws Exception {
-        var page = Files.readString(Path.of("../../docs/use/quarkus.md"));
-        for (var name : List.of("ClientProducer", "MemberProducer", "Reports")) {
-            var source = Files.readString(SOURCES.resolve(name + ".java"));
-            assertThat(page).contains(source.substring(source.indexOf("@Singleton")));
-        }
     }
 
     @Test

@@ -83,7 +83,7 @@ final class ShellSession implements AutoCloseable {
     }
 
     /// Replaces the documented ports in `text`, each always by the same free port.
-    String withFreePorts(String text) {
+    private String withFreePorts(String text) {
         return PORT.matcher(text)
                 .replaceAll(port ->
                         ports.computeIfAbsent(port.group(), _ -> FreePorts.one()).toString());

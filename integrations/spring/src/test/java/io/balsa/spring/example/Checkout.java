@@ -1,10 +1,11 @@
-package io.balsa.spring;
+package io.balsa.spring.example;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.spring.BalsaLockRegistry;
 
 import java.time.Duration;
 
-class Checkout {
+public class Checkout {
     public static void main(String[] members) throws Exception {
         try (var client = BalsaClient.of(members)) {
             var locks = new BalsaLockRegistry(client.recipes(), "locks/");

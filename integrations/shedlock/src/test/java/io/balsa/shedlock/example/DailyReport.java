@@ -1,6 +1,7 @@
-package io.balsa.shedlock;
+package io.balsa.shedlock.example;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.shedlock.BalsaLockProvider;
 
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -8,7 +9,7 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import java.time.Duration;
 import java.time.Instant;
 
-class DailyReport {
+public class DailyReport {
     public static void main(String[] members) {
         try (var client = BalsaClient.of(members)) {
             var executor = new DefaultLockingTaskExecutor(new BalsaLockProvider(client));

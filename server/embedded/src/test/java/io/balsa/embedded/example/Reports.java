@@ -1,11 +1,12 @@
-package io.balsa.embedded;
+package io.balsa.embedded.example;
 
 import io.balsa.client.Operation;
 import io.balsa.client.Transaction;
+import io.balsa.embedded.EmbeddedMember;
 
 import java.nio.file.Path;
 
-class Reports {
+public class Reports {
     public static void main(String[] arguments) throws Exception {
         try (var member = EmbeddedMember.start(Path.of(arguments[0]))) {
             var keys = member.client().keys();

@@ -1,9 +1,10 @@
-package io.balsa.vertx;
+package io.balsa.vertx.example;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.vertx.VertxCluster;
 import io.vertx.core.Vertx;
 
-class Greeter {
+public class Greeter {
     public static void main(String[] members) {
         try (var client = BalsaClient.of(members)) {
             var manager = new VertxCluster(client, "shop/");

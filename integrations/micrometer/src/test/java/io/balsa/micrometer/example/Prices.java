@@ -1,10 +1,11 @@
-package io.balsa.micrometer;
+package io.balsa.micrometer.example;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientOptions;
+import io.balsa.micrometer.ClientMeters;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 
-class Prices {
+public class Prices {
     public static void main(String[] members) {
         var registry = new SimpleMeterRegistry();
         var meters = new ClientMeters(registry);
