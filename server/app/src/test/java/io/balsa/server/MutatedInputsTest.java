@@ -63,7 +63,7 @@ class MutatedInputsTest {
     private static final ThreadMXBean THREADS =
             ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
-    private final SplittableRandom random = new SplittableRandom(1);
+    private final SplittableRandom random = new SplittableRandom(Long.getLong("mutations.seed", 1));
     private int rejections;
 
     @TempDir private Path directory;

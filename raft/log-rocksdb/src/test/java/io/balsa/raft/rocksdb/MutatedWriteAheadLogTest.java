@@ -30,7 +30,7 @@ class MutatedWriteAheadLogTest {
     /// The large one lies in two blocks.
     private static final List<Integer> ENTRY_BYTES = List.of(10, 700, 33_000, 0, 50, 1_500);
 
-    private final SplittableRandom random = new SplittableRandom(1);
+    private final SplittableRandom random = new SplittableRandom(Long.getLong("mutations.seed", 1));
 
     /// Where each write begins.
     private final List<Integer> starts = new ArrayList<>();

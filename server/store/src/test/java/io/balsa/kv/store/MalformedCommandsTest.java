@@ -75,7 +75,7 @@ class MalformedCommandsTest {
 
     @Test
     void survivesMutatedCommands() {
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(Long.getLong("mutations.seed", 1));
         var end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
         for (var seed = 0; System.nanoTime() < end; seed++) {
             var bytes = encoded(seed);
@@ -88,7 +88,7 @@ class MalformedCommandsTest {
 
     @Test
     void survivesRandomBytes() {
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(Long.getLong("mutations.seed", 1));
         for (var i = 0; i < 100_000; i++) {
             var bytes = new byte[random.nextInt(2, 40)];
             random.nextBytes(bytes);

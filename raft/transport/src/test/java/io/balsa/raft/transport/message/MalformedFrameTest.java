@@ -109,7 +109,7 @@ class MalformedFrameTest {
     /// messages.
     @Test
     void failsOnlyWithMalformedFrame() throws IOException {
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(Long.getLong("mutations.seed", 1));
         var intact = intactFrame();
         var body = Arrays.copyOf(intact, intact.length - FrameChecksum.FIELD_BYTES);
         var rejected = 0;

@@ -42,7 +42,7 @@ class MutatedRequestsTest {
         "{", "}", "[", "]", ",", ":", "\"", "null", "true", "-1", "1e999", "\\u0000", "é", " ", "{}"
     };
 
-    private final SplittableRandom random = new SplittableRandom(1);
+    private final SplittableRandom random = new SplittableRandom(Long.getLong("mutations.seed", 1));
 
     private String mutated(String valid) {
         var text = new StringBuilder(valid);

@@ -33,7 +33,7 @@ class MutatedStateTest {
     private static final long SECONDS = Long.getLong("mutations.seconds", 2);
     private static final long[] EXTREMES = {0, 1, -1, Integer.MAX_VALUE, Long.MAX_VALUE};
 
-    private final SplittableRandom random = new SplittableRandom(1);
+    private final SplittableRandom random = new SplittableRandom(Long.getLong("mutations.seed", 1));
 
     private final LoggedStore store = new LoggedStore(StoreOptions.DEFAULT);
 
