@@ -1,70 +1,94 @@
 #!/usr/bin/env bash
-# Runs the tests that are too long for `mvn verify`, one suite after the other, and prints a summary.
+# Runs the tests that are too long for `mvn verify`, one suite after the other, and prints the results of all suites.
 #
-#   scripts/nightly.sh [SUITE ...]    all suites by default, which takes hours
-#   scripts/nightly.sh --list
+#   scripts/nightly.sh [OPTION ...] [SUITE ...]    all suites by default
 #
-# A suite that lacks a program or a privilege is skipped, with the reason. Logs are in target/nightly.
-# shellcheck disable=SC2016,SC2048,SC2317,SC2329 # The commands of the table are evaluated later.
+#   --exclude A,B   do not run these suites
+#   --resume        do not run suites that have passed on this commit
+#   --seed N        the seed, to repeat a run (default: random)
+#   --long          multiply the numbers of seeds, the durations and the timeout by ten
+#   --list          print the names of the suites
+#
+# It installs what a suite needs (see provide.sh). A suite fails if it cannot run, skips a test, or takes more than 30
+# minutes. Logs and results are in target/nightly.
+# shellcheck disable=SC2016,SC2317,SC2329 # The commands of the table are evaluated later.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit
 logs=target/nightly
+timeout_seconds=1800
 
-# NAME | REQUIRED PROGRAMS | COMMAND
+# NAME | NEEDS | COMMAND. Every budget of seeds or seconds is here, multiplied by `scale`.
 suites='
-static-analysis |                  | maven compile -pl tests/static-analysis -Danalyzed.sources=*
-slow-tests      |                  | maven verify --fail-at-end -Dgroups=nightly -DexcludedGroups=soak
-documents       |                  | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
-chaos           | root ip nft go   | chaos -Dchaos.seconds=300 -Dchaos.members=5 -Dchaos.seed=$RANDOM
-applications    | root ip nft      | tests tests/scenarios HostileApplicationsIT -Dapplications.seconds=300 -Dapplications.seed=$RANDOM
-simulation      |                  | tests tests/simulation SoakTest -Psoak -Dsim.seeds=10000
-host-seeds      |                  | tests tests/simulation HostSimulationTest -Dsim.seeds=2000
-server-seeds    |                  | ./balsa simulate --seeds 20000
-autopilot-seeds |                  | ./balsa simulate --autopilot --seeds 2000
-backup-seeds    |                  | ./balsa simulate --backup --seeds 2000
-exhaustive      |                  | tests tests/simulation ExhaustiveSoakTest -Psoak -Dcheck.bounds=3,3,1,1,0,false,false,PROPOSALS_ONLY
-mutants         |                  | tests tests/simulation MutantsTest -Pmutants -Dmutants.every=20
-fuzz            |                  | tests server/app Mutated*Test,Malformed*Test -Dmutations.seconds=30
-vertx           |                  | tests integrations/vertx *OfVertxIT
-shedlock        |                  | tests integrations/shedlock ShedLockKitIT -Dshedlock.kit
-packages        | root dpkg        | deploy/packages/check.sh
-differential    | etcd             | tests/compatibility/differential/run.sh
-etcdctl         | etcd etcdctl     | each tests/compatibility/etcdctl/{commands,members,migrate,recovery,snapshot}.sh
-etcdctl-compare | etcd etcdctl     | each compare tests/compatibility/etcdctl/{auth,lock,watch}.sh
-flags           | etcd             | tests/compatibility/flags/run.sh
-configurations  | etcdctl openssl  | tests/compatibility/configurations/run.sh
-listeners       | etcdctl openssl python3 | tests/compatibility/listeners/run.sh
-tls             | etcdctl openssl  | tests/compatibility/tls/run.sh
-metrics         | ETCD37_HOME etcdctl python3 | ETCD=$ETCD37_HOME/etcd tests/compatibility/metrics/run.sh
+simulation      | | tests tests/simulation SoakTest -Psoak -Dsim.first=$seed -Dsim.seeds=$((1000 * scale))
+host-seeds      | | tests tests/simulation HostSimulationTest -Dsim.first=$seed -Dsim.seeds=$((200 * scale))
+server-seeds    | | ./balsa simulate --seed $seed --seeds $((2000 * scale))
+autopilot-seeds | | ./balsa simulate --autopilot --seed $seed --seeds $((200 * scale))
+backup-seeds    | | ./balsa simulate --backup --seed $seed --seeds $((200 * scale))
+mutants         | | tests tests/simulation MutantsTest -Pmutants -Dmutants.every=$((20 / scale))
+fuzz            | | tests server/app "Mutated*Test,Malformed*Test" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
+chaos           | root ip nft mkfs go | chaos -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.seconds=$((90 * scale))
+applications    | root ip nft mkfs | tests tests/scenarios HostileApplicationsIT -Dapplications.seed=$seed -Dapplications.seconds=$((60 * scale))
+differential    | etcd | tests/compatibility/differential/run.sh $((20000 * scale)) $seed
+
+static-analysis | | maven compile -pl tests/static-analysis "-Danalyzed.sources=*"
+exhaustive      | | tests tests/simulation ExhaustiveSoakTest -Psoak -Dcheck.bounds=3,3,1,1,0,false,false,PROPOSALS_ONLY
+planted-bugs    | | tagged "*Bugs*Test" -pl tests/simulation -am
+overload        | | tagged "**/scenarios/overload/*IT" -pl tests/scenarios -am
+scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!HostileApplicationsIT" -pl tests/scenarios -am
+slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!ShedLockKitIT,!**/scenarios/**/*" -Dfaults.seed=$seed
+documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
+packages        | root dpkg | deploy/packages/check.sh
+cgroup          | root etcdctl openssl | tests/compatibility/cgroup/run.sh
+
+vertx           | | tests integrations/vertx "*OfVertxIT"
+shedlock        | | tests integrations/shedlock ShedLockKitIT
+etcdctl         | etcd etcdctl | each tests/compatibility/etcdctl/{commands,members,migrate,recovery,snapshot}.sh
+etcdctl-compare | etcd etcdctl | each compare tests/compatibility/etcdctl/{auth,lock,watch}.sh
+flags           | etcd | tests/compatibility/flags/run.sh
+configurations  | etcdctl ip openssl | tests/compatibility/configurations/run.sh
+listeners       | etcdctl openssl python | tests/compatibility/listeners/run.sh
+tls             | etcdctl openssl | tests/compatibility/tls/run.sh
+metrics         | etcd37 etcdctl python | ETCD=$ETCD37_HOME/etcd tests/compatibility/metrics/run.sh
 prometheus      | promtool openssl | tests/compatibility/prometheus/run.sh
 haproxy         | haproxy etcdctl openssl | tests/compatibility/haproxy/run.sh
-seaweedfs       | python3 micromamba | tests/compatibility/seaweedfs/run.sh
-h2spec          | go openssl       | tests/compatibility/h2spec/run.sh
-grpc-interop    | go               | tests/compatibility/grpc-interop/run.sh
-go-client       | go openssl       | tests/compatibility/go-client/run.sh
-kubernetes      | go               | tests/compatibility/kubernetes/run.sh
-kubeadm         | etcdctl ip jq micromamba | tests/compatibility/kubeadm/run.sh
-control-plane   | etcdctl ip jq micromamba go | tests/compatibility/control-plane/run.sh
-helm            | root containerd podman etcd micromamba | tests/compatibility/helm/run.sh
-cgroup          | root etcdctl openssl | tests/compatibility/cgroup/run.sh
-valkeyrie       | go               | tests/compatibility/valkeyrie/run.sh
-coredns         | go               | tests/compatibility/coredns/run.sh
-python          | python3 openssl  | tests/compatibility/python/run.sh
-etcd3gw         | python3          | tests/compatibility/etcd3gw/run.sh
-node            | npm openssl      | tests/compatibility/node/run.sh
-patroni         | patroni          | tests/compatibility/patroni/run.sh
-java17          | JAVA17_HOME      | tests/compatibility/java17/run.sh
-libraries       | JAVA17_HOME openssl | tests/compatibility/libraries/run.sh
+seaweedfs       | weed python | tests/compatibility/seaweedfs/run.sh
+h2spec          | go openssl | tests/compatibility/h2spec/run.sh
+grpc-interop    | go | tests/compatibility/grpc-interop/run.sh
+go-client       | go openssl | tests/compatibility/go-client/run.sh
+kubernetes      | go | tests/compatibility/kubernetes/run.sh
+kubeadm         | kubernetes etcdctl ip jq | tests/compatibility/kubeadm/run.sh
+control-plane   | kubernetes etcdctl ip jq go | tests/compatibility/control-plane/run.sh
+helm            | root kubernetes helm coredns containerd runc cni iptables conntrack catatonit podman debootstrap etcd etcdctl ip jq | tests/compatibility/helm/run.sh
+valkeyrie       | go | tests/compatibility/valkeyrie/run.sh
+coredns         | go | tests/compatibility/coredns/run.sh
+python          | python openssl | tests/compatibility/python/run.sh
+etcd3gw         | python | tests/compatibility/etcd3gw/run.sh
+node            | npm openssl | tests/compatibility/node/run.sh
+patroni         | patroni postgres | tests/compatibility/patroni/run.sh
+java17          | jdk17 | tests/compatibility/java17/run.sh
+libraries       | jdk17 openssl | tests/compatibility/libraries/run.sh
 '
 
+# --- commands of the table
+
 maven() {
-  mvn -B -ntp -Dtest.timeout='2 h' "$@"
+  mvn -B -ntp -Dtest.timeout="$((timeout_seconds * scale)) s" "$@"
+}
+
+# junit CLASSES [OPTION ...]: fails if no test matches. It builds the jars that ./balsa builds, so that they are compiled once.
+junit() {
+  maven package -DskipChecks -Dtest="$1" -Dsurefire.failIfNoSpecifiedTests=false "${@:2}" |
+    awk '{ print; fflush() } /Tests run: [1-9]/ { ran = 1 } END { if (!ran) print "No test ran."; exit !ran }'
 }
 
 # tests MODULE CLASSES [OPTION ...]
 tests() {
-  maven test -DskipChecks -pl "$1" -am -Dtest="$2" -Dsurefire.failIfNoSpecifiedTests=false \
-    -DexcludedGroups=none "${@:3}"
+  junit "$2" -pl "$1" -am -DexcludedGroups=none "${@:3}"
+}
+
+# tagged CLASSES [OPTION ...]: their tests with the tag `nightly`.
+tagged() {
+  junit "$@" --fail-at-end -Dgroups=nightly -DexcludedGroups=soak
 }
 
 # chaos [OPTION ...]: runs ChaosIT, and checks its history with porcupine, even if the test failed.
@@ -101,49 +125,105 @@ compare() (
   "$1" $etcd $balsa
 )
 
-# Prints the first requirement that this machine lacks.
-missing() {
-  local need
-  for need in "$@"; do
-    case $need in
-      root) [ "$(id -u)" = 0 ] ;;
-      *_HOME) [ -n "${!need:-}" ] ;;
-      *) command -v "$need" >/dev/null ;;
-    esac || { echo "$need" && return; }
+# --- the runner
+
+usage() {
+  echo "nightly.sh: $1; see --help." >&2
+  exit 2
+}
+
+commit() {
+  echo "$(git rev-parse --short=9 HEAD)$([ -z "$(git status --porcelain)" ] || echo -dirty)"
+}
+
+# Ends all processes of the running suite, and gives them half a minute to clean up.
+stop_suite() {
+  [ -n "$group" ] || return 0
+  kill -- "-$group"
+  for _ in {1..30}; do
+    kill -0 -- "-$group" || break
+    sleep 1
   done
+  kill -KILL -- "-$group"
+  group=
+} 2>/dev/null
+
+# run SUITE: its result is a file with one line: COMMIT RESULT SECONDS SEED SCALE
+run() {
+  local needs command result started=$SECONDS log=$logs/$1.log tested
+  tested=$(commit)
+  IFS='|' read -r _ needs command < <(grep "^$1 " <<<"$suites")
+  rm -f "$logs/$1.result"
+  echo "seed=$seed scale=$scale;$command" >"$log"
+  # `timeout` leads a process group of its own.
+  timeout --kill-after 30 $((timeout_seconds * scale)) bash -uo pipefail -c "$(declare -f; declare -p logs timeout_seconds seed scale)
+    . scripts/provide.sh; provide $needs || exit 77; $command" >>"$log" 2>&1 </dev/null &
+  group=$!
+  wait "$group"
+  case $? in
+    0) result=passed ;;
+    77) result=CANNOT-RUN ;;
+    *) result=FAILED ;;
+  esac
+  [ $((SECONDS - started)) -lt $((timeout_seconds * scale)) ] || result=TIMEOUT
+  [ $result != passed ] || ! grep -aE '^(Skipped|SKIPPED)|Tests run:.* Skipped: [1-9]' "$log" || result=SKIPPED
+  stop_suite
+  echo "$tested $result $((SECONDS - started)) $seed $scale" >"$logs/$1.result"
+  echo "$1: $result after $((SECONDS - started)) s, see $log"
+}
+
+# Results from a tree with uncommitted changes do not count, and neither do short ones in a long run.
+has_passed() {
+  local tested result its_scale
+  [ -e "$logs/$1.result" ] && read -r tested result _ _ its_scale <"$logs/$1.result" &&
+    [[ $result = passed && $tested = "$(commit)" && $tested != *-dirty && $its_scale -ge $scale ]]
+}
+
+print_table() {
+  local name tested result seconds its_seed its_scale passed=0 total=0 format='%-16s %-16s %-11s %7s  %s\n'
+  # shellcheck disable=SC2059
+  printf "\n$format" Suite Commit Result Time Options
+  for name in $names; do
+    if [[ $excluded = *" $name "* ]]; then
+      printf '%-16s %-16s excluded\n' "$name" -
+    elif [ -e "$logs/$name.result" ]; then
+      read -r tested result seconds its_seed its_scale <"$logs/$name.result"
+      # shellcheck disable=SC2059
+      printf "$format" "$name" "$tested" "$result" "$seconds s" "--seed $its_seed$([ "$its_scale" = 1 ] || echo ' --long')"
+      if has_passed "$name"; then passed=$((passed + 1)) total=$((total + seconds)); fi
+    else
+      printf '%-16s %-16s not run\n' "$name" -
+    fi
+  done
+  echo "$passed of $(wc -w <<<"$names") suites have passed on $(commit), in $((total / 60)) minutes."
 }
 
 names=$(awk 'NF { print $1 }' <<<"$suites")
-case ${1:-} in
-  -h | --help) exec sed -n '2,7s/^# \{0,1\}//p' scripts/nightly.sh ;;
-  --list) echo "$names" && exit ;;
-esac
-for name in "$@"; do
-  grep -qxF -- "$name" <<<"$names" || {
-    echo "nightly.sh: there is no suite '$name'; --list prints them." >&2
-    exit 2
-  }
+selected='' excluded=' ' resume=false seed=$((RANDOM * 32768 + RANDOM)) scale=1 group=''
+while [ $# -gt 0 ]; do
+  case $1 in
+    -h | --help) exec sed -n '2,13s/^# \{0,1\}//p' scripts/nightly.sh ;;
+    --list) echo "$names" && exit ;;
+    --resume) resume=true ;;
+    --long) scale=10 ;;
+    --seed) [[ ${2:-} =~ ^[0-9]+$ ]] || usage '--seed needs a number'; seed=$2 && shift ;;
+    --exclude) [ $# -gt 1 ] || usage '--exclude needs names'; excluded+="${2//,/ } " && shift ;;
+    *) selected+=" $1" ;;
+  esac
+  shift
+done
+for name in $selected $excluded; do
+  grep -qxF -- "$name" <<<"$names" || usage "there is no suite or option '$name'"
 done
 
 mkdir -p "$logs"
-: >"$logs/summary.txt"
-for name in ${*:-$names}; do
-  IFS='|' read -r _ needs command < <(grep "^$name " <<<"$suites")
-  # shellcheck disable=SC2086
-  need=$(missing $needs)
-  started=$SECONDS
-  echo "Running $name" >&2
-  if [ -n "$need" ]; then
-    outcome="SKIPPED  needs $need"
-  elif (echo "$command" && eval "$command") >"$logs/$name.log" 2>&1 </dev/null; then
-    outcome=passed
-  else
-    outcome="FAILED   see $logs/$name.log"
-  fi
-  printf '%-16s %5d s  %s\n' "$name" $((SECONDS - started)) "$outcome" >>"$logs/summary.txt"
-  [ -n "$need" ] || sed -n 's/^Skipped /    skipped /p' "$logs/$name.log" >>"$logs/summary.txt"
+trap stop_suite EXIT
+echo "Commit $(commit), seed $seed"
+status=0
+for name in ${selected:-$names}; do
+  if [[ $excluded = *" $name "* ]] || { $resume && has_passed "$name"; }; then continue; fi
+  run "$name"
+  grep -q ' passed ' "$logs/$name.result" || status=1
 done
-
-printf '\n== Nightly summary ==\n'
-cat "$logs/summary.txt"
-! grep -q FAILED "$logs/summary.txt"
+print_table | tee "$logs/summary.txt"
+exit $status

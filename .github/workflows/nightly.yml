@@ -25,8 +25,8 @@ jobs:
         with:
           go-version: stable
           cache: false
-      - run: sudo apt-get update && sudo apt-get install -y etcd-server etcd-client nftables patroni postgresql
-      # The chaos tests need root for network namespaces and mounts.
+      - uses: mamba-org/setup-micromamba@v2
+      # Root installs packages, and creates namespaces and mounts. A suite that cannot run fails the job.
       - run: sudo --preserve-env env "PATH=$PATH" "JAVA17_HOME=$JAVA_HOME_17_X64" scripts/nightly.sh
       - if: always()
         uses: actions/upload-artifact@v4

@@ -2,18 +2,16 @@
 # Simulates three machines for kubeadm, and plays their kubelet. Sourced by kubeadm/run.sh and control-plane/run.sh.
 #
 # kubeadm writes fixed paths and ports, so each node has its own network, /etc/kubernetes and /var/lib. That takes Linux
-# with user namespaces, but no privileges. Needs ip, jq, nsenter and unshare.
+# with user namespaces, but no privileges. Needs ip, jq, nsenter, unshare, and kubeadm, kubectl and the control plane
+# on the PATH. scripts/nightly.sh installs them.
 #
-# KUBERNETES_BIN  a directory with kubeadm, kubectl and the control plane (default: the PATH, or else conda-forge's
-#                 packages, which micromamba installs under target/)
-# ETCD            a real etcd to start instead of Balsa, which checks the expectations
+# ETCD  a real etcd to start instead of Balsa, which checks the expectations
 
 : "${DEADLINE_SECONDS:=180}"
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
 # shellcheck source-path=SCRIPTDIR
 . "$repository/scripts/cluster.sh"
 
-kubernetes_version=1.34.3
 poll_seconds=1
 # The static pods that run, by names such as etcd-2.
 unset pids
@@ -23,21 +21,12 @@ nodes=()
 
 # --- setup
 
-find_kubernetes() {
-  local installed=$repository/target/kubernetes-$kubernetes_version
-  PATH=${KUBERNETES_BIN:+$KUBERNETES_BIN:}$PATH:$installed/bin
-  hash kubeadm kubectl kube-apiserver kube-controller-manager kube-scheduler 2>/dev/null && return
-  command -v micromamba >/dev/null || usage "This script needs kubeadm, kubectl and Kubernetes' control plane. Set \
-KUBERNETES_BIN to their directory, or install micromamba, which gets them from conda-forge"
-  micromamba create --yes --quiet --prefix "$installed" --channel conda-forge \
-    "kubernetes-server=$kubernetes_version" "kubernetes-client=$kubernetes_version"
-}
-
 # Starts the script again in namespaces of its own. They have no network, and all their processes end with it.
 isolate() {
   local isolated=(unshare --map-root-user --net --mount --pid --mount-proc --kill-child)
   [ $$ != 1 ] || return 0
-  find_kubernetes
+  hash kubeadm kubectl kube-{apiserver,controller-manager,scheduler} ||
+    usage "This script needs Kubernetes' programs: scripts/nightly.sh installs them"
   "${isolated[@]}" true || usage 'This script needs user namespaces: run it as root, or enable them'
   # The launcher of a source tree may have to build first.
   "${ETCD:-$balsa}" --version

@@ -2,37 +2,26 @@
 # A real single-node Kubernetes: control plane, kubelet, containerd, kube-proxy and CoreDNS. Sourced by run.sh.
 #
 # It runs in namespaces and cgroups of its own, so it changes nothing on the machine, and all its processes end with the
-# script. It pulls no image. Needs root, and from Debian:
+# script. It pulls no image. Needs root, and the programs that scripts/nightly.sh installs for the suite `helm`.
 #
-#   apt install containerd runc containernetworking-plugins iptables conntrack catatonit podman etcd-server jq
-#
-# KUBERNETES_BIN  directories with Kubernetes' programs, helm and coredns (default: the PATH, or else conda-forge's
-#                 packages, which micromamba installs under target/)
-# PODMAN          the podman command (default: podman)
+# PODMAN  the podman command (default: podman)
 
 : "${DEADLINE_SECONDS:=600}"
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd -P)
 # shellcheck source-path=SCRIPTDIR
 . "$repository/scripts/cluster.sh"
 
-kubernetes_version=1.34.3
 poll_seconds=2
 node_address=10.88.0.1
 read -r -a podman <<<"${PODMAN:-podman}"
 unset pids
 declare -A pids=()
 
-find_programs() {
-  local installed=$repository/target/kubernetes-node-$kubernetes_version
-  PATH=${KUBERNETES_BIN:+$KUBERNETES_BIN:}$PATH:$installed/bin
+require_programs() {
   [ "$(id -u)" = 0 ] || usage 'This script needs root'
-  hash containerd ctr runc iptables catatonit etcd etcdctl jq "${podman[0]}" ||
-    usage 'Install the Debian packages that tests/compatibility/helm/node.sh lists'
-  hash kubectl kubelet kube-{apiserver,controller-manager,scheduler,proxy} helm coredns 2>/dev/null && return
-  command -v micromamba >/dev/null || usage "This script needs Kubernetes' programs, helm and coredns. Set \
-KUBERNETES_BIN to their directory, or install micromamba, which gets them from conda-forge"
-  micromamba create --yes --quiet --prefix "$installed" --channel conda-forge \
-    kubernetes-{server,node,client}="$kubernetes_version" kubernetes-helm coredns
+  hash containerd ctr runc iptables catatonit etcd etcdctl jq "${podman[0]}" \
+    kubectl kubelet kube-{apiserver,controller-manager,scheduler,proxy} helm coredns ||
+    usage 'Programs are missing: scripts/nightly.sh helm installs them'
 }
 
 # --- isolation

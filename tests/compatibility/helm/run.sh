@@ -240,7 +240,7 @@ for name in "$@"; do
   [[ " ${steps[*]} " == *" $name "* ]] || usage "There is no step '$name'. The steps are: ${steps[*]}"
 done
 [ $# -gt 0 ] || set -- "${steps[@]}"
-find_programs
+require_programs
 if [ $$ != 1 ]; then
   [ "${BUILD_IMAGE:-true}" = false ] || build_image
   run_isolated "$@"

@@ -4,11 +4,10 @@
 #
 #   tests/compatibility/seaweedfs/run.sh
 #
-# WEED            SeaweedFS's program (default: conda-forge's, which micromamba installs under target/)
 # OUTAGE_SECONDS  how long it is down (default: 60)
 # MOMENTS         how many moments are restored (default: 20)
 #
-# Needs python3.
+# Needs python3, and SeaweedFS's `weed` on the PATH. scripts/nightly.sh installs it.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 # shellcheck source=tests/compatibility/members.sh
@@ -17,14 +16,6 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 election_millis=2000
 s3='' load=''
 export AWS_ACCESS_KEY_ID=balsa AWS_SECRET_ACCESS_KEY=secret-of-this-test
-
-find_weed() {
-  local installed=$here/../../../target/seaweedfs
-  weed=${WEED:-$installed/bin/weed}
-  [ ! -x "$weed" ] || return 0
-  command -v micromamba >/dev/null || usage 'This script needs SeaweedFS. Set WEED to its program, or install micromamba'
-  micromamba create --yes --quiet --prefix "$installed" --channel conda-forge seaweedfs=4.18
-}
 
 configure_s3() {
   local service
@@ -53,7 +44,7 @@ stores_objects() {
 }
 
 start_s3() {
-  (cd "$work_dir/s3" && exec "$weed" server "${s3_options[@]}") >>"$work_dir/s3.txt" 2>&1 9>&- &
+  (cd "$work_dir/s3" && exec weed server "${s3_options[@]}") >>"$work_dir/s3.txt" 2>&1 9>&- &
   s3=$!
   await 'SeaweedFS stores objects' stores_objects
 }
@@ -99,7 +90,7 @@ stop_others() {
   finish "$result"
 }
 
-find_weed
+hash weed || usage 'This script needs SeaweedFS: scripts/nightly.sh seaweedfs installs it'
 begin
 trap stop_others EXIT
 step 'Start SeaweedFS, and three members under load'

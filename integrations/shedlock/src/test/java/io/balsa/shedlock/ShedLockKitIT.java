@@ -9,15 +9,12 @@ import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// ShedLock's test kit for providers. It sleeps and expects responses within milliseconds, so it
-/// runs only on request, on an idle machine.
-@EnabledIfSystemProperty(
-        named = "shedlock.kit",
-        matches = "true",
-        disabledReason = "needs an idle machine; runs in scripts/nightly.sh")
+/// needs an idle machine.
+@Tag("nightly")
 class ShedLockKitIT extends AbstractExtensibleLockProviderIntegrationTest {
     @RegisterExtension final TestCluster cluster = new TestCluster();
 
