@@ -1,31 +1,29 @@
-# Draws the SVG of `benchmarks/run chart`: one bar per input line, on a log scale, to the right where Balsa is better.
-#
-# Tab-separated input: label, which is better (higher or lower), unit, Balsa's value, etcd's value.
-# Variables: title, caption.
+# Draws the README's chart: one bar per line of report.sh's `chart_rows`, on a log scale, to the right where Balsa is better.
 
 BEGIN {
-  FS = "\t"
+  FS = "|"
+  title = "Balsa compared with etcd, three members each"
   width = 860; top = 84; row_height = 40; center = 600; half_width = 230
   # The axis extends to this ratio on both sides.
   limit = 4
 }
 
 {
-  if ($4 <= 0 || $5 <= 0) {
-    print "no result for: " $1 > "/dev/stderr"
-    failed = 1
-    exit 1
-  }
-  label[NR] = $1
-  values[NR] = "Balsa " number($4) $3 " · etcd " number($5) $3
-  advantage[NR] = $2 == "higher" ? $4 / $5 : $5 / $4
-  while (advantage[NR] > limit || advantage[NR] < 1 / limit) limit *= 2
+  rows++
+  wanted[ours[rows] = $1 SUBSEP "Balsa" ($2 ? ", " $2 : "")]
+  wanted[theirs[rows] = $1 SUBSEP "etcd" ($2 ? ", " $2 : "")]
+  better[rows] = $3; unit[rows] = $4; label[rows] = $5
+}
+
+function compare(row, balsa, etcd) {
+  values[row] = "Balsa " number(balsa) unit[row] " · etcd " number(etcd) unit[row]
+  advantage[row] = better[row] == "higher" ? balsa / etcd : etcd / balsa
+  while (advantage[row] > limit || advantage[row] < 1 / limit) limit *= 2
 }
 
 function number(value) {
   if (value < 10) return sprintf("%.2f", value)
-  value = int(value + 0.5)
-  return value < 1000 ? value : sprintf("%d,%03d", value / 1000, value % 1000)
+  return with_commas(int(value + 0.5))
 }
 
 function x_of(ratio) { return center + half_width * log(ratio) / log(limit) }
@@ -56,7 +54,9 @@ function bar(row,   y, x, is_better, factor, class) {
 
 END {
   if (failed) exit 1
-  bottom = top + NR * row_height
+  run = latest("yardstick", wanted)
+  for (row = 1; row <= rows; row++) compare(row, result[run, ours[row]] + 0, result[run, theirs[row]] + 0)
+  bottom = top + rows * row_height
   height = bottom + 62
   printf "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" viewBox=\"0 0 %d %d\" role=\"img\">\n",
     width, height, width, height
@@ -81,9 +81,9 @@ END {
     grid_line(x_of(ratio), "grid", ratio "×")
     grid_line(x_of(1 / ratio), "grid", ratio "×")
   }
-  for (row = 1; row <= NR; row++) bar(row)
+  for (row = 1; row <= rows; row++) bar(row)
   grid_line(center, "axis", "1×")
   text(20, bottom + 18, "note", "Ratios on a log scale")
-  text(20, height - 16, "note", caption)
+  text(20, height - 16, "note", "Default settings, etcd's Go client. CPU time is that of all three members. Recorded " source[run] ".")
   print "</svg>"
 }

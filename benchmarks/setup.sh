@@ -302,3 +302,12 @@ compare_libraries() {
 compare_in_memory() {
   compare_libraries value=0 'java=-Xms6g -Xmx6g --enable-native-access=ALL-UNNAMED' "$@"
 }
+
+# The `figures` of `compare_libraries`. Their columns are the numbers of clients.
+library_figures() {
+  awk -F ' *[|] *' -v OFS='|' '
+    $2 !~ /^[0-9]+$/ { next }
+    $3 ~ / \/ / { gsub(/[.][.]/, " to "); print $3 ": writes/s", $2, $4; print $3 ": p99", $2, $5; next }
+    { print $3 ": writes/s", $2, $4; print $3 ": CPU µs per write", $2, $8 }
+    $9 != "?" { print $3 ": bytes allocated per write", $2, $9 }'
+}

@@ -46,3 +46,7 @@ main() {
       "$(awk '{ print $2 + $3 }' "$scratch/$name" | min_and_median)"
   done
 }
+
+figures() {
+  awk -v OFS='|' '/^(balsa|etcdctl) / && !/^balsa get +[0-9]/ { sub(/^--/, "", $2); print $2, $1, $(NF - 2) " (" $(NF - 3) ")" }'
+}

@@ -63,12 +63,12 @@ table() {
       printf "\n%-24s", title
       for (s = 1; s <= columns; s++) {
         name = intervals[s] == "first" ? "" : (intervals[s] - 1) * seconds " to " intervals[s] * seconds " s"
-        printf " %24s", name
+        printf "  %24s", name
       }
       print ""
       for (g = ratio ? 2 : 1; g <= count; g++) {
         printf "%-24s", (ratio ? clusters[1] " to " : "") clusters[g]
-        for (s = 1; s <= columns; s++) printf " %24s", range(clusters[g], intervals[s])
+        for (s = 1; s <= columns; s++) printf "  %24s", range(clusters[g], intervals[s])
         print ""
       }
     }' "$scratch/results"
@@ -86,13 +86,21 @@ main() {
     done
   done
 
+  [ -z "${etcd:-}" ] || etcd_version
   echo "$(machine); ${opt[clients]} clients; ${opt[rounds]} rounds: median (min to max)"
   all=$(seq -s ' ' "${opt[intervals]}")
   table 'puts/s' 4 '%d' "$all"
-  table 'CPU us/put' 5 '%d' "$all"
+  table 'CPU µs per put' 5 '%d' "$all"
   table "CPU ms, ${opt[first]} puts" 4 '%d' first
   if [ ${#clusters[@]} -gt 1 ]; then
     table 'puts/s, ratio' 4 '%.2f' "$all" ratio
     table 'CPU ms, ratio' 4 '%.2f' first ratio
   fi
+}
+
+figures() {
+  awk -F '  +' -v OFS='|' '
+    $2 ~ / s$/ { title = $1; split($0, interval); next }
+    !NF { title = "" }
+    title { for (at = 2; at <= NF; at++) print $1 ": " title, interval[at], $at }'
 }

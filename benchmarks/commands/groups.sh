@@ -24,3 +24,11 @@ main() {
     "seconds=${opt[seconds]}" "warmup=${opt[warmup]}" "directory=$here/target" "${peers[@]}" \
     "java=${opt[java-options]} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
 }
+
+figures() {
+  awk -F ' *[|] *' -v OFS='|' '$3 ~ /^[0-9,]+$/ {
+    gsub(",", "", $3)
+    name = $2 ":" $3
+    print "writes/s", name, $4; print "CPU µs per write", name, $7; print "ratio to the first", name, $8
+  }'
+}

@@ -58,5 +58,15 @@ main() {
   build_balsa
   build_benchmarks
   [[ ${opt[systems]} != *etcd* ]] || build_etcd
+  [ -z "${etcd:-}" ] || etcd_version
   for system in $(items systems); do measure "$system"; done
+}
+
+figures() {
+  awk -v OFS='|' '
+    $1 == "==" { server = $2 == "balsa," ? "Balsa" : "etcd" }
+    $1 == "footprint" && !seen[server]++ { print "private memory after the store is filled, MiB", server, $6 }
+    $1 == "heap" { print "heap per key, beyond the key itself, bytes", server, $4; print "heap per old version, bytes", server, $13 }
+    $1 == "start" { print "startup after " $5 ", s", server, $2 / 1000 }
+    $1 == "watched" { print "keys listed per second, during updates under five watchers", server, $(NF - 2) }'
 }

@@ -23,3 +23,5 @@ main() {
   fi
   compare_libraries "value=${opt[value-bytes]}" "${peers[@]}"
 }
+
+figures() { library_figures; }

@@ -10,3 +10,5 @@ main() {
   build_benchmarks
   compare_in_memory "program.openraft=$here/openraft/target/release/openraft-in-memory"
 }
+
+figures() { library_figures; }

@@ -27,3 +27,12 @@ main() {
   java_benchmark service.ServiceComparison \
     "etcd=127.0.0.1:$port@${members[0]}" "balsa=127.0.0.1:$second_port@${members[1]}" "${arguments[@]}"
 }
+
+figures() {
+  awk -v OFS='|' '
+    { server = $1 == "balsa" ? "Balsa" : $1; what = $0; sub(/^[a-z]+ +/, "", what) }
+    / idle watches: / { print "heap per idle watch, bytes", server, $5 }
+    / events\/s / { sub(/ +[0-9,]+ writes.*/, "", what); print "events/s, " what, server, $(NF - 6) }
+    / per lease$/ { print "lease renewals/s", server, $3; print "CPU µs per renewal", server, $4 }
+    / per list$/ { print "paginated lists/s, " $4 " keys", server, $6 }'
+}

@@ -23,6 +23,7 @@ main() {
   start_etcd "$port" --auto-compaction-mode revision --auto-compaction-retention 100000
   start_balsa "$second_port" history.retention_revisions=100000
   await_ready "127.0.0.1:$port,127.0.0.1:$second_port"
+  etcd_version
   SECONDS=0
   for minute in $(seq "${opt[minutes]}"); do
     # Every run uses the same keys, so vary their length to get ten sets.
@@ -31,4 +32,14 @@ main() {
     sleep $((60 * minute > SECONDS ? 60 * minute - SECONDS : 0))
     echo "minute $minute: etcd $(per_put "${members[0]}" "$port"), Balsa $(per_put "${members[1]}" "$second_port")"
   done
+}
+
+figures() {
+  awk -v OFS='|' -v half=$((opt[minutes] / 2)) '
+    function report(server, per_put, puts) {
+      print "whole run", server, per_put
+      print "second half", server, (per_put * puts - early_bytes[server]) / (puts - early_puts[server])
+    }
+    $2 == half ":" { early_puts["etcd"] = $7; early_bytes["etcd"] = $4 * $7; early_puts["Balsa"] = $13; early_bytes["Balsa"] = $10 * $13 }
+    END { report("Balsa", $10, $13); report("etcd", $4, $7) }'
 }

@@ -12,6 +12,7 @@
 
 option loads cold,light,small,k8s,failover,restart,big 'loads to run'
 option rounds 5 'rounds of each load'
+option runs 1 'repetitions of everything; --record keeps the median and the range'
 etcd_option
 
 main() {
@@ -26,6 +27,20 @@ main() {
   build_etcd
   (cd "$here/yardstick" && go build -o "$scratch/yardstick" .)
   machine
-  printf '\n%-44s %10s %10s\n' '' Balsa "$(etcd_version)"
-  TMPDIR=$data "$scratch/yardstick" -rounds "${opt[rounds]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
+  printf '\n%-60s %10s %10s\n' '' Balsa "$(etcd_version)"
+  for _ in $(seq "${opt[runs]}"); do
+    TMPDIR=$data "$scratch/yardstick" -rounds "${opt[rounds]}" -a "$balsa etcd" -b "$etcd" "${loads[@]}"
+  done
+}
+
+# A line is "ROW BALSA ETCD ratio RATIO", or "ROW: METRIC ..." if the row has several metrics.
+figures() {
+  awk -v OFS='|' 'NF > 4 && $(NF - 1) == "ratio" {
+    name = $0
+    sub(/ +[^ ]+ +[^ ]+ +ratio [^ ]+$/, "", name)
+    metric = split(name, part, ": ") > 1 ? ", " part[2] : ""
+    print part[1], "Balsa" metric, $(NF - 3)
+    print part[1], "etcd" metric, $(NF - 2)
+    if (split(metric, word, " ")) print part[1], word[2] " ratio", $NF
+  }'
 }

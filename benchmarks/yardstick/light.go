@@ -22,7 +22,7 @@ func light(name, a, b string, load func(*clientv3.Client)) {
 		})
 	}
 	wg.Wait()
-	row(name+": CPU seconds", seconds[0], seconds[1])
+	row("CPU seconds of a new single member, "+name, seconds[0], seconds[1])
 }
 
 // slowPuts is the load of `etcdctl check perf --load s`: new keys of 256 bytes with values of 1 KiB.

@@ -49,7 +49,7 @@ func (c *cluster) run(workers int, d time.Duration, op operation) result {
 
 func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }
 func row(name string, a, b float64) {
-	fmt.Printf("%-44s %10.2f %10.2f   ratio %.2f\n", name, a, b, a/b)
+	fmt.Printf("%-60s %10.2f %10.2f   ratio %.2f\n", name, a, b, a/b)
 }
 
 func compare(name string, both [2]*cluster, workers int, ops [2]operation) {
@@ -62,12 +62,16 @@ func compare(name string, both [2]*cluster, workers int, ops [2]operation) {
 			}
 		}
 	}
-	for k, unit := range []string{"requests/s", "p50 ms", "p99 ms", "CPU us"} {
-		row(fmt.Sprintf("%s, %d clients: %s", name, workers, unit), median(figures[0][k]), median(figures[1][k]))
+	clients := "clients"
+	if workers == 1 {
+		clients = "client"
+	}
+	for k, unit := range []string{"requests/s", "p50 ms", "p99 ms", "CPU µs"} {
+		row(fmt.Sprintf("%s, %d %s: %s", name, workers, clients, unit), median(figures[0][k]), median(figures[1][k]))
 	}
 }
 
 func memory(name string, both [2]*cluster) {
-	row(name+": MiB per member", both[0].memory("VmRSS"), both[1].memory("VmRSS"))
-	row(name+": of which private", both[0].memory("RssAnon"), both[1].memory("RssAnon"))
+	row("resident memory "+name+", MiB", both[0].memory("VmRSS"), both[1].memory("VmRSS"))
+	row("private memory "+name+", MiB", both[0].memory("RssAnon"), both[1].memory("RssAnon"))
 }

@@ -70,9 +70,9 @@ func compareRestarts(both [2]*cluster, op operation) {
 		calm[i] = c.paced(perSecond, op, func() { time.Sleep(10 * time.Second) })
 		restart[i] = c.paced(perSecond, op, func() { c.rollingRestart(5 * time.Second) })
 	}
-	row(fmt.Sprintf("%d puts/s: p99 ms", perSecond), calm[0].p99, calm[1].p99)
-	row("rolling restart: p99 ms", restart[0].p99, restart[1].p99)
-	row("rolling restart: p99, times that before", restart[0].p99/calm[0].p99, restart[1].p99/calm[1].p99)
-	row("rolling restart: longest put, ms", restart[0].longest, restart[1].longest)
-	fmt.Printf("%-44s %10.0f %10.0f\n", "rolling restart: failed puts", restart[0].errors, restart[1].errors)
+	row(fmt.Sprintf("p99 latency at %d puts/s soon after the start, ms", perSecond), calm[0].p99, calm[1].p99)
+	row("p99 latency during a rolling restart, ms", restart[0].p99, restart[1].p99)
+	row("ratio of these two", restart[0].p99/calm[0].p99, restart[1].p99/calm[1].p99)
+	row("longest put during that restart, s", restart[0].longest/1000, restart[1].longest/1000)
+	fmt.Printf("%-60s %10.0f %10.0f\n", "failed puts during that restart", restart[0].errors, restart[1].errors)
 }
