@@ -75,9 +75,9 @@ maven() {
   mvn -B -ntp -Dtest.timeout="$((timeout_seconds * scale)) s" "$@"
 }
 
-# junit CLASSES [OPTION ...]: fails if no test matches. It builds the jars that ./balsa builds, so that they are compiled once.
+# junit CLASSES [OPTION ...]: fails if no test matches. The phase `package` would recompile every module each time.
 junit() {
-  maven package -DskipChecks -Dtest="$1" -Dsurefire.failIfNoSpecifiedTests=false "${@:2}" |
+  maven test -DskipChecks -Dtest="$1" -Dsurefire.failIfNoSpecifiedTests=false "${@:2}" |
     awk '{ print; fflush() } /Tests run: [1-9]/ { ran = 1 } END { if (!ran) print "No test ran."; exit !ran }'
 }
 

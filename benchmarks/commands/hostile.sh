@@ -13,7 +13,7 @@ main() {
   ((opt[seconds] >= 10 && opt[seconds] <= 60)) || usage_error '--seconds must be from 10 to 60'
   require mvn
   machine
-  (cd "$tree" && mvn -q -B -ntp -pl tests/scenarios -am package -DskipChecks -Dtest=HostileUserMeasurement \
+  (cd "$tree" && mvn -q -B -ntp -pl tests/scenarios -am test -DskipChecks -Dtest=HostileUserMeasurement \
     -Dsurefire.failIfNoSpecifiedTests=false -Dmaven.test.redirectTestOutputToFile=false \
     "-Dhostile.attacks=${opt[attacks]}" "-Dhostile.seconds=${opt[seconds]}" "-Dhostile.warmup=${opt[warmup]}")
 }
