@@ -24,11 +24,12 @@ class HostileUserMeasurement {
     @Test
     @Timeout(15 * 60)
     void anHonestUserKeepsItsLatencyUnderAttack() throws Exception {
-        var phase = ofSeconds(Long.getLong("hostile.seconds"));
-        var schedule = new Schedule(ofSeconds(Long.getLong("hostile.warmup")), phase, phase);
+        var attacks = System.getProperty("hostile.attacks", "all");
+        var warmUp = ofSeconds(Long.getLong("hostile.warmup", 45));
+        var phase = ofSeconds(Long.getLong("hostile.seconds", 30));
+        var schedule = new Schedule(warmUp, phase, phase);
 
-        var result =
-                new Scenario(System.getProperty("hostile.attacks"), schedule, 100, "").run(cluster);
+        var result = new Scenario(attacks, schedule, 100, "").run(cluster);
 
         var violations = new ArrayList<>(result.violations());
         for (var operation : Operation.values()) {
