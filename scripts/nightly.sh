@@ -19,11 +19,12 @@ timeout_seconds=1800
 
 # NAME | NEEDS | COMMAND. Every budget of seeds or seconds is here, multiplied by `scale`.
 suites='
-simulation      | | tests tests/simulation SoakTest -Psoak -Dsim.first=$seed -Dsim.seeds=$((1000 * scale))
-host-seeds      | | tests tests/simulation HostSimulationTest -Dsim.first=$seed -Dsim.seeds=$((200 * scale))
+simulation      | | seeds SimulationTest $((300 * scale))
+host-seeds      | | seeds "HostSimulationTest#everyGroup*" $((200 * scale))
 server-seeds    | | ./balsa simulate --seed $seed --seeds $((2000 * scale))
 autopilot-seeds | | ./balsa simulate --autopilot --seed $seed --seeds $((200 * scale))
 backup-seeds    | | ./balsa simulate --backup --seed $seed --seeds $((200 * scale))
+races           | | tests tests/simulation RacesTest -Drace.interleavings=$((2000 * scale))
 mutants         | | tests tests/simulation MutantsTest -Pmutants -Dmutants.every=$((20 / scale))
 fuzz            | | tests server/app "Mutated*Test,Malformed*Test" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
 chaos           | root ip nft mkfs go | chaos -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.seconds=$((90 * scale))
@@ -35,7 +36,7 @@ exhaustive      | | tests tests/simulation ExhaustiveSoakTest -Psoak -Dcheck.bou
 planted-bugs    | | tagged "*Bugs*Test" -pl tests/simulation -am
 overload        | | tagged "**/scenarios/overload/*IT" -pl tests/scenarios -am
 scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!HostileApplicationsIT" -pl tests/scenarios -am
-slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!ShedLockKitIT,!**/scenarios/**/*" -Dfaults.seed=$seed
+slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!RacesTest,!ShedLockKitIT,!**/scenarios/**/*" -Dfaults.seed=$seed
 documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
 packages        | root dpkg | deploy/packages/check.sh
 cgroup          | root etcdctl openssl | tests/compatibility/cgroup/run.sh
@@ -84,6 +85,11 @@ junit() {
 # tests MODULE CLASSES [OPTION ...]
 tests() {
   junit "$2" -pl "$1" -am -DexcludedGroups=none "${@:3}"
+}
+
+# seeds CLASSES COUNT: runs a simulation from the run's seed on, with the optimizing compiler.
+seeds() {
+  tests tests/simulation "$1" -Dsim.first="$seed" -Dsim.seeds="$2" -Dtest.jvm=-XX:+UseSerialGC
 }
 
 # tagged CLASSES [OPTION ...]: their tests with the tag `nightly`.

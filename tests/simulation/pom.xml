@@ -92,7 +92,7 @@
         <test.jvm>${long.test.jvm}</test.jvm>
       </properties>
     </profile>
-    <!-- Ten thousand seeds, or as many as sim.seeds says, on all cores. -->
+    <!-- The exhaustive checks with large bounds. -->
     <profile>
       <id>soak</id>
       <properties>

@@ -1,5 +1,5 @@
-/// Whole groups with faults drawn from a seed: a few hundred seeds in every build, thousands with
-/// the profile `soak`. Start with `SimulationTest`.
+/// Whole groups with faults drawn from a seed: a few hundred seeds in every build, more in the
+/// nightly tier. Start with `SimulationTest`.
 @NullMarked
 package io.balsa.verification.simulation;
 
