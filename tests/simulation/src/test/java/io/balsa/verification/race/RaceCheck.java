@@ -46,7 +46,8 @@ public final class RaceCheck {
         Lincheck.runConcurrentTest(Integer.parseInt(arguments[1]), scenario::run);
     }
 
-    /// Runs `other` on a new thread while this one runs `own`, and waits for both.
+    /// Runs `other` on a new thread while this one runs `own`, and waits for both. The checker
+    /// first tries to interrupt `own` once, at each point, so pass the side with the window there.
     public static void inParallel(Runnable own, Runnable other) {
         var task = new FutureTask<>(other, true);
         var thread = new Thread(task);
@@ -58,7 +59,7 @@ public final class RaceCheck {
         }
     }
 
-    public static void join(Thread thread) {
+    private static void join(Thread thread) {
         try {
             thread.join();
         } catch (InterruptedException e) {

@@ -20,16 +20,16 @@ import io.balsa.raft.node.apply.Applier;
 import io.balsa.raft.node.apply.PendingRequest;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.monitor.NodeMetrics;
+import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.raft.testkit.network.MemoryNetwork;
-import io.balsa.verification.race.CheckedLanes;
-import io.balsa.verification.race.RaceCheck;
+import io.balsa.verification.race.CheckedLane;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// The hand-overs between the threads of a member, for [io.balsa.verification.race.RaceCheck].
@@ -38,17 +38,19 @@ public final class LaneRaces {
     private static final Timing TIMING = new Timing(50_000_000, 1_000_000_000, 2_000_000_000);
 
     private final NodeMetrics metrics = new NodeMetrics(SELF, TIMING, () -> 0, Observer.NONE);
-    private final CheckedLanes lanes = new CheckedLanes();
+    private final CheckedLane lane = new CheckedLane();
     private final AtomicReference<Runnable> wakeLoop = new AtomicReference<>(() -> {});
     private final Inbox<Integer> inbox =
             new Inbox<>(NodeLimits.DEFAULT, metrics, () -> false, () -> wakeLoop.get().run(), null);
 
     /// The loop takes every request.
     public void inbox() {
-        var loop = lanes.lane("loop", () -> inbox.drain(1_024, LaneRaces::complete));
+        var loop =
+                new ThreadRuntime("race")
+                        .lane("loop", () -> inbox.drain(1_024, LaneRaces::complete));
         wakeLoop.set(loop::wake);
         inParallel(() -> offer().join(), () -> offer().join());
-        lanes.close();
+        loop.closeWithin(0); // Lincheck does not intercept a timed join.
     }
 
     /// A request that arrives while the member stops fails.
@@ -73,7 +75,7 @@ public final class LaneRaces {
 
     /// Every job is written and reported, in order, by a log that completes on another thread.
     public void diskWriter() {
-        var syncing = new ArrayList<Thread>();
+        var submitted = new ConcurrentLinkedQueue<Runnable>();
         var log = new MemoryLog();
         var store =
                 new LogStore() {
@@ -89,9 +91,7 @@ public final class LaneRaces {
 
                     @Override
                     public void submit(LogWrite write, Completion done) {
-                        var thread = new Thread(() -> LogStore.super.submit(write, done));
-                        syncing.add(thread);
-                        thread.start();
+                        submitted.add(() -> LogStore.super.submit(write, done));
                     }
 
                     @Override
@@ -105,35 +105,33 @@ public final class LaneRaces {
                     @Override
                     public void close() {}
                 };
-        var persisted = new CompletableFuture<Long>();
-        var loop =
-                lanes.lane(
-                        "loop",
-                        () ->
-                                inbox.drain(
-                                        1_024,
-                                        item -> {
-                                            if (item
-                                                            instanceof
-                                                            Inbox.Item.Persisted<Integer>(var job)
-                                                    && job == 2) {
-                                                persisted.complete(job);
-                                            }
-                                        }));
-        wakeLoop.set(loop::wake);
-        var writer =
-                new DiskWriter(
-                        environment(store), null, inbox, metrics, persisted::completeExceptionally);
+        var writer = new DiskWriter(environment(store), null, inbox, metrics, LaneRaces::fail);
+        writer.add(job(1));
+        lane.runDue();
 
-        for (var index = 1; index <= 2; index++) {
-            var write = new LogWrite(null, index - 1, List.of(Entry.blank(new EntryId(1, index))));
-            writer.add(new DiskWriter.Job(index, write, List.of()));
-        }
+        inParallel(
+                submitted.remove(),
+                () -> {
+                    writer.add(job(2));
+                    lane.runDue();
+                });
 
-        persisted.join();
+        lane.runDue();
+        check(submitted.size() == 1, "a job is left in the queue");
+        submitted.remove().run();
+        var reported = new ArrayList<Inbox.Item<Integer>>();
+        inbox.drain(1_024, reported::add);
+        check(reported.getLast().equals(new Inbox.Item.Persisted<>(2)), "a job is not reported");
         check(log.read(1, 2, Long.MAX_VALUE).size() == 2, "a job is reported, but not written");
-        lanes.close();
-        syncing.forEach(RaceCheck::join);
+    }
+
+    private static void fail(Throwable failure) {
+        throw new AssertionError(failure);
+    }
+
+    private static DiskWriter.Job job(long index) {
+        var write = new LogWrite(null, index - 1, List.of(Entry.blank(new EntryId(1, index))));
+        return new DiskWriter.Job(index, write, List.of());
     }
 
     /// A read on its caller's thread sees the state between two commands, and none is lost.
@@ -142,18 +140,8 @@ public final class LaneRaces {
         StateMachine<Integer> machine = (_, _) -> state[0]++ + state[1]++;
         var setup = RaftSetup.of(SELF, TIMING, null, environment(new MemoryLog()), machine);
         var applied = new CompletableFuture<Applied<Integer>>();
-        var applier =
-                new Applier<>(
-                        setup,
-                        RestoredState.of(setup).state(),
-                        null,
-                        applied::completeExceptionally);
-        var reading = new ArrayList<Thread>();
-        Executor reader =
-                task -> {
-                    reading.add(new Thread(task));
-                    reading.getLast().start();
-                };
+        var applier = new Applier<>(setup, RestoredState.of(setup).state(), null, LaneRaces::fail);
+        var reading = new CompletableFuture<Runnable>();
         var isWhole = new CompletableFuture<Boolean>();
         var id = new EntryId(1, 1);
 
@@ -164,21 +152,28 @@ public final class LaneRaces {
                                 () -> state[0] == state[1],
                                 isWhole,
                                 Long.MAX_VALUE,
-                                reader,
+                                reading::complete,
                                 false)));
-        applier.expect(id, List.of(new PendingRequest.Command<>(ByteBuffer.allocate(1), applied)));
-        applier.apply(1, List.of(new Entry(id, Entry.Kind.COMMAND, ByteBuffer.allocate(1))));
-        applier.wake();
+        inParallel(
+                reading.join(),
+                () -> {
+                    applier.expect(
+                            id,
+                            List.of(new PendingRequest.Command<>(ByteBuffer.allocate(1), applied)));
+                    applier.apply(
+                            1, List.of(new Entry(id, Entry.Kind.COMMAND, ByteBuffer.allocate(1))));
+                    applier.wake();
+                    lane.runDue();
+                });
 
-        applied.join();
-        check(isWhole.join(), "a read has seen half of a command");
-        reading.forEach(RaceCheck::join);
-        lanes.close();
+        lane.runDue();
+        check(applied.isDone(), "a command is lost");
+        check(isWhole.getNow(false), "a read is lost, or has seen half of a command");
     }
 
     private RaftSetup.Environment environment(LogStore store) {
         var transport = new MemoryNetwork().open(SELF);
         return new RaftSetup.Environment(
-                lanes, store, transport, new SplittableRandom(1), Observer.NONE);
+                lane, store, transport, new SplittableRandom(1), Observer.NONE);
     }
 }
