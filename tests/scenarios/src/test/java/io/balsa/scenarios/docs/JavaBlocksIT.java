@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.scenarios.Cluster;
@@ -15,21 +16,27 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
-/// Runs the Java blocks of all pages as printed, each in a JVM of its own, against one cluster of
-/// three members. Only addresses are replaced. If a `text` block follows, it is the exact output.
+/// Runs the Java blocks of all pages as printed, against one cluster of three members. Only
+/// addresses are replaced. If a `text` block follows, it is the exact output.
+@Isolated // It replaces System.out.
 class JavaBlocksIT {
     private static final String THREE_PROCESSES = "three-processes";
     private static final Pattern CLASS = Pattern.compile("(?m)^class (\\w+)");
@@ -48,13 +55,13 @@ class JavaBlocksIT {
             import io.balsa.raft.node.*;
 
             class Fragment {
-                final long id = Long.getLong("id");
+                static final long id = Long.getLong("id", 0);
 
-                void backUp(long fencingToken) {
+                static void backUp(long fencingToken) {
                     assert fencingToken > 0;
                 }
 
-                void main() throws Exception {
+                public static void main(String[] members) throws Exception {
             %s
                 }
             }
@@ -140,13 +147,29 @@ class JavaBlocksIT {
             runTheCounter(program);
             return;
         }
-        var run = start(program, 1);
-        Polling.untilTrue("the program has ended", () -> !run.process.isAlive());
-
-        assertThat(run.process.exitValue()).as(run.errors()).isZero();
+        var output = runInThisProcess(program);
         if (program.output != null) {
-            assertThat(run.output()).as(run.errors()).isEqualTo(program.output);
+            assertThat(output).isEqualTo(program.output);
         }
+    }
+
+    /// Passes the members' client addresses as arguments, and returns the output.
+    private String runInThisProcess(Program program) throws Exception {
+        Object arguments =
+                cluster.members().stream().map(MemberProcess::clientAddress).toArray(String[]::new);
+        var output = new ByteArrayOutputStream();
+        var original = System.out;
+        try (var loader = new URLClassLoader(new URL[] {classes().toUri().toURL()})) {
+            var main = loader.loadClass(program.mainClass()).getMethod("main", String[].class);
+            main.setAccessible(true);
+            var run = new FutureTask<>(() -> main.invoke(null, arguments));
+            System.setOut(new PrintStream(output, true, UTF_8));
+            Thread.ofPlatform().daemon().start(run);
+            run.get(Polling.TIMEOUT.toSeconds(), SECONDS);
+        } finally {
+            System.setOut(original);
+        }
+        return output.toString(UTF_8);
     }
 
     /// Each process adds 5, prints its sum and the latest one, and stays a member for the others.
@@ -171,14 +194,13 @@ class JavaBlocksIT {
         runs.forEach(Run::close);
     }
 
-    /// Starts a program in an empty directory, with the members' client addresses as arguments.
+    /// Starts a program as a process, in an empty directory.
     private Run start(Program program, int id) throws IOException {
         var home = Files.createDirectory(cluster.directory().resolve(program.name + "-" + id));
         var command = new ArrayList<>(MemberCommand.words());
         command.removeLast(); // The main class, which follows the class path.
         command.add(command.removeLast() + File.pathSeparator + classes());
-        command.addAll(List.of("-ea:" + program.name + "...", "-Did=" + id, program.mainClass()));
-        cluster.members().stream().map(MemberProcess::clientAddress).forEach(command::add);
+        command.addAll(List.of("-Did=" + id, program.mainClass()));
         var process =
                 new ProcessBuilder(command)
                         .directory(home.toFile())
