@@ -49,7 +49,7 @@ apt_install() {
 
 # from_conda PROGRAM PACKAGE ...
 from_conda() {
-  local prefix=$tools/$2
+  local prefix=$tools/${2/=/-}
   ! command -v "$1" >/dev/null || return 0
   PATH=$PATH:$prefix/bin
   [ ! -x "$prefix/bin/$1" ] || return 0
