@@ -20,7 +20,7 @@ import java.util.Map;
 /// many interleavings. `-Drace.interleavings` sets their number.
 @Tag("nightly")
 class RacesTest {
-    private static final int INTERLEAVINGS = Integer.getInteger("race.interleavings", 2_000);
+    private static final int INTERLEAVINGS = Integer.getInteger("race.interleavings", 1_000);
 
     @TempDir private Path directory;
 

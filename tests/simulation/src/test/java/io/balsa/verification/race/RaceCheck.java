@@ -5,6 +5,7 @@ import io.balsa.server.service.watch.WatchRaces;
 
 import org.jetbrains.lincheck.Lincheck;
 
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
@@ -37,25 +38,31 @@ public final class RaceCheck {
         }
     }
 
+    /// Lincheck switches threads only at shared objects. It takes what a new thread refers to for
+    /// local, unless a static field refers to it too.
+    @SuppressWarnings("unused")
+    private static volatile Runnable[] shared = {};
+
     private RaceCheck() {}
 
     /// @param arguments the scenario, and the number of interleavings
     public static void main(String[] arguments) {
         var scenario = Scenario.valueOf(arguments[0]);
-        scenario.run(); // Initializes the classes.
         Lincheck.runConcurrentTest(Integer.parseInt(arguments[1]), scenario::run);
     }
 
-    /// Runs `other` on a new thread while this one runs `own`, and waits for both. The checker
-    /// first tries to interrupt `own` once, at each point, so pass the side with the window there.
-    public static void inParallel(Runnable own, Runnable other) {
-        var task = new FutureTask<>(other, true);
-        var thread = new Thread(task);
-        thread.start();
-        own.run();
-        join(thread);
-        if (task.state() == Future.State.FAILED) {
-            throw new AssertionError(task.exceptionNow());
+    /// Runs each on a new thread, and waits for both. The calling thread does not take part,
+    /// because Lincheck no longer interrupts a thread that has constructed a store.
+    public static void inParallel(Runnable one, Runnable other) {
+        shared = new Runnable[] {one, other};
+        var tasks = List.of(new FutureTask<>(one, true), new FutureTask<>(other, true));
+        var threads = tasks.stream().map(Thread::new).toList();
+        threads.forEach(Thread::start);
+        threads.forEach(RaceCheck::join);
+        for (var task : tasks) {
+            if (task.state() == Future.State.FAILED) {
+                throw new AssertionError(task.exceptionNow());
+            }
         }
     }
 
