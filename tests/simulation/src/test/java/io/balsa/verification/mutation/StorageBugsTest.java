@@ -70,9 +70,7 @@ class StorageBugsTest {
                 PlantedBug.inService(
                         "the retention keeps half as many revisions",
                         "compaction/CompactionPolicy",
-                        new Change(
-                                "? keyStats.revision() - retention.revisions()",
-                                "? keyStats.revision() - retention.revisions() / 2")),
+                        new Change("- retention.revisions()", "- retention.revisions() / 2")),
                 OnlyCompactionRemovesHistory.class);
     }
 
