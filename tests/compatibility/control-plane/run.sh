@@ -93,9 +93,10 @@ END
 }
 
 # Of kubeadm's checks, only those that concern the machine are ignored: it has no kubelet and no container runtime.
+# A dry run makes the checks, but pulls no images.
 check_preflight() {
-  must on 1 kubeadm init phase preflight --config init.yaml \
-    --ignore-preflight-errors CRI,ImagePull,KubeletVersion,SystemVerification,FileContent--proc-sys-net-ipv4-ip_forward
+  must on 1 kubeadm init phase preflight --dry-run --config init.yaml \
+    --ignore-preflight-errors CRI,KubeletVersion,SystemVerification,FileContent--proc-sys-net-ipv4-ip_forward
   ok 'kubeadm accepts the members as an external etcd'
 }
 
