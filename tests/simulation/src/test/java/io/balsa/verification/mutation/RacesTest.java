@@ -54,15 +54,17 @@ class RacesTest {
                                     "requestItems.add(timed(request));",
                                     "wake.run(); requestItems.add(timed(request));"),
                             new Change(
-                                    "!(request instanceof Item.Propose<R>) || !suppressesWakeUps.getAsBoolean()",
+                                    "!(request instanceof Item.Propose<R>)"
+                                            + " || !suppressesWakeUps.getAsBoolean()",
                                     "false"));
             case CLOSING_INBOX ->
                     PlantedBug.inNode(
-                            "a producer checks whether the inbox is closed before it adds its request",
+                            "a producer checks too early whether the inbox is closed",
                             "Inbox",
                             new Change(
                                     "requestItems.add(timed(request));",
-                                    "var wasClosed = isClosed(); requestItems.add(timed(request));"),
+                                    "var wasClosed = isClosed();"
+                                            + " requestItems.add(timed(request));"),
                             new Change(
                                     "failIfClosed();\n        }\n        return limit;",
                                     "if (wasClosed) failIfClosed(); } return limit;"));
@@ -71,8 +73,11 @@ class RacesTest {
                             "a completed write looks for further jobs before it frees the lane",
                             "DiskWriter",
                             new Change(
-                                    "current = null;\n        if (isAsynchronous && (isFull || !jobs.isEmpty())) {",
-                                    "var hasJobs = !jobs.isEmpty(); current = null; if (isAsynchronous && (isFull || hasJobs)) {"));
+                                    "current = null;\n"
+                                            + "        if (isAsynchronous"
+                                            + " && (isFull || !jobs.isEmpty())) {",
+                                    "var hasJobs = !jobs.isEmpty(); current = null;"
+                                            + " if (isAsynchronous && (isFull || hasJobs)) {"));
             case APPLIER ->
                     PlantedBug.inFile(
                             "the apply lane does not wait for a direct read",
