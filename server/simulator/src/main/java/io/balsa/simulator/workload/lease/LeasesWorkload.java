@@ -113,7 +113,7 @@ public final class LeasesWorkload implements Workload {
         var leader = context.cluster().leader();
         var target = context.anyFollower();
         if (leader != null && target != null && !context.faults().hasEnded()) {
-            context.faults().isolate(target, STALL_NANOS);
+            context.faults().pause(target, OUTAGE_NANOS);
             var request = MoveLeaderRequest.newBuilder().setTargetID(target.id().value()).build();
             new UnaryCall(client, leader.address(), context.asRoot(), UnaryCall.TIMEOUT_NANOS)
                     .send(MaintenanceGrpc.getMoveLeaderMethod(), request, (_, _) -> {});
