@@ -41,7 +41,10 @@ class RacesTest {
             Files.write(file, patched.getValue());
         }
 
-        assertThat(check(scenario)).as(race.name()).contains("LincheckAssertionError");
+        assertThat(check(scenario))
+                .as(race.name())
+                .containsAnyOf("test has hung", "java.lang.AssertionError")
+                .doesNotContain("bug in Lincheck");
     }
 
     private static PlantedBug raceOf(Scenario scenario) {

@@ -56,9 +56,12 @@ public final class RaceCheck {
     public static void inParallel(Runnable one, Runnable other) {
         shared = new Runnable[] {one, other};
         var tasks = List.of(new FutureTask<>(one, true), new FutureTask<>(other, true));
-        var threads = tasks.stream().map(Thread::new).toList();
-        threads.forEach(Thread::start);
-        threads.forEach(RaceCheck::join);
+        var first = new Thread(tasks.getFirst());
+        var second = new Thread(tasks.getLast());
+        first.start(); // Lincheck would not notice a start through a method reference.
+        second.start();
+        join(first);
+        join(second);
         for (var task : tasks) {
             if (task.state() == Future.State.FAILED) {
                 throw new AssertionError(task.exceptionNow());
