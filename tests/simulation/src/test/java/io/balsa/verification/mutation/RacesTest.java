@@ -28,6 +28,10 @@ class RacesTest {
     @EnumSource
     void findsNoRace(Scenario scenario) throws Exception {
         assertThat(check(scenario)).isEmpty();
+        assertThat(Files.readAllLines(output()))
+                .filteredOn(RaceCheck.INTERLEAVING::equals)
+                .as("the interleavings that were tried")
+                .hasSizeGreaterThan(20);
     }
 
     @ParameterizedTest
@@ -110,9 +114,19 @@ class RacesTest {
         };
     }
 
+    /// An interleaving with a whole store takes about a second.
+    private static int interleavings(Scenario scenario) {
+        var hasAStore = scenario == Scenario.READ_VIEW || scenario == Scenario.WATCH_DELIVERY;
+        return hasAStore ? INTERLEAVINGS / 5 : INTERLEAVINGS;
+    }
+
+    private Path output() {
+        return directory.resolve("output.txt");
+    }
+
     /// Returns what the checker has printed, if it has failed.
     private String check(Scenario scenario) throws Exception {
-        var output = directory.resolve("output.txt");
+        var output = output();
         var checker =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -126,7 +140,7 @@ class RacesTest {
                                         + System.getProperty("java.class.path"),
                                 RaceCheck.class.getName(),
                                 scenario.name(),
-                                "" + INTERLEAVINGS)
+                                "" + interleavings(scenario))
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile())
                         .start();

@@ -4,6 +4,7 @@ import io.balsa.raft.node.loop.LaneRaces;
 import io.balsa.server.service.watch.WatchRaces;
 
 import org.jetbrains.lincheck.Lincheck;
+import org.jetbrains.lincheck.LincheckSettings;
 
 import java.util.List;
 import java.util.concurrent.Future;
@@ -15,6 +16,9 @@ import java.util.concurrent.FutureTask;
 ///
 /// A program of its own, because Lincheck instruments all classes of its JVM.
 public final class RaceCheck {
+    /// The line that is printed for each interleaving.
+    public static final String INTERLEAVING = "interleaving";
+
     /// The threads that hand something over.
     public enum Scenario {
         INBOX,
@@ -48,11 +52,19 @@ public final class RaceCheck {
     /// @param arguments the scenario, and the number of interleavings
     public static void main(String[] arguments) {
         var scenario = Scenario.valueOf(arguments[0]);
-        Lincheck.runConcurrentTest(Integer.parseInt(arguments[1]), scenario::run);
+        // By default, a loop of over ten iterations counts as spinning, and ends the exploration.
+        // Only the lane of the inbox does spin.
+        var iterations = scenario == Scenario.INBOX ? 10 : 1_000;
+        Lincheck.runConcurrentTestInternal$lincheck(
+                Integer.parseInt(arguments[1]),
+                new LincheckSettings(true, iterations, 5 * iterations, 20),
+                () -> {
+                    System.out.println(INTERLEAVING);
+                    scenario.run();
+                });
     }
 
-    /// Runs each on a new thread, and waits for both. The calling thread does not take part,
-    /// because Lincheck no longer interrupts a thread that has constructed a store.
+    /// Runs each on a new thread, and waits for both.
     public static void inParallel(Runnable one, Runnable other) {
         shared = new Runnable[] {one, other};
         var tasks = List.of(new FutureTask<>(one, true), new FutureTask<>(other, true));
