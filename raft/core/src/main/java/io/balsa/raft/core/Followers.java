@@ -230,6 +230,11 @@ final class Followers {
         return follower != null && isRecentlyActive(member) && follower.canWrite();
     }
 
+    /// Whether `member` is responsive and proven, so that a majority can rely on it.
+    boolean counts(MemberId member) {
+        return isRecentlyActive(member) && !isUnproven(member);
+    }
+
     /// Whether `member` has responded to a message sent within the last minimum election timeout.
     boolean isRecentlyActive(MemberId member) {
         var follower = progress.get(member);

@@ -94,9 +94,10 @@ final class LearnerCatchUp {
         return ready;
     }
 
-    /// Whether one of these has been unresponsive for too long.
+    /// Whether the change has waited too long. The time does not run while learners catch up.
     boolean hasTimedOut(SortedSet<MemberId> lagging) {
-        if (lagging.stream().allMatch(leaderState.followers()::isRecentlyActive)) {
+        if (!lagging.isEmpty()
+                && lagging.stream().allMatch(leaderState.followers()::isRecentlyActive)) {
             resetTimeout();
         }
         return state.now() >= giveUpAt;

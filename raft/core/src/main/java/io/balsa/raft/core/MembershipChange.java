@@ -80,8 +80,8 @@ public sealed interface MembershipChange {
     record SetAddress(MemberId member, String address) implements MembershipChange {}
 
     /// Applies `change` only if it need not wait: all new voters have caught up, and a majority of
-    /// the resulting voters is responsive. Otherwise it is rejected ([ChangeRejection.NotCaughtUp],
-    /// [ChangeRejection.NoMajorityLeft]).
+    /// the resulting voters is responsive and proven. Otherwise it is rejected
+    /// ([ChangeRejection.NotCaughtUp], [ChangeRejection.NoMajorityLeft]).
     ///
     /// If it adds learners with `autoPromote`, these count as unresponsive voters.
     record Immediate(MembershipChange change) implements MembershipChange {}

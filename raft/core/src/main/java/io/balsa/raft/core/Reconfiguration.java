@@ -57,33 +57,39 @@ final class Reconfiguration {
         }
     }
 
+    /// A new leader has not heard from all members yet.
     private MembershipChange.Outcome outcome(MembershipChange what, Membership current) {
         var outcome = what.appliedTo(current);
         if (what instanceof MembershipChange.Immediate
-                && outcome instanceof MembershipChange.Target(var target)) {
-            var missing = missing(target);
-            return missing == null ? outcome : new MembershipChange.Impossible(missing);
+                && outcome instanceof MembershipChange.Target(var target)
+                && missing(target, expectedVoters(target)) instanceof ChangeRejection missing) {
+            var isNew = state.now() - leadsSince < state.timing().electionMinNanos();
+            return new MembershipChange.Impossible(
+                    isNew ? new ChangeRejection.NotReady() : missing);
         }
         return outcome;
     }
 
-    /// Why the change to `target` would have to wait; null if it would not. A new leader has not
-    /// heard from all members yet.
+    /// What the change to `target` must wait for; null if nothing.
     private @Nullable ChangeRejection missing(Membership target) {
+        return target.voterSets().equals(state.membership().voterSets())
+                ? null
+                : missing(target, target.voters().size());
+    }
+
+    /// A joint membership is in force as soon as it is appended. If its new voters could not elect
+    /// a leader, there would be none to catch them up.
+    private @Nullable ChangeRejection missing(Membership target, int voters) {
         var lagging = catchUp.lagging(target);
-        var responsive = target.voters();
-        responsive.removeIf(voter ->
-                !voter.equals(state.self()) && !leaderState.followers().isRecentlyActive(voter));
-        var voters = expectedVoters(target);
-        if (lagging.isEmpty() && responsive.size() > voters / 2) {
-            return null;
+        if (!lagging.isEmpty()) {
+            return new ChangeRejection.NotCaughtUp(lagging.getFirst());
         }
-        if (state.now() - leadsSince < state.timing().electionMinNanos()) {
-            return new ChangeRejection.NotReady();
-        }
-        return lagging.isEmpty()
-                ? new ChangeRejection.NoMajorityLeft(responsive.size(), voters)
-                : new ChangeRejection.NotCaughtUp(lagging.getFirst());
+        var ready = target.voters();
+        ready.removeIf(
+                voter -> !voter.equals(state.self()) && !leaderState.followers().counts(voter));
+        return ready.size() > voters / 2
+                ? null
+                : new ChangeRejection.NoMajorityLeft(ready.size(), voters);
     }
 
     /// A change that adds a promotable learner is judged as if all of those were voters already,
@@ -103,14 +109,14 @@ final class Reconfiguration {
         leaderState.heartbeatNow();
     }
 
-    /// Starts the change if all new voters have caught up. Otherwise adds them as learners first.
+    /// Starts the change if nothing is missing. Otherwise it waits, with new voters as learners.
     private void prepare(MembershipChange what, Membership target) {
-        var lagging = catchUp.lagging(target);
-        if (lagging.isEmpty()) {
+        if (missing(target) == null) {
             begin(target);
             return;
         }
         catchUp.await(what);
+        var lagging = catchUp.lagging(target);
         lagging.removeAll(state.membership().learners());
         if (!lagging.isEmpty()) {
             configure(state.membership().withLearners(lagging, target.addresses()));
@@ -202,7 +208,7 @@ final class Reconfiguration {
         }
     }
 
-    /// Advances changes that are waiting for learners.
+    /// Advances changes that are waiting.
     void advance() {
         catchUp.onFlush();
         while (!noOpChanges.isEmpty()
@@ -226,12 +232,12 @@ final class Reconfiguration {
         switch (wanted.appliedTo(current)) {
             case MembershipChange.Impossible(var why) -> giveUp(why);
             case MembershipChange.Target(var target) -> {
-                var lagging = catchUp.lagging(target);
-                if (lagging.isEmpty()) {
+                var missing = missing(target);
+                if (missing == null) {
                     catchUp.end();
                     begin(target);
-                } else if (catchUp.hasTimedOut(lagging)) {
-                    giveUp(new ChangeRejection.NotCaughtUp(lagging.getFirst()));
+                } else if (catchUp.hasTimedOut(catchUp.lagging(target))) {
+                    giveUp(missing);
                 }
             }
         }

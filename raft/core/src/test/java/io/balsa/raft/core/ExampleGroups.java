@@ -44,8 +44,8 @@ final class ExampleGroups {
     /// A leader of term 2 with a log of two entries, which all three members have.
     static LoneMember leader() {
         var leader = LoneMember.leading(2, 1);
-        leader.receive(LoneMember.TWO, new Message.Appended(2, 2, 0));
-        leader.receive(LoneMember.THREE, new Message.Appended(2, 2, 0));
+        leader.receive(LoneMember.TWO, new Message.Appended(2, 2, leader.now()));
+        leader.receive(LoneMember.THREE, new Message.Appended(2, 2, leader.now()));
         leader.forget();
         return leader;
     }
