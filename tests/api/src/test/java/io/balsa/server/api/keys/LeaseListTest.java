@@ -18,6 +18,7 @@ class LeaseListTest {
     @Test
     void showsLeasesWithTheirFirstKeys() {
         var server = members.alone();
+        members.advance(Duration.ofSeconds(1)); // A new term extends leases.
         http.postJson(server, "/v3/lease/grant", "{'TTL':600,'ID':7}");
         http.postJson(server, "/v3/lease/grant", "{'TTL':60,'ID':8}");
         for (var key = 10; key < 22; key++) {
@@ -34,7 +35,7 @@ class LeaseListTest {
         assertThat(last.get("keys")).hasSize(10);
         assertThat(last.get("more").asBoolean()).isTrue();
         assertThat(last.get("ttl_ms").asLong()).isEqualTo(600_000);
-        assertThat(last.get("remaining_ms").asLong()).isBetween(579_000L, 580_100L);
+        assertThat(last.get("remaining_ms").asLong()).isBetween(579_000L, 580_000L);
         assertThat(http.json(server, "/leases?offset=1").findValuesAsText("id"))
                 .containsExactly("7");
         assertThat(http.json(server, "/leases?id=8").findValuesAsText("id")).containsExactly("8");
