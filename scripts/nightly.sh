@@ -58,7 +58,7 @@ grpc-interop    | go | tests/compatibility/grpc-interop/run.sh
 go-client       | go openssl | tests/compatibility/go-client/run.sh
 kubernetes      | go | tests/compatibility/kubernetes/run.sh
 kubeadm         | kubernetes etcdctl ip jq | tests/compatibility/kubeadm/run.sh
-control-plane   | kubernetes etcdctl ip jq go | tests/compatibility/control-plane/run.sh
+control-plane   | kubernetes etcdctl etcdutl ip jq | tests/compatibility/control-plane/run.sh
 helm            | root kubernetes helm coredns containerd runc cni iptables conntrack catatonit podman debootstrap etcd etcdctl ip jq | tests/compatibility/helm/run.sh
 valkeyrie       | go | tests/compatibility/valkeyrie/run.sh
 coredns         | go | tests/compatibility/coredns/run.sh

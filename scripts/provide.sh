@@ -28,6 +28,7 @@ provide() {
       helm) from_conda helm kubernetes-helm ;;
       coredns) from_conda coredns coredns ;;
       etcd37) [ -n "${ETCD37_HOME:-}" ] || build_etcd37 ;;
+      etcdutl) command -v etcdutl >/dev/null || build_etcdutl ;;
       jdk17) [ -n "${JAVA17_HOME:-}" ] || find_jdk17 || { apt_install openjdk-17-jdk-headless && find_jdk17; } ;;
       *) false ;;
     esac || { echo "This suite needs $need." && return 1; }
@@ -61,6 +62,11 @@ from_conda() {
 build_etcd37() {
   export ETCD37_HOME=$tools/etcd37
   provide go && go -C benchmarks/etcd build -o "$ETCD37_HOME/etcd" .
+}
+
+build_etcdutl() {
+  PATH=$PATH:$tools/etcdutl
+  provide go && go -C benchmarks/etcd build -o "$tools/etcdutl/etcdutl" ./etcdutl
 }
 
 find_jdk17() {

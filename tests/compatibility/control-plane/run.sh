@@ -4,7 +4,7 @@
 #
 #   [MEGABYTES=500] tests/compatibility/control-plane/run.sh
 #
-# MEGABYTES is the size of one kind of objects. Needs etcdctl, and etcdutl or Go, which builds it under target/.
+# MEGABYTES is the size of one kind of objects. Needs etcdctl and etcdutl (see benchmarks/etcd).
 # ../nodes.sh lists what else it needs, and the environment variables.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
@@ -15,18 +15,6 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 large_objects=$((${MEGABYTES:-500} * 20))
 large=/api/v1/namespaces/large/configmaps
 initial_cluster=node-1=https://$(address 1):2380,node-2=https://$(address 2):2380,node-3=https://$(address 3):2380
-
-# conda-forge's etcd is older than this tool.
-find_etcdutl() {
-  local built=$repository/target/etcdutl
-  PATH=$PATH:$built
-  hash etcdutl 2>/dev/null && return
-  command -v go >/dev/null || usage 'This script needs etcdutl, or Go to build it'
-  mkdir -p "$built"
-  echo 'module etcdutl' >"$built/go.mod"
-  go -C "$built" get go.etcd.io/etcd/etcdutl/v3@v3.7.4
-  go -C "$built" build -o etcdutl go.etcd.io/etcd/etcdutl/v3
-}
 
 # --- the members
 
@@ -192,7 +180,7 @@ check_warnings() {
   fi
 }
 
-find_etcdutl
+command -v etcdutl >/dev/null || usage 'This script needs etcdutl'
 begin_nodes
 
 step 'Start three members and the control plane'
