@@ -27,7 +27,7 @@ await() {
 # Waits until members accept connections: await_started CLIENT_PORT...
 await_started() {
   local port
-  for port; do await curl "http://127.0.0.1:$port/health"; done
+  for port; do await curl "http://127.0.0.1:$port/healthz"; done
 }
 
 # Waits until members serve linearizable reads: await_ready CLIENT_PORT...
