@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.balsa.cli.Main;
 
+import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
@@ -27,8 +29,8 @@ import java.util.stream.Stream;
 
 /// The `balsa` command, running the classes of this build.
 ///
-/// If they are in jars, a training run creates an AOT cache (JEP 514), which halves the CPU time of
-/// each later start: these tests start dozens of members.
+/// A training run creates an AOT cache (JEP 514), which halves the CPU time of each later start:
+/// these tests start dozens of members.
 public final class MemberCommand {
     private static final Path LAUNCHER = Path.of("../../deploy/launcher/balsa");
     private static final Pattern CLIENT_ADDRESS = Pattern.compile("clients at ([0-9.:]+)");
@@ -97,23 +99,11 @@ public final class MemberCommand {
     }
 
     private static List<String> command() {
-        var all = System.getProperty("java.class.path");
-        var jars =
-                Stream.of(all.split(File.pathSeparator))
-                        .filter(entry -> Files.isRegularFile(Path.of(entry)))
-                        .collect(Collectors.joining(File.pathSeparator));
-        if (!Main.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .getPath()
-                .endsWith(".jar")) {
-            return command(all, List.of());
-        }
         try {
             var directory =
                     Files.createTempDirectory(
                             Files.createDirectories(Path.of("target").toAbsolutePath()), "start-");
+            var jars = jars(directory);
             var cache = directory.resolve("serve.aot");
             cache.toFile().deleteOnExit();
             var isCached = train(command(jars, List.of("-XX:AOTCacheOutput=" + cache)), directory);
@@ -121,6 +111,34 @@ public final class MemberCommand {
         } catch (IOException | InterruptedException failure) {
             throw new IllegalStateException("the training run failed", failure);
         }
+    }
+
+    /// The class path without the tests, and with a jar in place of each directory, which an AOT
+    /// cache requires.
+    private static String jars(Path directory) throws IOException {
+        var jars = new ArrayList<String>();
+        for (var entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+            var path = Path.of(entry);
+            if (Files.isRegularFile(path)) {
+                jars.add(entry);
+            } else if (path.endsWith("classes") && Files.isDirectory(path)) {
+                jars.add(pack(path, directory.resolve(jars.size() + ".jar")).toString());
+            }
+        }
+        return String.join(File.pathSeparator, jars);
+    }
+
+    private static Path pack(Path classes, Path jar) throws IOException {
+        try (var files = Files.walk(classes);
+                var output =
+                        new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)))) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                output.putNextEntry(new JarEntry(classes.relativize(file).toString()));
+                Files.copy(file, output);
+            }
+        }
+        jar.toFile().deleteOnExit();
+        return jar;
     }
 
     private static List<String> command(String classPath, List<String> more) {
