@@ -163,6 +163,7 @@ is_taken() {
 finish() {
   local result=${1:-$?}
   trap - EXIT INT TERM HUP
+  [ $((passed + failed + result)) -gt 0 ] || fail 'no check has run'
   [ "$failed" -eq 0 ] || explain
   stop_all
   [ -z "$claim" ] || rm -f "$claim"

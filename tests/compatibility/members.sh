@@ -44,10 +44,28 @@ kill_a_follower_soon() {
   killer=$!
 }
 
-# Waits until it was killed.
-await_kill() {
+# Repeats a command until the follower has been killed: until_killed COMMAND...
+until_killed() {
+  "$@"
+  while kill -0 "$killer" 2>/dev/null; do "$@"; done
   wait "$killer"
   unset "pids[$killed]"
+}
+
+# Builds the Go tests in the directory `here`. The first build fetches their libraries.
+build_go_tests() {
+  step 'Build the tests'
+  # shellcheck disable=SC2154
+  (cd "$here" && go test -c -o "$work_dir/tests" .) 9>&-
+}
+
+# Runs them. It is a failure if a test is skipped, or none runs: run_go_tests ENDPOINTS WHAT [OPTION...]
+run_go_tests() {
+  local log=$work_dir/tests-${2//[^a-zA-Z0-9]/-}.txt result=ok count
+  ENDPOINTS=$1 "$work_dir/tests" -test.v -test.timeout 20m "${@:3}" >"$log" 2>&1 9>&- || result=fail
+  count=$(grep -acE '^ *--- PASS' "$log") || result=fail
+  ! grep -aE -C 5 '^ *--- (FAIL|SKIP)|^panic' "$log" || result=fail
+  "$result" "$2: $count tests passed"
 }
 
 # Starts three members with client TLS, creates the users root (password secret) and ann (password word, with access to

@@ -27,7 +27,7 @@ run_tests() {
     "$work_dir/python/bin/python" -c "
 import faulthandler, unittest
 faulthandler.dump_traceback_later($tests_seconds_max, exit=True)
-unittest.main('etcd3gw.tests.test_etcd3gw', verbosity=2)" >"$log" 2>&1; then
+unittest.main('etcd3gw.tests.test_etcd3gw', verbosity=2)" >"$log" 2>&1 && grep -qx OK "$log"; then
     result=ok
   else
     result=fail
@@ -54,7 +54,6 @@ done
 
 step 'Run them while a follower is killed'
 kill_a_follower_soon
-run_tests "${client_ports[$leader]}" "member $leader, without member $killed"
-await_kill
+until_killed run_tests "${client_ports[$leader]}" "member $leader, without member $killed"
 start_one "$killed"
 await 'all members follow one leader again' agree_on_a_leader

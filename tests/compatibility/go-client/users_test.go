@@ -9,15 +9,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-func requireAuth(t *testing.T) {
-	t.Helper()
-	if !authEnabled {
-		t.Skip("authentication is disabled")
-	}
-}
-
-func TestRolesLimitWhatAUserMayDo(t *testing.T) {
-	requireAuth(t)
+func TestAuthRolesLimitWhatAUserMayDo(t *testing.T) {
 	client := open(t)
 	at := emptyPrefix(t, client)
 	put(t, client, at+"a", "1")
@@ -55,16 +47,14 @@ func TestRolesLimitWhatAUserMayDo(t *testing.T) {
 	expect(t, get(t, openRoot(t), "", "secret"), "secret=1")
 }
 
-func TestAWrongPasswordIsRejected(t *testing.T) {
-	requireAuth(t)
+func TestAuthRejectsAWrongPassword(t *testing.T) {
 	if client, err := clientv3.New(settings(t, "ann", "guess")); !errors.Is(err, rpctypes.ErrAuthFailed) {
 		t.Fatalf("is %v, %v", client, err)
 	}
 }
 
 // Each change invalidates the tokens of all clients, which must log in again transparently.
-func TestClientsSurviveRoleChanges(t *testing.T) {
-	requireAuth(t)
+func TestAuthClientsSurviveRoleChanges(t *testing.T) {
 	root, client := openRoot(t), open(t)
 	at := emptyPrefix(t, client)
 	put(t, root, "shared", "1")

@@ -13,21 +13,16 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 
 # Runs a test against a new cluster: run_suites TEST WHAT
 run_suites() {
-  local log=$work_dir/$1.txt result=ok
   # Some suites wait for progress notifications.
   start_three --set limits.watch_progress_interval_ms=1000
   step "Run the suites with $2"
-  ENDPOINTS=$(client 1),$(client 2),$(client 3) \
-    "$work_dir/tests" -test.v -test.run "^$1\$" -test.timeout 30m >"$log" 2>&1 9>&- || result=fail
-  [ "$result" = ok ] || grep -aE -A 5 '^ *--- FAIL|^panic' "$log" || true
-  "$result" "$2: $(grep -acE '^    --- PASS' "$log" || true) suites passed"
+  run_go_tests "$(client 1),$(client 2),$(client 3)" "$2" -test.run "^$1\$"
   stop_all
   rm -rf "$work_dir"/member-[123]
 }
 
 begin
-step "Fetch Kubernetes' libraries and build the tests"
-(cd "$here" && go test -c -o "$work_dir/tests" .) 9>&-
+build_go_tests
 run_suites TestStore "Kubernetes' store"
 run_suites TestStoreWithPages "Kubernetes' store, which reads lists in pages"
 run_suites TestWatchCache "Kubernetes' watch cache"

@@ -13,35 +13,21 @@ set -euo pipefail
 election_millis=1000
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
 
-build_tests() {
-  step 'Fetch valkeyrie and build its tests'
-  (cd "$here" && go test -c -o "$work_dir/tests" .) 9>&-
-}
-
-# Runs the tests: run_tests ENDPOINTS WHAT
-run_tests() {
-  local log=$work_dir/tests-${2// /-}.txt result=ok
-  ENDPOINTS=$1 "$work_dir/tests" -test.v -test.timeout 5m >"$log" 2>&1 9>&- || result=fail
-  grep -E '^ +--- |^panic|Error:' "$log" || true
-  "$result" "$2: $(grep -cE '^ +--- PASS' "$log" || true) parts passed"
-}
-
 if [ -n "${ENDPOINTS-}" ]; then
   begin_checks
-  build_tests
-  run_tests "$ENDPOINTS" "$ENDPOINTS"
+  build_go_tests
+  run_go_tests "$ENDPOINTS" "$ENDPOINTS"
   exit
 fi
 
 begin
-build_tests
+build_go_tests
 start_three
 all=$(client 1),$(client 2),$(client 3)
 step 'Run the tests'
-run_tests "$all" 'three members'
+run_go_tests "$all" 'three members'
 
 # Only through the other two members: the suite does not retry failed requests.
 step 'Run them while a follower is killed'
 kill_a_follower_soon
-run_tests "$(client "$leader"),$(client $((6 - leader - killed)))" "without member $killed"
-await_kill
+until_killed run_go_tests "$(client "$leader"),$(client $((6 - leader - killed)))" "without member $killed"
