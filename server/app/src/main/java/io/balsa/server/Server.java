@@ -122,6 +122,7 @@ public final class Server implements AutoCloseable {
             server.member.onListening();
             return server;
         } catch (StartException | RuntimeException problem) {
+            failure.complete(problem); // First, because a signal may end the process at any time.
             parts.close();
             throw problem;
         }
@@ -253,7 +254,7 @@ public final class Server implements AutoCloseable {
 
     private void closeParts() {
         parts.close();
-        var _ = node.termination().whenComplete((_, _) -> terminate());
+        var _ = node.termination().whenComplete((_, problem) -> terminate(problem));
     }
 
     private void closeWhenRejoining() {
@@ -275,7 +276,10 @@ public final class Server implements AutoCloseable {
         return isRejoining;
     }
 
-    private void terminate() {
+    private void terminate(@Nullable Throwable nodeFailure) {
+        if (nodeFailure != null) {
+            failure.complete(nodeFailure);
+        }
         try {
             if (watchdog != null && watchdog.isDataObsolete()) {
                 ObsoleteData.discard(dataDirectory);

@@ -4,11 +4,15 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.server.config.ConfigReader;
+import io.balsa.server.service.debug.Diagnostics;
 import io.balsa.server.service.membership.Address;
+import io.balsa.server.startup.OpenPorts;
 import io.balsa.server.startup.StartException;
 import io.balsa.wire.etcd.KVGrpc;
 import io.balsa.wire.etcd.PutRequest;
@@ -28,6 +32,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 class ServerIT {
@@ -84,6 +89,20 @@ class ServerIT {
         }
 
         TestMembers.awaitLeader(members.start(TestMembers.settings(directory)));
+    }
+
+    /// The exit code after a signal depends on it.
+    @Test
+    void reportsAFailedStartBeforeItClosesItsParts() throws Exception {
+        var settings = new HashMap<>(TestMembers.settings(members.directory()));
+        settings.put("http.listen_addr", "192.0.2.1:0");
+        var config = ConfigReader.withoutFile(settings);
+        var failure = new CompletableFuture<Throwable>();
+        var meanwhile = failure.thenApply(_ -> catchThrowable(() -> Server.start(config)));
+
+        assertThatThrownBy(() -> Server.start(config, OpenPorts.ALL, Diagnostics.NONE, failure))
+                .isSameAs(failure.getNow(null));
+        assertThat(meanwhile.join()).hasMessageContaining("is in use");
     }
 
     @Test

@@ -82,6 +82,12 @@ record ForegroundMember(
                 LoggerFactory.getLogger(Server.class).info("starting again");
             }
             return ExitCode.OK;
+        } catch (StartException failure) {
+            shutdown.onFailed(failure);
+            throw cannotStart(failure);
+        } catch (RuntimeException | Error failure) {
+            shutdown.onFailed(failure);
+            throw failure;
         } finally {
             Logging.flush();
         }
@@ -89,7 +95,6 @@ record ForegroundMember(
 
     /// Waits until the member has stopped, and returns whether it wants to be started again.
     private boolean serve(Server server) {
-
         announceWhenReady(server);
         if (exitsWhenRemoved) {
             shutDownWhenRemoved(server);
@@ -177,7 +182,8 @@ record ForegroundMember(
     }
 
     private Server start(
-            ServerConfig configuration, ProcessDiagnostics process, ProcessShutdown shutdown) {
+            ServerConfig configuration, ProcessDiagnostics process, ProcessShutdown shutdown)
+            throws StartException {
         var isUp = new AtomicBoolean();
         if (DataDirectory.exists(configuration.node().dataDirectory())) {
             explain(configuration.node().dataDirectory(), isUp);
@@ -186,12 +192,6 @@ record ForegroundMember(
             var server = Server.start(configuration, OpenPorts.ALL, process, shutdown.onStarting());
             shutdown.onStarted(server);
             return server;
-        } catch (StartException failure) {
-            shutdown.onStartFailed(failure);
-            throw cannotStart(failure);
-        } catch (RuntimeException | Error bug) {
-            shutdown.onStartFailed(bug);
-            throw bug;
         } finally {
             isUp.set(true);
         }

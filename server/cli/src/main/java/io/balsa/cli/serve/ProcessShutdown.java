@@ -60,8 +60,8 @@ final class ProcessShutdown {
         Thread.ofPlatform().daemon().name("end-after-failure").start(() -> endAfterFailure(server));
     }
 
-    /// The member cannot start. Its caller reports that, and chooses the exit code.
-    void onStartFailed(Throwable reason) {
+    /// The member cannot start or go on. The caller reports that, and chooses the exit code.
+    void onFailed(Throwable reason) {
         failure.complete(reason);
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
@@ -177,6 +177,6 @@ final class ProcessShutdown {
         } catch (IOException _) {
             // Treated as EOF.
         }
-        System.exit(ExitCode.FAILED); // The hook chooses the code, unless the start has failed.
+        System.exit(ExitCode.FAILED); // The hook chooses the code, unless the member has failed.
     }
 }
