@@ -134,7 +134,7 @@ class RaftHostIT {
                                 && !Files.exists(directory.resolve("3/snapshots/7")));
         host(2).move(group, id(1), id(3)).join();
 
-        assertThat(increment(3, group)).isGreaterThanOrEqualTo(2);
+        assertThat(increment(3, group)).isEqualTo(2);
         var member = host(3).node(group).orElseThrow().state().member();
         assertThat(member).isEqualTo(id(1_000_003));
         assertThat(RaftHost.hostOf(member)).isEqualTo(id(3));
