@@ -66,14 +66,13 @@ class LockCommandIT {
 
     @Test
     void theCommandEndsWhenTheLockIsLost() throws Exception {
-        var server = cluster.alone();
-        var members = TestCluster.endpoint(server);
+        var members = TestCluster.endpoint(cluster.alone());
         var script = "echo started; sleep 1000";
-        var process = start(members, "lock", "a", "--ttl", "3s", "--", "sh", "-c", script);
+        var process = start(members, "lock", "a", "--ttl", "10m", "--", "sh", "-c", script);
         var output = process.inputReader(UTF_8);
         await(output, "started");
 
-        server.close();
+        assertThat(run(members, "del", "--prefix", "a/").exitCode()).isZero();
 
         await(output, "balsa: lock a was lost");
         assertThat(process.waitFor()).isEqualTo(1);
