@@ -3,8 +3,8 @@
 #
 #   scripts/check.sh [--list] [COMMIT]    the changes since COMMIT; by default those that are not committed
 #
-# It checks the format, and runs the architecture tests, the changed tests and the tests that name a changed class. If no
-# test names one, it runs those of its package. After a change to the library or the server, each simulation runs a few seeds.
+# It checks the format, and runs the architecture tests, the changed tests, the tests that name a changed file, and the unit
+# tests of a changed package. After a change to the library or the server, each simulation runs a few seeds.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -24,16 +24,20 @@ tests_in() {
   git ls-files --cached --others --exclude-standard -- "$@" | grep -E '/src/test/.*(Test|IT)\.java$' || true
 }
 
+# Prints the test classes that contain this word.
+tests_naming() {
+  git grep --untracked -lwF "$1" -- '*/src/test/*Test.java' '*/src/test/*IT.java' || true
+}
+
 # Prints the test classes for a changed file.
 tests_of() {
-  local name package
-  name=$(basename "$1" .java) package=$(dirname "${1#*/java/}")
+  local directory=${1%/*}
   case $1 in
     *Test.java | *IT.java) tests_in "$1" ;;
-    *.java)
-      git grep --untracked -lwF "$name" -- '*/src/test/*Test.java' '*/src/test/*IT.java' ||
-        tests_in ":(glob)**/src/test/java/$package/*"
-      ;;
+    *.java) tests_naming "$(basename "$1" .java)" && tests_in ":(glob)**/src/test/java/${directory#*/java/}/*Test.java" ;;
+    README.md | docs/use/*.md) tests_in 'tests/scenarios/*/docs/*' ;;
+    */resources/*) tests_naming "${directory##*/}" | grep "^${1%%/src/*}/" || true ;;
+    *.sh) tests_naming "${1##*/}" ;;
   esac
   case $1 in
     raft/*/src/main/*) tests_in 'tests/simulation/*/SimulationTest.java' 'tests/simulation/*/HostSimulationTest.java' ;;
@@ -55,4 +59,4 @@ classes=$(sed 's|.*/src/test/java/||' <<<"$files" | paste -sd, -)
 
 mvn -B -ntp -q -N validate
 mvn -B -ntp -q test -DskipChecks -pl "$modules" -am -Dtest="$classes" -Dsurefire.failIfNoSpecifiedTests=false -Dsim.seeds=3
-echo "Passed: $(wc -l <<<"$files") test classes."
+echo Passed.
