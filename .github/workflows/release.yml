@@ -18,6 +18,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - run: sudo apt-get update && sudo apt-get install -y etcd-server
       - run: .ci/run
       - run: scripts/release.sh "${GITHUB_REF_NAME#v}"
       - run: gh release create "$GITHUB_REF_NAME" --draft --notes-file CHANGELOG.md target/release/*
