@@ -19,23 +19,24 @@ timeout_seconds=1800
 
 # NAME | NEEDS | COMMAND. Every budget of seeds or seconds is here, multiplied by `scale`.
 suites='
-simulation      | | seeds SimulationTest $((300 * scale))
+simulation      | | seeds "SimulationTest#*Faults*+*Corruption+*Files*" $((300 * scale))
 host-seeds      | | seeds "HostSimulationTest#everyGroup*" $((200 * scale))
 server-seeds    | | ./balsa simulate --seed $seed --seeds $((2000 * scale))
 autopilot-seeds | | ./balsa simulate --autopilot --seed $seed --seeds $((200 * scale))
 backup-seeds    | | ./balsa simulate --backup --seed $seed --seeds $((200 * scale))
 races           | | tests tests/simulation RacesTest -Drace.interleavings=$((1000 * scale))
-mutants         | | tests tests/simulation MutantsTest -Pmutants -Dmutants.every=$((20 / scale))
-fuzz            | | tests server/app "Mutated*Test,Malformed*Test" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
-chaos           | root ip nft mkfs go | chaos -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.seconds=$((90 * scale))
+mutants         | | tests tests/simulation MutantsTest -Pmutants -Dsim.first=$seed -Dmutants.every=$((20 / scale))
+fuzz            | | tests server/app "Mutated*Test,Malformed*Test,RevisionFilesCheckTest" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
+model-seeds     | | tests server/store,raft/testkit ChurnTest,ModelTest,CrashPointsTest,SharedLogFaultsTest -Dsim.first=$seed -Dsim.seeds=$((100 * scale))
+exhaustive      | | tests tests/simulation ExhaustiveSoakTest -Psoak -Dsim.first=$seed -Dsim.seeds=$scale
+chaos           | root ip nft mkfs go | chaos -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.storage=$(pick same mixed) -Dchaos.seconds=$((90 * scale))
 applications    | root ip nft mkfs | tests tests/scenarios HostileApplicationsIT -Dapplications.seed=$seed -Dapplications.seconds=$((60 * scale))
 differential    | etcd | tests/compatibility/differential/run.sh $((20000 * scale)) $seed
 
 static-analysis | | maven compile -pl tests/static-analysis "-Danalyzed.sources=*"
-exhaustive      | | tests tests/simulation ExhaustiveSoakTest -Psoak -Dcheck.bounds=3,3,1,1,0,false,false,PROPOSALS_ONLY
 planted-bugs    | | tagged "*Bugs*Test" -pl tests/simulation -am
 overload        | | tagged "**/scenarios/overload/*IT" -pl tests/scenarios -am
-scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!HostileApplicationsIT" -pl tests/scenarios -am
+scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!HostileApplicationsIT" -pl tests/scenarios -am -Dscenario.transport=$(pick grpc http tcp)
 slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!RacesTest,!ShedLockKitIT,!**/scenarios/**/*" -Dfaults.seed=$seed
 documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
 packages        | root dpkg | deploy/packages/check.sh
@@ -104,6 +105,12 @@ chaos() {
   tests tests/scenarios ChaosIT -Dchaos.history="$history" "$@" || status=1
   tests/compatibility/porcupine/run.sh "$history" || status=1
   return "$status"
+}
+
+# pick CHOICE ...: prints one of them, by the seed.
+pick() {
+  shift $((seed % $#))
+  echo "$1"
 }
 
 # each [compare] SCRIPT ...

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 /// Checks that groups with random changes stay safe, and continue when the faults end. Runs only
 /// the core, so that a build can try many. The simulator tries complete members.
 class ChurnTest {
-    @ParameterizedTest(name = "-Dchurn.seed={0}")
+    @ParameterizedTest(name = "-Dsim.first={0}")
     @MethodSource("seeds")
     void staysSafeAndContinues(long seed) {
         var churn = new Churn(seed);
@@ -34,9 +34,7 @@ class ChurnTest {
     }
 
     static LongStream seeds() {
-        var chosen = Long.getLong("churn.seed");
-        return chosen != null
-                ? LongStream.of(chosen)
-                : LongStream.rangeClosed(1, Long.getLong("churn.seeds", 150));
+        var first = Long.getLong("sim.first", 1);
+        return LongStream.range(first, first + Long.getLong("sim.seeds", 150));
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 class ModelTest {
     private static final int COMMANDS = 60;
 
-    @ParameterizedTest(name = "-Dmodel.seed={0}")
+    @ParameterizedTest(name = "-Dsim.first={0}")
     @MethodSource("seeds")
     void matchesTheModel(long seed) throws IOException {
         var random = new RandomCommands(seed);
@@ -39,9 +39,7 @@ class ModelTest {
     }
 
     static LongStream seeds() {
-        var chosen = Long.getLong("model.seed");
-        return chosen != null
-                ? LongStream.of(chosen)
-                : LongStream.rangeClosed(1, Long.getLong("model.seeds", 500));
+        var first = Long.getLong("sim.first", 1);
+        return LongStream.range(first, first + Long.getLong("sim.seeds", 500));
     }
 }

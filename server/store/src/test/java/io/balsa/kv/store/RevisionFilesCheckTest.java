@@ -34,7 +34,7 @@ class RevisionFilesCheckTest {
 
     private final Disk disk = new MemoryDisk();
     private final LoggedStore store = new LoggedStore(new KvStore(disk, LoggedStore.TINY));
-    private final SplittableRandom random = new SplittableRandom(1);
+    private final SplittableRandom random = new SplittableRandom(Long.getLong("mutations.seed", 1));
     private byte[] snapshot;
     private String oldest;
 

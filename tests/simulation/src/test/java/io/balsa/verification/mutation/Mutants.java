@@ -4,6 +4,8 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.Trees;
 
+import io.balsa.raft.testkit.simulation.Seeds;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,12 +62,12 @@ final class Mutants {
                 mutant.replacement());
     }
 
-    /// Chooses one mutant in `every`. The sample is stable as long as their source fragments do not
-    /// change.
+    /// Chooses one mutant in `every`. The sample depends on `-Dsim.first`, and on their source
+    /// fragments.
     static boolean isInSample(Mutant mutant, int every) {
         var sum = new CRC32();
         sum.update(mutant.name().getBytes(StandardCharsets.UTF_8));
-        return sum.getValue() % every == 0;
+        return (sum.getValue() + Seeds.first()) % every == 0;
     }
 
     static List<Path> sources(Path directory) throws IOException {

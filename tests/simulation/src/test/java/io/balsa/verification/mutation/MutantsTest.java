@@ -28,8 +28,8 @@ class MutantsTest {
     /// With fewer, another process takes longer to start than it saves.
     private static final int MUTANTS_PER_PROCESS_MIN = 10;
 
-    /// Mutants of many kinds, each killed within a second or two. They show in every build that
-    /// this test still works.
+    /// Mutants of many kinds, each killed within a second or two. They show that this test still
+    /// works.
     private static final List<String> FEW =
             List.of(
                     "Ballot.canVoteFor: votedFor == null → votedFor != null",

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 class CrashPointsTest {
     private static final int SEGMENT_BYTES = 4096;
 
-    @ParameterizedTest(name = "-Dlog.seed={0}")
+    @ParameterizedTest(name = "-Dsim.first={0}")
     @MethodSource("fewSeeds")
     void recoversBeforeOrAfterTheLastWriteFromEveryByteOfEveryWrite(long seed) throws IOException {
         var history = RandomLogHistory.withPurges(seed, SEGMENT_BYTES, 24);
@@ -39,7 +39,7 @@ class CrashPointsTest {
                 });
     }
 
-    @ParameterizedTest(name = "-Dlog.seed={0}")
+    @ParameterizedTest(name = "-Dsim.first={0}")
     @MethodSource("manySeeds")
     void recoversBeforeOrAfterTheLastWriteWhateverSectorsArrived(long seed) throws IOException {
         var history = RandomLogHistory.withPurges(seed, SEGMENT_BYTES, 40);
@@ -63,10 +63,8 @@ class CrashPointsTest {
     }
 
     private static LongStream seeds(long count) {
-        var chosen = Long.getLong("log.seed");
-        return chosen != null
-                ? LongStream.of(chosen)
-                : LongStream.rangeClosed(1, Long.getLong("log.seeds", count));
+        var first = Long.getLong("sim.first", 1);
+        return LongStream.range(first, first + Long.getLong("sim.seeds", count));
     }
 
     private interface CrashPoint {

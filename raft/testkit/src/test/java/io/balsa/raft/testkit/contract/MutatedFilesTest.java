@@ -33,7 +33,7 @@ class MutatedFilesTest {
     private static final long SNAPSHOT = 5;
     private static final List<Entry> ENTRIES = commandsOfSize(ENTRY_BYTES, 1, 20);
 
-    private final SplittableRandom random = new SplittableRandom(1);
+    private final SplittableRandom random = new SplittableRandom(Long.getLong("mutations.seed", 1));
 
     private static SimulatedDisk written() throws IOException {
         var disk = new SimulatedDisk(new SplittableRandom(1));

@@ -28,7 +28,8 @@ class SharedLogFaultsTest {
     private static final int SEGMENT_BYTES = 8_192;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("sim.seeds", 30));
+        var first = Long.getLong("sim.first", 1);
+        return LongStream.range(first, first + Long.getLong("sim.seeds", 30));
     }
 
     @ParameterizedTest
