@@ -80,18 +80,6 @@
         </dependency>
       </dependencies>
     </profile>
-    <profile>
-      <id>nightly</id>
-      <activation>
-        <property>
-          <name>groups</name>
-          <value>nightly</value>
-        </property>
-      </activation>
-      <properties>
-        <test.jvm>${long.test.jvm}</test.jvm>
-      </properties>
-    </profile>
     <!-- The exhaustive checks with large bounds. -->
     <profile>
       <id>soak</id>
