@@ -40,7 +40,7 @@ scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,
 slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!RacesTest,!ShedLockKitIT,!**/scenarios/**/*" -Dfaults.seed=$seed
 documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
 packages        | root dpkg | deploy/packages/check.sh
-cgroup          | root etcdctl openssl | tests/compatibility/cgroup/run.sh
+cgroup          | root etcdctl openssl | tests/compatibility/cgroup/run.sh $(pick 256 1024)
 
 vertx           | | tests integrations/vertx "*OfVertxIT"
 shedlock        | | tests integrations/shedlock ShedLockKitIT
