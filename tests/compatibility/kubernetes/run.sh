@@ -16,7 +16,9 @@ run_suites() {
   # Some suites wait for progress notifications.
   start_three --set limits.watch_progress_interval_ms=1000
   step "Run the suites with $2"
-  run_go_tests "$(client 1),$(client 2),$(client 3)" "$2" -test.run "^$1\$"
+  # Kubernetes itself skips these two cases with a watch cache.
+  run_go_tests "$(client 1),$(client 2),$(client 3)" "$2" -test.run "^$1\$" \
+    -test.skip '^TestWatchCache$/^List$/^test_List_with_limit_at_resource_version_0(_match=NotOlderThan)?$'
   stop_all
   rm -rf "$work_dir"/member-[123]
 }
