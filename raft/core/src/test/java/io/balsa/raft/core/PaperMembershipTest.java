@@ -127,6 +127,26 @@ class PaperMembershipTest {
         }
 
         @Test
+        void isGivenUpWhileTheNewVotersHaveNoMajority() {
+            var leader = LoneMember.leading(2, 1);
+            leader.receive(TWO, new Appended(2, 2, leader.now()));
+            change(leader, new RemoveVoters(ids(TWO), false));
+
+            for (var passed = 0;
+                    passed < 10 * LoneMember.TIMING.electionMaxNanos();
+                    passed += 100) {
+                assertThat(leader.done(Effect.RejectChange.class)).isEmpty();
+                leader.pass(100);
+                leader.receive(TWO, new Message.HeartbeatResponse(2, 2, leader.now()));
+            }
+
+            assertThat(configured(leader)).isEmpty();
+            assertThat(leader.done(Effect.RejectChange.class))
+                    .extracting(Effect.RejectChange::reason)
+                    .containsExactly(new ChangeRejection.NoMajorityLeft(1, 2));
+        }
+
+        @Test
         void section6_theChangeIsCompleteOnceTheNewConfigurationIsCommitted() {
             var leader = leader();
             change(leader, new RemoveVoters(ids(THREE), false));

@@ -53,8 +53,9 @@ final class PendingConfirmation {
     }
 
     /// Whether this leader is waiting for responses to what it sends from now on. New voters must
-    /// know of a committed entry of its term; a read waits for a quorum that does; and a follower
-    /// is proven once a quorum has responded to what was sent after it was found to be unproven.
+    /// know of a committed entry of its term; remaining voters must have responded; a read waits
+    /// for a quorum that does; and a follower is proven once a quorum has responded to what was
+    /// sent after it was found to be unproven.
     ///
     /// @param log the terms of its entries
     boolean isLate(List<Long> log) {
@@ -62,7 +63,8 @@ final class PendingConfirmation {
             case ADD_VOTER -> hasCommittedInTerm(log);
             case READ_ON_LEADER, READ_ON_ANY_MEMBER -> isReadRequested() && hasCommittedInTerm(log);
             case LOST_DISK -> isLeader() && unprovenTerm == raft.term();
-            case PROPOSALS_ONLY, REMOVE_VOTER, TRANSFER -> false;
+            case REMOVE_VOTER -> isLeader();
+            case PROPOSALS_ONLY, TRANSFER -> false;
         };
     }
 
