@@ -17,6 +17,19 @@ public class LocksOfVertxIT extends ClusteredAsynchronousLockTest {
         return MEMBER.manager(cluster);
     }
 
+    /// Vert.x ignores this test and the next, unless a cluster manager enables them.
+    @Test
+    @Override
+    public void testLockReleasedForClosedNode() throws Exception {
+        super.testLockReleasedForClosedNode();
+    }
+
+    @Test
+    @Override
+    public void testLockReleasedForKilledNode() throws Exception {
+        super.testLockReleasedForKilledNode();
+    }
+
     /// Replaces Vert.x's test, which gives a release only 10 ms to reach the disk.
     @Test
     @Override
