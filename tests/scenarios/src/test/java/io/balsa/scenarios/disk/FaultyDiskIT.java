@@ -272,7 +272,8 @@ class FaultyDiskIT {
                     for (var poll = 0; poll < 1_000; poll++) {
                         if (draft.length() > 0) {
                             member.pause();
-                            if (draft.length() >= 1_000_000) { // A delta is much smaller.
+                            // A delta is much smaller, and at least half must be left to write.
+                            if (draft.length() >= 1_000_000 && draft.length() <= 12_000_000) {
                                 return true;
                             }
                             member.resume();
