@@ -61,11 +61,13 @@ final class Reconfiguration {
     private MembershipChange.Outcome outcome(MembershipChange what, Membership current) {
         var outcome = what.appliedTo(current);
         if (what instanceof MembershipChange.Immediate
-                && outcome instanceof MembershipChange.Target(var target)
-                && missing(target, expectedVoters(target)) instanceof ChangeRejection missing) {
+                && outcome instanceof MembershipChange.Target(var target)) {
+            var missing = missing(target, expectedVoters(target));
             var isNew = state.now() - leadsSince < state.timing().electionMinNanos();
-            return new MembershipChange.Impossible(
-                    isNew ? new ChangeRejection.NotReady() : missing);
+            if (missing != null) {
+                return new MembershipChange.Impossible(
+                        isNew ? new ChangeRejection.NotReady() : missing);
+            }
         }
         return outcome;
     }
