@@ -57,7 +57,8 @@ final class Reconfiguration {
         }
     }
 
-    /// A new leader has not heard from all members yet.
+    /// An immediate change is impossible if it would have to wait. A new leader has not heard from
+    /// all members yet, so it asks the caller to retry instead.
     private MembershipChange.Outcome outcome(MembershipChange what, Membership current) {
         var outcome = what.appliedTo(current);
         if (what instanceof MembershipChange.Immediate

@@ -93,9 +93,9 @@ public final class RejectionExceptions {
                             .formatted(id);
             case ChangeRejection.EmptyMembership() -> "the change would leave no voters";
             case ChangeRejection.NoMajorityLeft(var responsive, var voters) ->
-                    ("only a minority of the resulting voters is reachable (%d voters,"
-                                    + " %d reachable); start the others first")
-                            .formatted(voters, responsive);
+                    ("only %d of the %d resulting voters are reachable and able to vote; start the"
+                                    + " others, or wait until they have caught up")
+                            .formatted(responsive, voters);
             case ChangeRejection.MemberRelated about -> message(about);
             case ChangeRejection.TransferRelated about -> message(about);
             case ChangeRejection.LeadershipLost() ->
