@@ -74,17 +74,19 @@ controllerManager: &leases
     - {name: leader-elect-renew-deadline, value: 40s}
 scheduler: *leases
 END
+  check_preflight
   must on 1 kubeadm init phase kubeconfig all --config init.yaml
   must on 1 kubeadm init phase control-plane all --config init.yaml
   kubectl config view --raw --output 'jsonpath={..client-certificate-data}' | base64 --decode >admin.pem
   kubectl config view --raw --output 'jsonpath={..client-key-data}' | base64 --decode >>admin.pem
 }
 
-# Of kubeadm's checks, only those that concern the machine are ignored: it has no kubelet and no container runtime.
-# A dry run makes the checks, but pulls no images.
+# Of kubeadm's checks, only those that concern the machine are ignored: it has no kubelet and no container runtime, and
+# one of the members runs on it. A dry run makes the checks, but pulls no images.
 check_preflight() {
   must on 1 kubeadm init phase preflight --dry-run --config init.yaml \
-    --ignore-preflight-errors CRI,KubeletVersion,SystemVerification,FileContent--proc-sys-net-ipv4-ip_forward
+    --ignore-preflight-errors CRI,KubeletVersion,SystemVerification,FileContent--proc-sys-net-ipv4-ip_forward \
+    --ignore-preflight-errors FileAvailable--etc-kubernetes-manifests-etcd.yaml
   ok 'kubeadm accepts the members as an external etcd'
 }
 
@@ -185,9 +187,8 @@ begin_nodes
 
 step 'Start three members and the control plane'
 for node in 1 2 3; do configure_member "$node"; done
-configure_control_plane
 start_members
-check_preflight
+configure_control_plane
 start_control_plane
 
 step 'A Deployment, a custom resource, and a list in pages'
