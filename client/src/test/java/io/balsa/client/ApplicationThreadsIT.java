@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -54,7 +55,7 @@ class ApplicationThreadsIT {
         var client =
                 cluster.keep(BalsaClient.of(WRONG_PORT, transport, new DefaultClientRuntime()));
 
-        Thread.startVirtualThread(() -> catchThrowable(() -> client.keys().get("a")));
+        Thread.startVirtualThread(new FutureTask<>(() -> client.keys().get("a")));
 
         assertThat(connecting.get().isVirtual()).isFalse();
     }
@@ -165,7 +166,7 @@ class ApplicationThreadsIT {
                         "me",
                         _ -> {
                             leads.countDown();
-                            catchThrowable(new CountDownLatch(1)::await);
+                            var _ = catchThrowable(new CountDownLatch(1)::await);
                         });
         leads.await();
 

@@ -23,7 +23,7 @@ public final class ManualClock implements ClientRuntime {
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
     // The fields below are guarded by this.
-    private final Queue<Timer> timers = new PriorityQueue<>(Comparator.comparing(Timer::due));
+    private final Queue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::due));
     private long offsetNanos = -real.nanoTime();
     private boolean isStopped;
 

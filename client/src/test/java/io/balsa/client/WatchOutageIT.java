@@ -6,6 +6,7 @@ import io.balsa.client.call.DefaultClientRuntime;
 import io.balsa.client.internal.ClientRuntime;
 import io.balsa.raft.testkit.network.FaultProxy;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -149,7 +150,7 @@ class WatchOutageIT {
         }
 
         @Override
-        public void log(Level level, String line, Throwable failure) {
+        public void log(Level level, String line, @Nullable Throwable failure) {
             lines.add(level + " " + line);
         }
     }

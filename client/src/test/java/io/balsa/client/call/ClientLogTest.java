@@ -10,6 +10,7 @@ import io.balsa.client.Endpoint;
 import io.balsa.client.FailureReason;
 import io.balsa.client.internal.ClientRuntime;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.lang.System.Logger.Level;
@@ -75,7 +76,7 @@ class ClientLogTest {
         }
 
         @Override
-        public void log(Level level, String line, Throwable failure) {
+        public void log(Level level, String line, @Nullable Throwable failure) {
             lines.add(level + " " + line);
         }
 

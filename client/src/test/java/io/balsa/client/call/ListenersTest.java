@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.internal.ClientRuntime;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.lang.System.Logger.Level;
@@ -114,7 +115,7 @@ class ListenersTest {
         }
 
         @Override
-        public void log(Level level, String line, Throwable failure) {
+        public void log(Level level, String line, @Nullable Throwable failure) {
             lines.add(line);
         }
 

@@ -155,7 +155,7 @@ class LockFaultsIT {
                                 "me",
                                 leadership -> {
                                     leading.complete(leadership);
-                                    catchThrowable(new CountDownLatch(1)::await);
+                                    var _ = catchThrowable(new CountDownLatch(1)::await);
                                     interrupted.complete(null);
                                 }));
         var leadership = get(leading);

@@ -3,6 +3,8 @@ package io.balsa.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.client.KeyRange;
 import io.balsa.client.Operation;
 import io.balsa.client.Transaction;
@@ -87,6 +89,10 @@ class ImportedSettingsIT {
 
         public Orders getExpress() {
             return express;
+        }
+
+        public int getTrucks() {
+            return trucks;
         }
 
         public void setTrucks(int trucks) {
@@ -214,7 +220,7 @@ class ImportedSettingsIT {
                 awaitChanges(shop, max);
             }
             var current = Map.of("balsa:" + PREFIX, "current");
-            Polling.until("it is current", () -> health(shop).get("views").equals(current));
+            Polling.until("it is current", () -> current.equals(health(shop).get("views")));
         }
     }
 
@@ -236,7 +242,8 @@ class ImportedSettingsIT {
     }
 
     private static Map<String, Object> health(ConfigurableApplicationContext shop) {
-        return shop.getBean("balsaHealthIndicator", HealthIndicator.class).health().getDetails();
+        var indicator = shop.getBean("balsaHealthIndicator", HealthIndicator.class);
+        return requireNonNull(indicator.health()).getDetails();
     }
 
     @Test

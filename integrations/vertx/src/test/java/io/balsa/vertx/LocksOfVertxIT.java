@@ -7,6 +7,7 @@ import org.junit.ClassRule;
 import org.junit.Test;
 
 /// Vert.x's own tests, with this cluster manager.
+@SuppressWarnings("JUnitMethodInvoked") // Overriding a test enables it.
 public class LocksOfVertxIT extends ClusteredAsynchronousLockTest {
     @ClassRule public static final MemberRule MEMBER = new MemberRule();
 

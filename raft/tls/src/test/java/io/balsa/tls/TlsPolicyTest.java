@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.bouncycastle.jce.X509KeyUsage.keyCertSign;
 import static org.bouncycastle.jce.X509KeyUsage.keyEncipherment;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.tls.TlsFiles.CertificateAndKey;
 import io.balsa.tls.TlsPolicy.AllowedNames;
 import io.balsa.tls.TlsPolicy.Protocols;
@@ -142,7 +144,7 @@ class TlsPolicyTest {
         var own = files(certificate("CN=server", HOST));
         var server = open(own.withRevocations(revoke()));
 
-        Files.writeString(own.own().certificate(), "hello");
+        Files.writeString(requireNonNull(own.own()).certificate(), "hello");
         revoke(member);
         server.poll();
         server.poll();
@@ -341,10 +343,11 @@ class TlsPolicyTest {
 
     /// Writes a revocation list.
     private Path revoke(TlsFiles... revoked) throws Exception {
-        var list = new JcaX509v2CRLBuilder(authority.getCertificate(), new Date(0));
+        var list = new JcaX509v2CRLBuilder(authority.getCertificate(), Date.from(Instant.EPOCH));
         for (var files : revoked) {
-            var chain = Pem.certificates(Files.readAllBytes(files.own().certificate()));
-            list.addCRLEntry(chain.getFirst().getSerialNumber(), new Date(0), 0);
+            var chain =
+                    Pem.certificates(Files.readAllBytes(requireNonNull(files.own()).certificate()));
+            list.addCRLEntry(chain.getFirst().getSerialNumber(), Date.from(Instant.EPOCH), 0);
         }
         var signer =
                 new JcaContentSignerBuilder("SHA256withECDSA")
@@ -379,7 +382,7 @@ class TlsPolicyTest {
         outbound.engine().setSSLParameters(parameters);
         listening.pipeline().addLast(inbound);
         dialling.pipeline().addLast(outbound);
-        while (deliver(dialling, listening) | deliver(listening, dialling)) {}
+        while (deliver(dialling, listening) || deliver(listening, dialling)) {}
         return outcome(inbound, outbound);
     }
 

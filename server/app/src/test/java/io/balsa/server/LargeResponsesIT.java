@@ -4,6 +4,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 
@@ -91,7 +93,8 @@ class LargeResponsesIT {
         TestMembers.await(() -> {
             var status = rangeWithAPause(channel).join();
             return status.getCode() == Status.Code.UNAVAILABLE
-                    && status.getDescription().contains("limits.response_timeout_ms");
+                    && requireNonNull(status.getDescription())
+                            .contains("limits.response_timeout_ms");
         });
     }
 

@@ -106,7 +106,7 @@ class EmbeddedMemberIT {
 
         var query = WatchQuery.of(all).from(keys.delete(all).origin().revision()).withPrevious();
         try (var watch = client.asyncKeys().watch(query, seen::complete)) {
-            watch.end().whenComplete((_, failure) -> seen.completeExceptionally(failure));
+            var _ = watch.end().whenComplete((_, failure) -> seen.completeExceptionally(failure));
 
             assertThat(
                             seen.get().changes().stream()

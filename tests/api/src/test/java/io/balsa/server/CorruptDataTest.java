@@ -221,7 +221,7 @@ class CorruptDataTest {
                         .orElseThrow();
         var position =
                 switch (suffix) {
-                    case ".snapshot" -> 4_200;
+                    case ".snapshot" -> 4_200L;
                     case ".tail" -> 10;
                     default -> VALUE.size() / 2;
                 };

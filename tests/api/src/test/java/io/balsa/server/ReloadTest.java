@@ -5,6 +5,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.server.config.ConfigException;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.startup.MemberStarter;
@@ -146,9 +148,9 @@ class ReloadTest {
     @Test
     void theBackupFollowsANewInterval() throws Exception {
         var server = members.alone(Map.of("backup.url", "backups", "backup.interval_secs", "3600"));
-        var backups = server.running().member().backups();
+        var backups = requireNonNull(server.running().member().backups());
         members.advance(Duration.ofMinutes(1));
-        assertThat(backups.status().age()).isGreaterThan(Duration.ofSeconds(50));
+        assertThat(requireNonNull(backups.status()).age()).isGreaterThan(Duration.ofSeconds(50));
 
         reload(server, Map.of("backup.url", "backups", "backup.interval_secs", "5"));
 

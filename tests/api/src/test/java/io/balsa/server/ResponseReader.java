@@ -1,6 +1,7 @@
 package io.balsa.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 
 import io.balsa.server.VirtualHttpClient.Response;
@@ -81,7 +82,7 @@ public final class ResponseReader implements AutoCloseable {
         var wasWritable = output.isWritable();
         unreadBytes -= chunk.remaining();
         if (!wasWritable && output.isWritable() && !end.isDone()) {
-            connection.eventLoop().execute(head().rest()::onWritable);
+            connection.eventLoop().execute(requireNonNull(head().rest())::onWritable);
         }
         return UTF_8.decode(chunk).toString();
     }

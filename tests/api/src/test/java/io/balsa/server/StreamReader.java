@@ -1,8 +1,12 @@
 package io.balsa.server;
 
+import static java.util.Objects.requireNonNull;
+
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -13,9 +17,12 @@ import java.util.Queue;
 public class StreamReader<Q, A> implements ClientResponseObserver<Q, A>, AutoCloseable {
     private final VirtualMembers members;
     private final Queue<A> arrived = new ArrayDeque<>();
+
+    @SuppressWarnings("NullAway.Init") // gRPC calls beforeStart() first.
     private ClientCallStreamObserver<Q> call;
+
     private boolean hasRequested;
-    private Status end;
+    private @Nullable Status end;
 
     public StreamReader(VirtualMembers members) {
         this.members = members;
@@ -45,7 +52,7 @@ public class StreamReader<Q, A> implements ClientResponseObserver<Q, A>, AutoClo
         if (!arrived.isEmpty()) {
             throw new AssertionError("the stream goes on: " + arrived.peek());
         }
-        return end;
+        return requireNonNull(end);
     }
 
     /// Reads and discards responses until the stream ends.
@@ -54,7 +61,7 @@ public class StreamReader<Q, A> implements ClientResponseObserver<Q, A>, AutoClo
             arrived.clear();
             awaitResponseOrEnd();
         }
-        return end;
+        return requireNonNull(end);
     }
 
     /// Advances time, and returns whether the stream is still open and has no response to read.

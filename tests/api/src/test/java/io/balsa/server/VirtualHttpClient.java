@@ -1,6 +1,7 @@
 package io.balsa.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -62,7 +63,7 @@ public final class VirtualHttpClient {
     }
 
     private void createRoutes(SimulatedServer member) {
-        handlers.put(member, member.running().apis().http(metrics.get(member)));
+        handlers.put(member, member.running().apis().http(requireNonNull(metrics.get(member))));
     }
 
     /// Returns the status and the body, separated by a space.
@@ -96,6 +97,8 @@ public final class VirtualHttpClient {
         }
     }
 
+    /// Waits for the response.
+    ///
     /// @param headers alternating lower-case names and values
     public Response send(
             SimulatedServer member, String method, String target, String body, String... headers) {
@@ -132,7 +135,7 @@ public final class VirtualHttpClient {
                         Map.of(),
                         ByteBuffer.wrap(body),
                         connect(member));
-        return new ResponseReader(members, handlers.get(member), request);
+        return new ResponseReader(members, requireNonNull(handlers.get(member)), request);
     }
 
     private HttpConnection connect(SimulatedServer member) {

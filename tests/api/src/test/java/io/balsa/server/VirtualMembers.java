@@ -14,6 +14,7 @@ import io.balsa.wire.etcd.RangeRequest;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -40,7 +41,7 @@ public final class VirtualMembers implements AfterEachCallback {
     private final SimulatedApiClient client;
 
     /// Null unless the test uses HTTP, because its meters are slow to create.
-    private VirtualHttpClient http;
+    private @Nullable VirtualHttpClient http;
 
     public VirtualMembers() {
         this(1);

@@ -26,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /// Code that [ServiceSeamsTest] must reject, one violation per method. It never runs.
+@SuppressWarnings({"FutureReturnValueIgnored", "WaitNotInLoop"})
 final class SeamViolations {
     private SeamViolations() {}
 

@@ -117,7 +117,7 @@ public final class MemberCommand {
     /// cache requires.
     private static String jars(Path directory) throws IOException {
         var jars = new ArrayList<String>();
-        for (var entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+        for (var entry : System.getProperty("java.class.path").split(File.pathSeparator, 0)) {
             var path = Path.of(entry);
             if (Files.isRegularFile(path)) {
                 jars.add(entry);

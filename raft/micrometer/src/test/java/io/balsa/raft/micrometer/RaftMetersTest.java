@@ -48,7 +48,9 @@ class RaftMetersTest {
     @AutoClose private final RaftNode<Integer> node = start(ONE, alone());
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
-    @AutoClose private final RaftMeters meters = bind(node, registry);
+    @AutoClose
+    @SuppressWarnings("UnusedVariable") // JUnit closes it.
+    private final RaftMeters meters = bind(node, registry);
 
     private static RaftMeters bind(RaftNode<?> node, MeterRegistry registry) {
         var meters = new RaftMeters(node, Tags.of("group", "orders"));

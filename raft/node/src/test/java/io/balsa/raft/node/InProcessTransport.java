@@ -1,5 +1,7 @@
 package io.balsa.raft.node;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.core.MemberId;
 
 import org.slf4j.Logger;
@@ -53,7 +55,7 @@ public final class InProcessTransport {
 
     /// Delivers a message that no member has just sent.
     void deliver(MemberId from, MemberId to, PeerMessage message) {
-        ways.get(new Place(GroupId.FIRST, to)).receiver.onMessage(from, message);
+        requireNonNull(ways.get(new Place(GroupId.FIRST, to))).receiver.onMessage(from, message);
     }
 
     void reconnect(MemberId member) {

@@ -55,6 +55,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPOutputStream;
 
 /// One HTTP/2 connection without a socket, frame by frame.
+@SuppressWarnings("FutureReturnValueIgnored") // Writes to an embedded channel.
 class Http2Test {
     private static final int MIB = 1 << 20;
 
@@ -70,6 +71,8 @@ class Http2Test {
 
     private final ChannelHandlerContext context = client.pipeline().firstContext();
     private final CallCounts calls = new CallCounts();
+
+    @SuppressWarnings("NullAway.Init") // Each test connects first.
     private ClientConnection.Shared shared;
 
     /// Whatever a test has left open, closing the connection releases it.
@@ -243,7 +246,7 @@ class Http2Test {
         }
 
         assertThat(responses())
-                .map(frame -> frame.split(" ")[0])
+                .map(frame -> frame.split(" ", 2)[0])
                 .as("the streams that were rejected")
                 .containsOnly("1", "3");
     }

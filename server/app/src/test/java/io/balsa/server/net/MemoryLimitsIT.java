@@ -17,8 +17,6 @@ import io.balsa.server.net.limit.ClientConnection;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.net.limit.ClientPortLimits.Memory;
 import io.balsa.server.net.limit.SharedBudget;
-import io.balsa.server.service.request.CallClassifier.Classification;
-import io.balsa.server.service.request.CallClassifier.Reserve;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -53,8 +51,6 @@ class MemoryLimitsIT {
     private static final int MIB = 1 << 20;
     private static final String SMALL =
             "POST / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 5\r\n\r\nsmall";
-
-    private static final Classification OWNER = new Classification("owner", true, Reserve.NONE);
 
     @RegisterExtension final PortFixture fixture = new PortFixture();
 

@@ -36,7 +36,7 @@ class SrvRecordsIT {
 
     @BeforeEach
     void startServer() throws IOException {
-        socket = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"));
+        socket = new DatagramSocket(0, InetAddress.ofLiteral("127.0.0.1"));
         records = new SrvRecords("dns://127.0.0.1:" + socket.getLocalPort());
         Thread.startVirtualThread(this::serve);
     }

@@ -2,6 +2,8 @@ package io.balsa.cli.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.member.ConnectionOptions;
 import io.balsa.testkit.TestCluster;
@@ -36,10 +38,8 @@ class EtcdConnectionIT {
         connection.call(
                 LeaseGrpc::newBlockingStub,
                 leases -> {
-                    millis.add(
-                            leases.getCallOptions()
-                                    .getDeadline()
-                                    .timeRemaining(TimeUnit.MILLISECONDS));
+                    var deadline = requireNonNull(leases.getCallOptions().getDeadline());
+                    millis.add(deadline.timeRemaining(TimeUnit.MILLISECONDS));
                     return leases.leaseLeases(LeaseLeasesRequest.getDefaultInstance());
                 });
 

@@ -3,6 +3,8 @@ package io.balsa.cli.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.testkit.certificate.TestAuthority;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig.Security;
@@ -67,7 +69,8 @@ class EtcdTlsTest {
         "--experimental-peer-skip-client-san-verification, MUTUAL",
     })
     void aCaMakesPeersVerifyEachOther(String flag, Verification expected) throws Exception {
-        assertThat(security(MUTUAL + flag).peers().policy().verification()).isEqualTo(expected);
+        assertThat(requireNonNull(security(MUTUAL + flag).peers()).policy().verification())
+                .isEqualTo(expected);
     }
 
     @Test
@@ -97,7 +100,8 @@ class EtcdTlsTest {
                                 + "--auto-tls --peer-auto-tls --self-signed-cert-validity=2"
                                 + " --peer-client-cert-auth --peer-trusted-ca-file=@ca.pem");
 
-        assertThat(security.clients().autoValidity()).isEqualTo(Duration.ofDays(730));
+        assertThat(requireNonNull(security.clients()).autoValidity())
+                .isEqualTo(Duration.ofDays(730));
         assertThat(security.hasMutualPeerTls()).isFalse();
         assertThat(warnings).hasSize(2).allMatch(warning -> warning.contains("has no effect"));
     }
@@ -106,7 +110,7 @@ class EtcdTlsTest {
     void aCaRequiresClientCertificatesEvenWithAutoTls() throws Exception {
         var security = security(URLS + "--auto-tls --peer-auto-tls --trusted-ca-file=@ca.pem");
 
-        assertThat(security.clients().demandsCertificate()).isTrue();
+        assertThat(requireNonNull(security.clients()).demandsCertificate()).isTrue();
         assertThat(warnings).singleElement().asString().contains("etcd ignores it");
     }
 
@@ -115,9 +119,9 @@ class EtcdTlsTest {
         var security =
                 security(MUTUAL + "--client-cert-allowed-hostname=a,b --peer-cert-allowed-cn=c,d");
 
-        assertThat(security.clients().files().policy().names())
+        assertThat(requireNonNull(security.clients()).files().policy().names())
                 .isEqualTo(new AllowedNames(List.of(), List.of("a", "b")));
-        assertThat(security.peers().policy().names())
+        assertThat(requireNonNull(security.peers()).policy().names())
                 .isEqualTo(new AllowedNames(List.of("c", "d"), List.of()));
     }
 
@@ -176,8 +180,8 @@ class EtcdTlsTest {
                                 + "TLS_RSA_WITH_AES_256_GCM_SHA384");
 
         var suites = List.of("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
-        assertThat(security.clients().files().policy().protocols())
-                .isEqualTo(security.peers().policy().protocols())
+        assertThat(requireNonNull(security.clients()).files().policy().protocols())
+                .isEqualTo(requireNonNull(security.peers()).policy().protocols())
                 .isEqualTo(new Protocols(Version.TLS_1_2, Version.TLS_1_2, suites));
         assertThat(warnings).singleElement().asString().contains("TLS_RSA_WITH_AES_256");
     }
@@ -185,7 +189,7 @@ class EtcdTlsTest {
     @ParameterizedTest
     @CsvSource({"--tls-min-version=TLS1.3", "--cipher-suites=TLS_AES_256_GCM_SHA384"})
     void turnsTheOlderVersionOff(String flag) throws Exception {
-        assertThat(security(MUTUAL + flag).peers().policy().protocols())
+        assertThat(requireNonNull(security(MUTUAL + flag).peers()).policy().protocols())
                 .isEqualTo(new Protocols(Version.TLS_1_3, Version.TLS_1_3, List.of()));
     }
 

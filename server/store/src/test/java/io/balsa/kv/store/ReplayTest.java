@@ -210,7 +210,7 @@ class ReplayTest {
         var revision = after + 1;
         var changes = new ArrayList<KeyValue>();
         for (var left = random.nextInt(4); left > 0; left--) {
-            revision += random.nextInt(isCompacted ? 3 : 2) * Math.min(changes.size(), 1);
+            revision += random.nextInt(isCompacted ? 3 : 2) * Math.min(changes.size(), 1L);
             var key = "k" + random.nextInt(isCompacted ? 1_000 : 6);
             var old = copy.get(key);
             changes.add(

@@ -44,6 +44,7 @@ class LiveViewsTest {
     private final Recipes recipes = client.recipes().withTtl(TTL);
 
     /// Each shows the keys under `a/web/`.
+    @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
     enum View {
         CACHE(recipes -> recipes.cacheAsync("a/web/")),
         CONFIGURATION(recipes -> recipes.configurationAsync("a/web/", it -> it.revision())),

@@ -51,6 +51,7 @@ class LockRecipesTest {
     private final BalsaClient client = members.client().javaClient(options);
     private final Recipes recipes = client.recipes().withTtl(TTL);
 
+    @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
     enum Kind {
         LOCK((recipes, name) -> recipes.lock(name).acquireAsync()),
         SEVERAL_LOCKS((recipes, name) -> recipes.locks(name, name + "-2").acquireAsync()),
@@ -278,7 +279,7 @@ class LockRecipesTest {
     @EnumSource
     void aWaiterThatItsCallerEndsLeavesTheQueueBeforeItsCallbacksRun(Kind kind) {
         acquire(Kind.LOCK, "x");
-        request(Kind.LOCK, "x");
+        var _ = request(Kind.LOCK, "x");
         var waiter = request(kind, "x");
         var keysLeft = waiter.handle((_, _) -> keysLeft());
 

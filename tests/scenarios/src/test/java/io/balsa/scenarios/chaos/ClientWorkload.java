@@ -133,6 +133,7 @@ final class ClientWorkload implements AutoCloseable {
                         PERMISSION_DENIED,
                         UNSUPPORTED,
                         COMPACTED,
+                        CLUSTER_CHANGED,
                         NOT_FOUND ->
                         unexpectedErrors.add(failure);
                 case UNKNOWN_MEMBER,

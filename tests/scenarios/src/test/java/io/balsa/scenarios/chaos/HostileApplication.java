@@ -64,7 +64,7 @@ final class HostileApplication {
         this.file = new FencedFile(file);
     }
 
-    /// @param arguments the endpoints, and the fenced file
+    /// The arguments are the endpoints, and the fenced file.
     public static void main(String[] arguments) throws IOException {
         Thread.setDefaultUncaughtExceptionHandler((_, failure) -> {
             failure.printStackTrace();
@@ -105,8 +105,11 @@ final class HostileApplication {
     private static void collectGarbage() throws InterruptedException {
         sleepUpTo(40_000);
         var live = IntStream.range(0, 2_000_000).mapToObj(List::of).toList();
-        System.gc();
-        Reference.reachabilityFence(live);
+        try {
+            System.gc();
+        } finally {
+            Reference.reachabilityFence(live);
+        }
     }
 
     /// Adds a listener that throws, and one that blocks, in a write too.

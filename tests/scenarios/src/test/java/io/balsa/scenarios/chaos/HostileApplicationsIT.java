@@ -40,6 +40,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /// Properties: `applications.seconds` and `applications.seed`. Needs root on Linux, `ip`, `tc` and
 /// `nft`.
 @Tag("nightly")
+@SuppressWarnings("NullAway.Init") // See startMembers().
 class HostileApplicationsIT {
     private static final int MEMBERS = 3;
     private static final int APPLICATIONS = 3;

@@ -47,6 +47,7 @@ class JavaBlocksIT {
     private static final List<String> PEER_ADDRESSES = List.of("a:7000", "b:7000", "c:7000");
 
     /// Surrounds a block that consists of statements, with what their pages take as given.
+    @SuppressWarnings("InlineFormatString") // Too long for that.
     private static final String FRAGMENT =
             """
             import module java.base;

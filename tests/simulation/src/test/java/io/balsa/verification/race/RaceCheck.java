@@ -49,7 +49,7 @@ public final class RaceCheck {
 
     private RaceCheck() {}
 
-    /// @param arguments the scenario, and the number of interleavings
+    /// The arguments are the scenario, and the number of interleavings.
     public static void main(String[] arguments) {
         var scenario = Scenario.valueOf(arguments[0]);
         // By default, a loop of over ten iterations counts as spinning, and ends the exploration.

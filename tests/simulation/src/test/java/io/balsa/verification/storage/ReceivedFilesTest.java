@@ -3,6 +3,8 @@ package io.balsa.verification.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Operation;
@@ -88,7 +90,7 @@ class ReceivedFilesTest {
             compact(replica);
             repair(replica, replica.disk.list().getLast(), sender);
 
-            assertThat(overwrite.previous().value()).isEqualTo(Bytes.of("v4"));
+            assertThat(requireNonNull(overwrite.previous()).value()).isEqualTo(Bytes.of("v4"));
         }
     }
 

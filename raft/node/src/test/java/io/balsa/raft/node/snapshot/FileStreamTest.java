@@ -6,6 +6,8 @@ import static io.balsa.raft.node.snapshot.LoneSender.TERM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.snapshot.MemorySnapshots;
 import io.balsa.raft.log.snapshot.SnapshotId;
@@ -43,7 +45,7 @@ class FileStreamTest {
     /// Sends a whole window before it takes the responses. Returns all chunks.
     private List<FileChunk> transfer() throws IOException {
         var all = new ArrayList<FileChunk>();
-        try (var outgoing = source.openFor(TERM, snapshot)) {
+        try (var outgoing = requireNonNull(source.openFor(TERM, snapshot))) {
             while (!receiver.hasFilesOf(TERM, snapshot)) {
                 var window = new ArrayList<FileChunk>();
                 do {
@@ -55,8 +57,9 @@ class FileStreamTest {
                 all.addAll(window);
             }
         }
-        sent.contents.forEach((file, content) ->
-                assertThat(received.contents.get(file).array()).isEqualTo(content.array()));
+        for (var file : sent.contents.keySet()) {
+            assertThat(received.bytesOf(file)).isEqualTo(sent.bytesOf(file));
+        }
         return all;
     }
 

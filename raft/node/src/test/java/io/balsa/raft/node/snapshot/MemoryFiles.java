@@ -1,5 +1,7 @@
 package io.balsa.raft.node.snapshot;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.node.StateFiles;
 
 import java.nio.ByteBuffer;
@@ -17,6 +19,15 @@ final class MemoryFiles implements StateFiles {
     void add(String name, byte[] content) {
         contents.put(
                 new File(name, content.length), ByteBuffer.allocate(content.length).put(content));
+    }
+
+    /// The part of the file that is there.
+    ByteBuffer bytesOf(File file) {
+        return bufferOf(file).duplicate().flip();
+    }
+
+    private ByteBuffer bufferOf(File file) {
+        return requireNonNull(contents.get(file));
     }
 
     @Override
@@ -42,19 +53,19 @@ final class MemoryFiles implements StateFiles {
 
         @Override
         public void read(File file, long position, ByteBuffer target) {
-            var content = contents.get(file);
+            var content = bufferOf(file);
             var bytes = Math.min(target.remaining(), content.position() - (int) position);
-            target.put(content.array(), (int) position, bytes);
+            target.put(content.slice((int) position, bytes));
         }
 
         @Override
         public long received(File file) {
-            return contents.get(file).position();
+            return bufferOf(file).position();
         }
 
         @Override
         public void write(File file, ByteBuffer bytes) {
-            contents.get(file).put(bytes);
+            bufferOf(file).put(bytes);
         }
 
         @Override

@@ -73,6 +73,7 @@ final class FileGroup {
         RaftNode<Result> node;
         DurableFileRegisters registers;
 
+        @SuppressWarnings("NullAway.Init") // See start().
         private Member(MemberId id) {
             this.id = id;
         }

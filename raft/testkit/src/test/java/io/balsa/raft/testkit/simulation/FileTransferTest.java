@@ -7,6 +7,8 @@ import static io.balsa.raft.testkit.simulation.FileGroup.VALUE_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 import io.balsa.raft.testkit.simulation.FileGroup.Member;
@@ -61,7 +63,8 @@ class FileTransferTest {
     }
 
     private SnapshotTransfer progress() {
-        return leader.node.state().followers().get(follower.id).snapshot();
+        return requireNonNull(
+                requireNonNull(leader.node.state().followers().get(follower.id)).snapshot());
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.balsa.raft.transport.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.core.MemberId;
 
 import org.junit.jupiter.api.Test;
@@ -25,7 +27,7 @@ class CountersTest {
 
         var statistics = counters.statistics();
         assertThat(statistics.peers()).containsOnlyKeys(TWO);
-        assertThat(statistics.peers().get(TWO).bytesReceived()).isEqualTo(1);
+        assertThat(requireNonNull(statistics.peers().get(TWO)).bytesReceived()).isEqualTo(1);
         assertThat(statistics.received().bytes()).isEqualTo(111);
     }
 
@@ -37,6 +39,7 @@ class CountersTest {
         counters.of(TWO).setConnected(false);
         counters.of(TWO).setConnected(false);
 
-        assertThat(counters.statistics().peers().get(TWO).disconnections()).isEqualTo(1);
+        assertThat(requireNonNull(counters.statistics().peers().get(TWO)).disconnections())
+                .isEqualTo(1);
     }
 }

@@ -17,6 +17,7 @@ import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.tcp.TcpProtocol;
 import io.balsa.tls.TlsPolicy.Verification;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ class MemberRoutesTest {
     /// The connections of known members are never evicted, so a mere claim must not make one known.
     @ParameterizedTest
     @CsvSource({", false", "NONE, false", "SERVER, false", "MUTUAL, true", "ADDRESS, true"})
+    @SuppressWarnings("NullAway") // No connection is opened.
     void onlyMutualTlsMakesAnUnlistedMemberKnown(Verification verification, boolean isKnown) {
         var tls = verification == null ? null : new PeerTls(null, null, verification);
 
@@ -68,7 +70,7 @@ class MemberRoutesTest {
         assertThat(counters.statistics().peers()).containsOnlyKeys(MemberId.of(3));
     }
 
-    private MemberRoutes routes(PeerTls tls, SharedSecret secret) {
+    private MemberRoutes routes(@Nullable PeerTls tls, @Nullable SharedSecret secret) {
         var self = new Identity(1, MemberId.of(1));
         var context =
                 new ConnectionContext(

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -81,6 +82,8 @@ class SourceAddressCheckTest {
 
     private boolean matches(List<String> dnsNames, InetAddress... addresses) throws Exception {
         var names = new CertificateNames(List.of(), dnsNames, List.of(addresses));
-        return loop.submit(() -> check.matches(names, SOURCE)).get().get();
+        return CompletableFuture.completedFuture(names)
+                .thenComposeAsync(_ -> check.matches(names, SOURCE), loop)
+                .get();
     }
 }

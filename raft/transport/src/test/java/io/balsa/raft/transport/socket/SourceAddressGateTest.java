@@ -37,7 +37,7 @@ class SourceAddressGateTest {
         var dialling = new EmbeddedChannel();
         dialling.pipeline().addLast(client.newHandler(dialling.alloc()));
 
-        dialling.close();
+        var _ = dialling.close();
         dialling.outboundMessages().forEach(listening.pipeline()::fireChannelRead);
 
         assertThat(reasons).containsExactly("it cancelled the TLS handshake, as after a timeout");

@@ -3,6 +3,8 @@ package io.balsa.server.startup.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
@@ -14,6 +16,7 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +47,12 @@ class EtcdDataDirectoryTest {
 
         assertThat(DataDirectory.ownerOf(data).orElseThrow().member()).isEqualTo(MemberId.of(2));
         try (var snapshots = DiskSnapshots.open(FileDisk.open(data.resolve("snapshots")))) {
-            assertThat(snapshots.latest().membership().membership().addresses().values())
+            assertThat(
+                            requireNonNull(snapshots.latest())
+                                    .membership()
+                                    .membership()
+                                    .addresses()
+                                    .values())
                     .containsExactly("127.0.0.1:25011", "127.0.0.1:25012", "127.0.0.1:25013");
         }
         assertThat(data.resolve("imported-snap/db")).hasBinaryContent(database);
@@ -144,7 +152,7 @@ class EtcdDataDirectoryTest {
         assertThat(files()).isEqualTo(before);
     }
 
-    private Path start(Path wal) throws Exception {
+    private Path start(@Nullable Path wal) throws Exception {
         var directory = new EtcdDataDirectory(root, wal);
         directory.importRestore(
                 ConfigReader.withoutFile(Map.of("raft.log_segment_bytes", "1048576")));

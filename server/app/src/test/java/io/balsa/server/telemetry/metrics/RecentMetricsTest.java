@@ -41,7 +41,7 @@ class RecentMetricsTest {
         assertThat(values("gauge", Range.DAY))
                 .hasSize(RecentMetrics.SAMPLES)
                 .startsWith(48, 72)
-                .endsWith(samples.get());
+                .endsWith(samples.doubleValue());
         assertThat(values("rate", Range.DAY)).containsOnly(1);
     }
 

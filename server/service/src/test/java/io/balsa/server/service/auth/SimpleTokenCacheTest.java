@@ -2,6 +2,8 @@ package io.balsa.server.service.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.auth.AuthChange;
 import io.balsa.kv.store.auth.AuthEdit;
 import io.balsa.kv.store.auth.AuthState;
@@ -45,7 +47,7 @@ class SimpleTokenCacheTest {
     }
 
     private String logIn(String name) {
-        return tokens.create(state, state.users().get(name));
+        return tokens.create(state, requireNonNull(state.users().get(name)));
     }
 
     private boolean isAccepted(String token) {

@@ -2,6 +2,8 @@ package io.balsa.server.service.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
@@ -204,7 +206,7 @@ class WatchesOnDiskTest {
 
     private static byte[] encode(KeyChange change, boolean previous) {
         var value = change.keyValue().value();
-        return (previous ? change.previous().value() : value).array();
+        return (previous ? requireNonNull(change.previous()).value() : value).array();
     }
 
     private RecordingClient watch(String key, long startRevision) {

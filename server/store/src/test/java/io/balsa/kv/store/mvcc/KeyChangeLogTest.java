@@ -125,6 +125,7 @@ class KeyChangeLogTest {
         }
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // The writer needs a core too.
     private long readUntil(long last) {
         var next = 2L;
         while (next <= last) {

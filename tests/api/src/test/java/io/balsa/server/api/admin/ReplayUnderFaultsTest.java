@@ -52,7 +52,10 @@ class ReplayUnderFaultsTest {
     private final KvStore source = new KvStore();
     private final List<ReplayRequest> sent = new ArrayList<>();
     private List<SimulatedServer> servers = List.of();
+
+    @SuppressWarnings("NullAway.Init") // From the seed of the test.
     private SplittableRandom random;
+
     private long sourceIndex;
 
     static IntStream manySeeds() {

@@ -5,6 +5,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 
@@ -347,7 +349,7 @@ class LargeResponsesTest {
     }
 
     private long pins() {
-        return server.running().member().budgetsInUse().get("pins");
+        return requireNonNull(server.running().member().budgetsInUse().get("pins"));
     }
 
     private static RangeRequest single(int index) {

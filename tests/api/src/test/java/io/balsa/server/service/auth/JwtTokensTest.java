@@ -164,7 +164,7 @@ class JwtTokensTest {
     }
 
     private void sendForgeries(SimulatedServer server, Algorithm forger) {
-        members.advance(ofSeconds(1).minusNanos(members.now().getNano()));
+        members.advance(ofSeconds(members.now().toSeconds() + 1).minus(members.now()));
         for (var forgery = 0; forgery < ForgeryBudget.PER_NETWORK_MAX; forgery++) {
             assertThat(root.isAccepted(server, issue(forgery, forger))).isFalse();
         }

@@ -2,6 +2,8 @@ package io.balsa.server.service.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
@@ -241,7 +243,8 @@ class AutopilotTest {
         awaitVoters(3);
         first.crash();
         members.advance(A_WHILE);
-        assertThat(members.cluster().leader().state().membership().voters()).hasSize(3);
+        assertThat(requireNonNull(members.cluster().leader()).state().membership().voters())
+                .hasSize(3);
 
         first.start();
         start(more);

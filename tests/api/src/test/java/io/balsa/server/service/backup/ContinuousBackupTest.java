@@ -5,6 +5,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.lease.Lease;
@@ -120,7 +122,7 @@ class ContinuousBackupTest {
         advanceSeconds(60);
 
         assertThat(objects.objects().keySet()).containsExactlyElementsOf(before);
-        assertThat(server.running().member().backups().status().age().toSeconds()).isLessThan(6);
+        assertThat(status(server).age().toSeconds()).isLessThan(6);
     }
 
     @Test
@@ -238,7 +240,7 @@ class ContinuousBackupTest {
         }
 
         assertThat(namesIn("changes")).hasSize(3);
-        assertThat(server.running().member().backups().status().span()).isNull();
+        assertThat(status(server).span()).isNull();
     }
 
     @Test
@@ -455,6 +457,10 @@ class ContinuousBackupTest {
 
     private ManagedChannel channel(SimulatedServer server) {
         return channels.computeIfAbsent(server, members::channel);
+    }
+
+    private static BackupStatus status(SimulatedServer server) {
+        return requireNonNull(requireNonNull(server.running().member().backups()).status());
     }
 
     private void advanceSeconds(int seconds) {

@@ -5,6 +5,8 @@ import static io.balsa.wire.v1.ClusterHealth.Status.UNAVAILABLE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
 
 import io.balsa.server.StoreClient;
@@ -268,7 +270,8 @@ class ClusterHealthTest {
             var leader = members.leader(servers);
             assertThat(summary(health(leader)))
                     .isEqualTo(seconds == 20 ? "HEALTHY 1" : "DEGRADED 1, BACKUP_OVERDUE 0");
-            assertThat(leader.running().member().backups().status().age().toSeconds())
+            var backups = requireNonNull(leader.running().member().backups());
+            assertThat(requireNonNull(backups.status()).age().toSeconds())
                     .isBetween(seconds - 5L, seconds + 20L);
         }
 

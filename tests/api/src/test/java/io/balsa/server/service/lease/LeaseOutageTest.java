@@ -29,7 +29,7 @@ class LeaseOutageTest {
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
-    private List<SimulatedServer> servers;
+    private List<SimulatedServer> servers = List.of();
 
     enum Outage {
         FOLLOWERS_PAUSED,

@@ -3,6 +3,8 @@ package io.balsa.server.service.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.node.metrics.RaftCounter;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
@@ -151,7 +153,8 @@ class EveryEndpointTest {
         var outcomes = new LinkedHashMap<Attempt, Outcome>();
         calls.forEach((attempt, call) -> outcomes.put(attempt, members.await(call)));
         for (var user : List.of("", "bob", "ann")) {
-            assertThat(members.await(probe.send("GET", "/state", "", tokens.get(user))).body())
+            var token = requireNonNull(tokens.get(user));
+            assertThat(members.await(probe.send("GET", "/state", "", token)).body())
                     .doesNotContain("hidden");
         }
         return outcomes;

@@ -1,6 +1,7 @@
 package io.balsa.server.service.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.model.Bytes;
@@ -15,6 +16,7 @@ import io.balsa.server.service.request.CallerContext;
 import io.balsa.server.service.runtime.ServiceRuntime;
 import io.balsa.simulator.cluster.SimulatedServer;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -62,7 +64,7 @@ class DryRunTest {
 
     /// Its dry run is called by the test, and pauses after it has taken its view.
     private final class SlowCaller implements CallerContext {
-        Callable<?> dryRun;
+        Callable<?> dryRun = () -> fail("no dry run was requested");
 
         @Override
         public <T> CompletableFuture<T> dryRun(long keys, Callable<T> task) {
@@ -90,7 +92,7 @@ class DryRunTest {
         }
 
         @Override
-        public Executor eventLoop() {
+        public @Nullable Executor eventLoop() {
             return null;
         }
 

@@ -83,7 +83,7 @@ class EtcdMetricsTest {
         String names(String type) {
             return text.lines()
                     .filter(line -> line.matches("# TYPE (etcd|grpc_server)_\\w+ " + type))
-                    .map(line -> line.split(" ")[2])
+                    .map(line -> line.split(" ", -1)[2])
                     .sorted()
                     .collect(joining(" "));
         }

@@ -3,6 +3,8 @@ package io.balsa.raft.node.loop;
 import static io.balsa.verification.race.RaceCheck.check;
 import static io.balsa.verification.race.RaceCheck.inParallel;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Timing;
@@ -70,7 +72,7 @@ public final class LaneRaces {
     }
 
     private static void complete(Inbox.Item<Integer> item) {
-        ((Inbox.Item.Propose<Integer>) item).pending().future().complete(null);
+        requireNonNull(((Inbox.Item.Propose<Integer>) item).pending().future()).complete(null);
     }
 
     /// Every job is written and reported, in order, by a log that completes on another thread.
@@ -105,6 +107,7 @@ public final class LaneRaces {
                     @Override
                     public void close() {}
                 };
+        @SuppressWarnings("NullAway") // The jobs send no messages.
         var writer = new DiskWriter(environment(store), null, inbox, metrics, LaneRaces::fail);
         writer.add(job(1));
         lane.runDue();
