@@ -27,11 +27,10 @@ public final class LeaderPresence {
         this.scheduler = scheduler;
     }
 
-    /// Whether this member has heard from a leader recently. A member that cannot campaign keeps
-    /// reporting the last leader indefinitely.
+    /// Whether this member has heard from a leader within an election timeout. As in etcd, that
+    /// stays true during a failover, so that clients wait for the next leader instead of giving up.
     public boolean hasLeader() {
-        var now = state.get();
-        return now.leader() != null && now.leaderContactAgeNanos() <= electionNanos;
+        return state.get().leaderContactAgeNanos() <= electionNanos;
     }
 
     /// Whether this member has not heard from any leader since it started.

@@ -271,6 +271,24 @@ class EtcdWatchTest {
         }
     }
 
+    /// The clients of a crashed leader reconnect just when the others notice that it is gone.
+    @Test
+    void isAcceptedDuringAFailover() {
+        var servers = otherCluster.three();
+        var leader = otherCluster.leader(servers);
+        var followers = otherCluster.followers(servers);
+        var survivor = followers.getFirst();
+        otherCluster.separate(followers.getLast()); // Keeps the election from ending.
+        leader.crash();
+        otherCluster.cluster().peers().resetConnectionsOf(leader.id());
+        otherCluster.await(() -> survivor.state().leader() == null);
+
+        try (var watcher = requiringALeader(survivor)) {
+            assertThat(watcher.create(watch("a")).getCreated()).isTrue();
+            assertThat(watcher.end().getDescription()).isEqualTo("etcdserver: no leader");
+        }
+    }
+
     /// etcd's Go client would give up the watch at "no leader".
     @Test
     void canBeRetriedAtAMemberThatIsStarting() {
