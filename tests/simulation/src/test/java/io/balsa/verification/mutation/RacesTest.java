@@ -48,6 +48,7 @@ class RacesTest {
         assertThat(check(scenario))
                 .as(race.name())
                 .containsAnyOf("test has hung", "java.lang.AssertionError")
+                .contains("The following interleaving leads to the error") // Not just a timeout.
                 .doesNotContain("bug in Lincheck");
     }
 
