@@ -2,7 +2,6 @@ package io.balsa.client;
 
 import org.jspecify.annotations.Nullable;
 
-import java.time.Duration;
 import java.util.Optional;
 
 /// A failed call. The message names the last member contacted and its error. Check
@@ -51,13 +50,10 @@ public final class CallFailure extends RuntimeException {
     ///
     /// @param lastError the most informative error from a member so far; null if there was none
     public static CallFailure timedOut(
-            Duration time, @Nullable CallFailure lastError, boolean mayHaveBeenApplied) {
+            @Nullable CallFailure lastError, boolean mayHaveBeenApplied) {
         return new CallFailure(
                 FailureReason.TIMED_OUT,
-                "timed out after %d ms%s"
-                        .formatted(
-                                time.toMillis(),
-                                lastError == null ? "" : "; " + lastError.getMessage()),
+                lastError == null ? "timed out" : "timed out; " + lastError.getMessage(),
                 mayHaveBeenApplied,
                 lastError == null ? null : lastError.leader,
                 lastError);

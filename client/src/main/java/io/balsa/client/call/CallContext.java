@@ -37,19 +37,18 @@ public record CallContext(
                 new CallQueue<>(
                         CallQueue.atMost(options.limits().inFlightCallsMax()),
                         runtime,
-                        time -> unsent(time, connections, selector));
+                        () -> unsent(connections, selector));
         return new CallContext(
                 options, runtime, log, connections, selector, calls, new AtomicBoolean());
     }
 
     /// The failure of a call that has waited for other calls until it timed out. What holds them up
     /// is its cause too.
-    CallFailure unsent(Duration time) {
-        return unsent(time, connections, endpointSelector);
+    CallFailure unsent() {
+        return unsent(connections, endpointSelector);
     }
 
-    private static CallFailure unsent(
-            Duration time, Connections connections, EndpointSelector selector) {
+    private static CallFailure unsent(Connections connections, EndpointSelector selector) {
         if (connections.isClosed()) {
             return new CallFailure(FailureReason.CLOSED, "the client was closed", false);
         }
@@ -57,10 +56,9 @@ public record CallContext(
         return cause == null
                 ? new CallFailure(
                         FailureReason.TIMED_OUT,
-                        "timed out after %d ms behind earlier calls; the request was not sent"
-                                .formatted(time.toMillis()),
+                        "timed out behind earlier calls; the request was not sent",
                         false)
-                : CallFailure.timedOut(time, cause, false);
+                : CallFailure.timedOut(cause, false);
     }
 
     /// Sends a request, and retries it until it succeeds, fails permanently or times out.

@@ -11,7 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Starts calls as a limit permits. The others wait in FIFO order, within their timeouts.
 /// Thread-safe.
@@ -23,7 +23,7 @@ public final class CallQueue<P> {
 
     private final Limit<P> limit;
     private final ClientRuntime runtime;
-    private final Function<Duration, CallFailure> timedOut;
+    private final Supplier<CallFailure> timedOut;
 
     /// Guarded by this.
     private final Set<CompletableFuture<P>> waiting = new LinkedHashSet<>();
@@ -36,8 +36,8 @@ public final class CallQueue<P> {
         void release(P permit);
     }
 
-    /// @param timedOut the failure of a call that has waited for this long
-    CallQueue(Limit<P> limit, ClientRuntime runtime, Function<Duration, CallFailure> timedOut) {
+    /// @param timedOut the failure of a call that has waited too long
+    CallQueue(Limit<P> limit, ClientRuntime runtime, Supplier<CallFailure> timedOut) {
         this.limit = limit;
         this.runtime = runtime;
         this.timedOut = timedOut;
@@ -102,15 +102,15 @@ public final class CallQueue<P> {
         var since = runtime.nanoTime();
         var turn = new CompletableFuture<P>();
         waiting.add(turn);
-        runtime.controlAfter(time.toNanos(), () -> expire(turn, time));
+        runtime.controlAfter(time.toNanos(), () -> expire(turn));
         return turn.thenCompose(
                 permit -> start(permit, time.minusNanos(runtime.nanoTime() - since), call));
     }
 
     @SuppressWarnings("CollectionUndefinedEquality") // Turns are compared by identity.
-    private synchronized void expire(CompletableFuture<P> turn, Duration time) {
+    private synchronized void expire(CompletableFuture<P> turn) {
         if (waiting.remove(turn)) {
-            runtime.start(() -> turn.completeExceptionally(timedOut.apply(time)));
+            runtime.start(() -> turn.completeExceptionally(timedOut.get()));
         }
     }
 

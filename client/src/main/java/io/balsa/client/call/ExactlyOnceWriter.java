@@ -85,7 +85,7 @@ public final class ExactlyOnceWriter {
                             () -> opening.completeExceptionally(new TimeoutException()));
         }
         return opening.exceptionallyCompose(
-                        thrown -> CompletableFuture.failedFuture(unopened(thrown, time)))
+                        thrown -> CompletableFuture.failedFuture(unopened(thrown)))
                 .thenCompose(open ->
                         send(
                                 open,
@@ -151,14 +151,14 @@ public final class ExactlyOnceWriter {
 
     /// The write itself was never sent. It fails with the reason why the session could not be
     /// opened.
-    private CallFailure unopened(Throwable thrown, Duration time) {
+    private CallFailure unopened(Throwable thrown) {
         if (FailureCauses.of(thrown) instanceof TimeoutException) {
-            return callContext.unsent(time);
+            return callContext.unsent();
         }
         var failure = failure(thrown);
         if (failure.reason() == FailureReason.TIMED_OUT) {
             var lastError = failure.getCause() instanceof CallFailure known ? known : null;
-            return CallFailure.timedOut(time, lastError, false);
+            return CallFailure.timedOut(lastError, false);
         }
         return failure.asNotApplied();
     }

@@ -112,6 +112,7 @@ class ClientCallsTest {
         assertThat(calls)
                 .allSatisfy(call ->
                         assertThat(failure(call))
+                                .hasMessageStartingWith("timed out; ")
                                 .hasMessageEndingWith("10.0.0.1:1: connection refused"));
     }
 
