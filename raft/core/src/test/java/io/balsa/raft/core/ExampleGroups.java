@@ -86,10 +86,7 @@ final class ExampleGroups {
     /// A leader of term 2 whose blank entry is on no other member yet.
     static LoneMember elected(double clockDriftMax, MemberId... voters) {
         var options = new RaftOptions(100, clockDriftMax, RaftOptions.DEFAULT.retention(), 0);
-        var first = new EntryId(1, 1);
-        var membership = new MembershipEntry(first, voters(voters));
-        var log = new LogSlice(EntryId.NONE, List.of(first), 1, List.of(membership));
-        var leader = new LoneMember(options, new PersistedState(new Ballot(1, null), log));
+        var leader = memberOf(options, voters);
         leader.campaign();
         if (voters.length > 1) {
             leader.receive(LoneMember.TWO, new Message.PreVote(2, true, false, EntryId.NONE));
@@ -114,6 +111,14 @@ final class ExampleGroups {
                         2,
                         List.of(entry));
         return new LoneMember(RaftOptions.DEFAULT, new PersistedState(new Ballot(2, null), log));
+    }
+
+    /// A member in term 1 whose only entry, 1/1, holds these voters.
+    static LoneMember memberOf(RaftOptions options, MemberId... voters) {
+        var first = new EntryId(1, 1);
+        var membership = new MembershipEntry(first, voters(voters));
+        var log = new LogSlice(EntryId.NONE, List.of(first), 1, List.of(membership));
+        return new LoneMember(options, new PersistedState(new Ballot(1, null), log));
     }
 
     /// Makes `member` the leader of `term` with the vote of member 2.

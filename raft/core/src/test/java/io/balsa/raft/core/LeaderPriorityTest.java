@@ -1,6 +1,7 @@
 package io.balsa.raft.core;
 
 import static io.balsa.raft.core.ExampleGroups.leader;
+import static io.balsa.raft.core.ExampleGroups.memberOf;
 import static io.balsa.raft.core.LoneMember.SELF;
 import static io.balsa.raft.core.LoneMember.THREE;
 import static io.balsa.raft.core.LoneMember.TIMING;
@@ -15,18 +16,12 @@ import io.balsa.raft.core.Message.Vote;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.List;
-
 /// Checks leader priorities, and what members do when an operator asks them to start an election.
 class LeaderPriorityTest {
     private static final EntryId FIRST = new EntryId(1, 1);
 
     private static LoneMember withPriority(int priority) {
-        var options =
-                new RaftOptions(priority, RaftOptions.NO_LEASE, RaftOptions.DEFAULT.retention(), 0);
-        var entry = new MembershipEntry(FIRST, ExampleGroups.voters(SELF, TWO, THREE));
-        var log = new LogSlice(EntryId.NONE, List.of(FIRST), 1, List.of(entry));
-        return new LoneMember(options, new PersistedState(new Ballot(1, null), log));
+        return memberOf(RaftOptions.DEFAULT.withPriority(priority), SELF, TWO, THREE);
     }
 
     @Test
@@ -64,6 +59,29 @@ class LeaderPriorityTest {
         member.step(new Event.Bootstrapped(ExampleGroups.voters(SELF, TWO, THREE)));
 
         assertThat(member.raft().role()).isEqualTo(new Role.Follower(null));
+    }
+
+    @Test
+    void theOnlyVoterLeadsEvenWithPriorityZero() {
+        var options = RaftOptions.DEFAULT.withPriority(0);
+        var fresh = new LoneMember(options, PersistedState.NONE);
+        var restarted = memberOf(options, SELF);
+
+        fresh.step(new Event.Bootstrapped(ExampleGroups.voters(SELF)));
+        restarted.campaign();
+
+        assertThat(fresh.raft().role()).isEqualTo(new Role.Leader());
+        assertThat(restarted.raft().role()).isEqualTo(new Role.Leader());
+    }
+
+    @Test
+    void oneOfTwoVotersDoesNotLeadWithPriorityZero() {
+        var member = memberOf(RaftOptions.DEFAULT.withPriority(0), SELF, TWO);
+
+        member.campaign();
+        member.receive(TWO, new PreVote(2, true, false, FIRST));
+
+        assertThat(member.raft().role()).isEqualTo(new Role.PreCandidate());
     }
 
     @Test

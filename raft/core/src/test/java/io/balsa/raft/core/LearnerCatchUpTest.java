@@ -10,6 +10,7 @@ import static io.balsa.raft.core.ExampleGroups.ids;
 import static io.balsa.raft.core.ExampleGroups.leader;
 import static io.balsa.raft.core.ExampleGroups.leaderThatWaitsForFour;
 import static io.balsa.raft.core.ExampleGroups.leaderWith;
+import static io.balsa.raft.core.ExampleGroups.memberOf;
 import static io.balsa.raft.core.ExampleGroups.memberWith;
 import static io.balsa.raft.core.ExampleGroups.respond;
 import static io.balsa.raft.core.LoneMember.SELF;
@@ -44,6 +45,26 @@ class LearnerCatchUpTest {
         assertThat(leader.raft().membership().voterSets())
                 .containsExactly(ids(SELF, TWO, THREE), ids(SELF, TWO, THREE, FOUR));
         assertThat(leader.raft().membership().promotable()).isEqualTo(ids(FIVE));
+    }
+
+    @Test
+    void arePromotedOnlyAfterADelayWithoutAnInterruption() {
+        var leader = memberOf(RaftOptions.DEFAULT.withPromotionDelayNanos(500), SELF, TWO, THREE);
+        elect(leader, 2);
+        respond(leader, TWO, 2);
+        change(leader, new AddLearners(at(FOUR), true));
+        respond(leader, TWO, 3);
+        leader.forget();
+        respond(leader, FOUR, 3);
+        leader.pass(400);
+
+        leader.step(new Event.Unreachable(FOUR));
+        respond(leader, FOUR, 3);
+        leader.pass(499);
+        assertThat(configured(leader)).isEmpty();
+
+        leader.pass(1);
+        assertThat(configured(leader)).hasSize(1);
     }
 
     @Test
