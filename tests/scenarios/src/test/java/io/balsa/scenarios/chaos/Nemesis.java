@@ -19,7 +19,7 @@ final class Nemesis {
 
     private static final long STORM_PAUSE_MILLIS = 400;
 
-    /// The number of checks whether members have noticed their full disks.
+    /// The number of checks whether the logs on full disks have run out of space.
     private static final int FULL_DISK_POLLS = 40;
 
     private static final long FULL_DISK_MILLIS = 200;
@@ -159,8 +159,8 @@ final class Nemesis {
         }
     }
 
-    /// Gives members time to notice their full disks. Members that are partitioned or paused may
-    /// never notice.
+    /// Gives the logs time to reach the end of their preallocated space. They may never do so: a
+    /// member may be partitioned or paused, and NOSPACE may stop the puts first.
     private void awaitFullDisks() throws IOException, InterruptedException {
         var filled = full.size();
         for (var polls = FULL_DISK_POLLS; polls > 0 && !full.isEmpty(); polls--) {
@@ -169,14 +169,16 @@ final class Nemesis {
                 var slot = cluster.slot(each.getKey());
                 if (slot.hasLoggedFullDisk(each.getValue())) {
                     full.remove(each.getKey());
-                    done.merge("full disk noticed", 1, Integer::sum);
+                    done.merge("log out of space", 1, Integer::sum);
                 } else if (slot.isUp()) {
                     var _ = slot.fillDisk();
                 }
             }
         }
         if (filled > 0) {
-            print("  %d of %d noticed their full disks".formatted(filled - full.size(), filled));
+            print(
+                    "  the logs of %d of %d ran out of space"
+                            .formatted(filled - full.size(), filled));
         }
         full.clear();
     }
