@@ -77,7 +77,6 @@ final class LeadershipTransfer {
     /// fails.
     void retire() {
         isRetiring = true;
-        isTransferringForDisk = false;
         var next = mostUpToDate();
         if (next != null && to == null) {
             begin(next);
@@ -158,7 +157,6 @@ final class LeadershipTransfer {
         if (isTransferringForDisk && (state.canWrite() || !followers.canWrite())) {
             isTransferringForDisk = false;
             to = null;
-            holdsProposals = false;
             giveUpAt = NEVER;
         } else if (!state.canWrite() && to == null && followers.canWrite()) {
             var next = mostUpToDate();
@@ -175,7 +173,6 @@ final class LeadershipTransfer {
         }
         transfer = null;
         to = null;
-        holdsProposals = false;
         giveUpAt = NEVER;
     }
 
