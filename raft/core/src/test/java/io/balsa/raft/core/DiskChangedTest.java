@@ -225,6 +225,56 @@ class DiskChangedTest {
         }
 
         @Test
+        void keepsItsTargetOnceThatHasCaughtUp() {
+            var leader = leader();
+            leader.receive(THREE, new Appended(2, 3, leader.now()));
+            leader.step(becomes(DiskState.FULL));
+
+            leader.receive(TWO, new Appended(2, 3, leader.now()));
+            leader.pass(TIMING.heartbeatNanos());
+
+            assertThat(isTold(leader, TWO)).isFalse();
+        }
+
+        @Test
+        void continuesARequestedTransfer() {
+            var leader = leader();
+            leader.step(new Event.TransferRequested(6, THREE));
+
+            leader.step(becomes(DiskState.FULL));
+            leader.pass(1);
+
+            assertThat(leader.done(Effect.RejectTransfer.class)).isEmpty();
+        }
+
+        @Test
+        void keepsLeadingIfTheOtherDisksFillUpDuringTheTransfer() {
+            var leader = leader();
+            leader.step(becomes(DiskState.FULL));
+
+            for (var i = 0; i < 20; i++) {
+                reportDisk(leader, TWO, DiskState.FULL);
+                leader.pass(TIMING.electionMinNanos() / 10);
+            }
+
+            assertThat(leader.raft().role()).isEqualTo(new Role.Leader());
+            assertThat(leader.raft().deadline()).isGreaterThan(leader.now());
+        }
+
+        @Test
+        void transfersOnRequestAfterItsDiskHasRecovered() {
+            var leader = leader();
+            leader.step(becomes(DiskState.STALLED));
+            leader.step(becomes(DiskState.WRITABLE));
+
+            leader.step(new Event.TransferRequested(6, THREE));
+            leader.pass(1);
+            leader.receive(THREE, new Appended(2, 3, leader.now()));
+
+            assertThat(isTold(leader, THREE)).isTrue();
+        }
+
+        @Test
         void keepsServingReads() {
             var leader = leader();
             reportDisk(leader, TWO, DiskState.FULL);

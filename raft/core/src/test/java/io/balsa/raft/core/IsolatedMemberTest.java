@@ -82,6 +82,29 @@ class IsolatedMemberTest {
         assertThat(member.raft().leader()).isNull();
     }
 
+    @Test
+    void keepsItsLeaderAfterALateIsolation() {
+        member.receive(TWO, new Proven(2, unprovenIdAfterIsolation(5)));
+
+        member.receive(TWO, new Isolate(2));
+
+        assertThat(member.raft().leader()).isEqualTo(TWO);
+    }
+
+    /// The other member draws the same random numbers.
+    @Test
+    void isNotProvenWhileItIsIsolatedEvenUnderItsNewId() {
+        var other = new LoneMember(new Ballot(2, null), 1);
+        other.receive(TWO, new Isolate(2));
+
+        other.receive(TWO, new Proven(2, unprovenIdAfterIsolation(5)));
+        other.receive(TWO, new Readmit(2));
+        other.receive(TWO, new Heartbeat(2, 0, 5));
+
+        assertThat(other.sent(TWO, HeartbeatResponse.class).unprovenId())
+                .isNotEqualTo(Message.NO_UNPROVEN_ID);
+    }
+
     /// It was meant for an earlier process, which has lost its disk again.
     @Test
     void isIsolatedAfterALateReadmission() {

@@ -97,6 +97,17 @@ class LeaderPriorityTest {
     }
 
     @Test
+    void aCandidateGivesUpOnceElectionsAreDisabled() {
+        var member = withPriority(100);
+        member.campaign();
+
+        member.step(new Event.SwitchesSet(new Switches(false, true)));
+        member.campaign();
+
+        assertThat(member.raft().role()).isEqualTo(new Role.Follower(null));
+    }
+
+    @Test
     void aPreCandidateWithAShorterLogBacksOffOnce() {
         var member = withPriority(100);
         member.campaign();

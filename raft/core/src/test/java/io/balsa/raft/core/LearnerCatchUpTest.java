@@ -68,6 +68,17 @@ class LearnerCatchUpTest {
     }
 
     @Test
+    void stayLearnersUntilTheirAdditionIsCommitted() {
+        var leader = leader();
+        change(leader, new AddLearners(at(FOUR), true));
+        leader.forget();
+
+        respond(leader, FOUR, 3);
+
+        assertThat(configured(leader)).isEmpty();
+    }
+
+    @Test
     void stayLearnersWhileTheyLagBehind() {
         var leader = leader();
         change(leader, new AddLearners(at(FOUR), true));

@@ -1,5 +1,6 @@
 package io.balsa.raft.core;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
@@ -22,5 +23,13 @@ class LogSliceTest {
         assertRejects("terms never decrease", 9, new EntryId(4, 6), new EntryId(3, 8));
         assertRejects("indexes increase", 9, new EntryId(3, 6), new EntryId(4, 6));
         assertRejects("ends after its last term starts", 7, new EntryId(3, 6), new EntryId(4, 8));
+    }
+
+    @Test
+    void beginsAfterItsPreviousEntry() {
+        var slice = LoneMember.slice(new EntryId(2, 5), 2, 3);
+
+        assertThat(slice.firstIndex()).isEqualTo(6);
+        assertThat(slice.length()).isEqualTo(2);
     }
 }

@@ -1,7 +1,10 @@
 package io.balsa.raft.core;
 
+import static io.balsa.raft.core.ExampleGroups.FOUR;
 import static io.balsa.raft.core.ExampleGroups.at;
 import static io.balsa.raft.core.ExampleGroups.ids;
+import static io.balsa.raft.core.ExampleGroups.leaderWith;
+import static io.balsa.raft.core.LoneMember.TWO;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -296,5 +299,21 @@ class MembershipChangeTest {
                         new Batch(List.of()));
 
         assertThat(wishes).allSatisfy(wish -> assertThat(reached(wish)).isSameAs(CURRENT));
+    }
+
+    @Test
+    void aBatchNamesTheAddressesOfItsChanges() {
+        var batch =
+                new MembershipChange.Batch(
+                        List.of(
+                                new MembershipChange.SetAddress(TWO, "m2"),
+                                new MembershipChange.AddLearners(at(FOUR), false)));
+
+        assertThat(batch.addresses()).isEqualTo(at(TWO, FOUR));
+    }
+
+    @Test
+    void aLearnerIsAMember() {
+        assertThat(leaderWith(FOUR).raft().membership().isMember(FOUR)).isTrue();
     }
 }

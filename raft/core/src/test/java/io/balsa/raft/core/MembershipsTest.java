@@ -35,6 +35,14 @@ class MembershipsTest {
         assertThat(new Memberships(List.of(FIRST, SECOND, third)).addresses()).isEqualTo(successor);
     }
 
+    @Test
+    void aRangeExcludesItsPreviousIndexAndIncludesItsLast() {
+        var memberships = new Memberships(List.of(FIRST, SECOND));
+
+        assertThat(memberships.between(0, 4)).containsExactly(FIRST);
+        assertThat(memberships.between(1, 5)).containsExactly(SECOND);
+    }
+
     private static Memberships found(LogSlice log, MembershipEntry inSnapshot) {
         return Memberships.of(log, new SnapshotMetadata(new EntryId(2, 5), inSnapshot));
     }

@@ -1,10 +1,15 @@
 package io.balsa.raft.core;
 
+import static io.balsa.raft.core.ExampleGroups.voters;
+import static io.balsa.raft.core.LoneMember.SELF;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /// The node knows the sizes of entries: 3 bytes each.
 class RaftLogTest {
@@ -110,5 +115,57 @@ class RaftLogTest {
 
     private static LogSlice slice(long previous, EntryId first, long last) {
         return new LogSlice(new EntryId(1, previous), List.of(first), last, List.of());
+    }
+
+    @Test
+    void findsWhereAnyTwoShortLogsDiffer() {
+        for (var own : shortLogs()) {
+            for (var other : shortLogs()) {
+                var index = 1L;
+                while (index <= Math.min(own.lastIndex(), other.lastIndex())
+                        && own.termAt(index) == other.termAt(index)) {
+                    index++;
+                }
+                assertThat(logOf(own).firstDifference(other))
+                        .as("%s, %s", own, other)
+                        .isEqualTo(index);
+            }
+        }
+    }
+
+    @Test
+    void agreesNowhereWithALogOfEarlierTerms() {
+        var ofLaterTerms = logOf(LoneMember.slice(EntryId.NONE, 2, 3));
+
+        assertThat(ofLaterTerms.lastAgreeing(2, 1)).isEqualTo(EntryId.NONE);
+    }
+
+    @Test
+    void takesAMembershipOnlyOnceFromOverlappingSlices() {
+        var entry = new MembershipEntry(new EntryId(2, 8), voters(SELF));
+        for (var last = 8; last <= 9; last++) {
+            log.append(new LogSlice(new EntryId(2, 7), List.of(entry.id()), last, List.of(entry)));
+        }
+
+        assertThat(log.slice(7, 9).memberships()).containsExactly(entry);
+    }
+
+    /// All logs with up to two entries in each of three terms.
+    private static List<LogSlice> shortLogs() {
+        var logs = new ArrayList<LogSlice>();
+        for (var counts = 0; counts < 27; counts++) {
+            var terms = LongStream.builder();
+            for (int term = 1, rest = counts; term <= 3; term++, rest /= 3) {
+                for (var i = 0; i < rest % 3; i++) {
+                    terms.add(term);
+                }
+            }
+            logs.add(LoneMember.slice(EntryId.NONE, terms.build().toArray()));
+        }
+        return logs;
+    }
+
+    private static RaftLog logOf(LogSlice entries) {
+        return new RaftLog(new PersistedState(Ballot.NONE, entries), _ -> 3);
     }
 }

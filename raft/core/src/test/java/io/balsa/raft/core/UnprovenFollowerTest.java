@@ -1,6 +1,10 @@
 package io.balsa.raft.core;
 
+import static io.balsa.raft.core.LoneMember.TWO;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.Message.Appended;
 
@@ -120,5 +124,15 @@ class UnprovenFollowerTest {
         receive(200, 77);
 
         assertThat(unproven.isActive()).isTrue();
+    }
+
+    /// A leader's clock may start at any value.
+    @Test
+    void isNoticedInAResponseWithAnyStamp() {
+        var early = LoneMember.leading(2, 1);
+
+        early.receive(TWO, new Appended(2, 2, 0, 77));
+
+        assertThat(requireNonNull(early.raft().followers().get(TWO)).matchedIndex()).isEqualTo(2);
     }
 }
