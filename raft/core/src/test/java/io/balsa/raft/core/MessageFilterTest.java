@@ -14,10 +14,10 @@ import io.balsa.raft.core.Message.AppendEntries;
 import io.balsa.raft.core.Message.Heartbeat;
 
 import org.junit.jupiter.api.Test;
-/// Checks which snapshots and terms a member ignores. Member 4 is not known to it.
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// Checks which snapshots and terms a member ignores. Member 4 is not known to it.
 class MessageFilterTest {
     @ParameterizedTest
     @CsvSource({"1, 0, false", "1, 1, true", "0, 1, false"})
