@@ -19,7 +19,6 @@ import io.balsa.raft.core.Message.HeartbeatResponse;
 import org.junit.jupiter.api.Test;
 
 /// Checks what a leader does for member 3, which needs entries that were purged.
-
 class PurgedFollowerTest {
     private final LoneMember leader =
             memberOf(

@@ -11,7 +11,6 @@ import io.balsa.raft.core.Message.Heartbeat;
 import org.junit.jupiter.api.Test;
 
 /// Checks what a member does with requests that it can neither serve nor forward.
-
 class RequestsWithoutALeaderTest {
     private final LoneMember member = new LoneMember(new Ballot(2, null), 1);
 

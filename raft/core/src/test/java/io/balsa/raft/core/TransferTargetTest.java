@@ -11,10 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.Message.Heartbeat;
 
 import org.junit.jupiter.api.Test;
-/// Checks how a leadership transfer treats a target that lags behind, and what it leaves behind.
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// Checks how a leadership transfer treats a target that lags behind, and what it leaves behind.
 class TransferTargetTest {
     @ParameterizedTest
     @CsvSource({"1000, true", "1001, false"})
