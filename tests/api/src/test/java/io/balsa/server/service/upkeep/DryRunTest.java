@@ -1,7 +1,6 @@
 package io.balsa.server.service.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.model.Bytes;
@@ -44,9 +43,8 @@ class DryRunTest {
         var put = new Put(Bytes.of("done"), Bytes.of(""), false);
         var store = server.running().member().store();
         var write = store.write(caller, new Txn(List.of(compare), List.of(put), List.of()), null);
-        members.await(() -> caller.dryRun != null);
 
-        caller.dryRun.call();
+        members.await(caller.dryRun).call();
 
         assertThat(members.await(write).result())
                 .isInstanceOfSatisfying(
@@ -64,12 +62,12 @@ class DryRunTest {
 
     /// Its dry run is called by the test, and pauses after it has taken its view.
     private final class SlowCaller implements CallerContext {
-        Callable<?> dryRun = () -> fail("no dry run was requested");
+        final CompletableFuture<Callable<?>> dryRun = new CompletableFuture<>();
 
         @Override
         public <T> CompletableFuture<T> dryRun(long keys, Callable<T> task) {
             var result = new CompletableFuture<T>();
-            dryRun = () -> result.complete(task.call());
+            dryRun.complete(() -> result.complete(task.call()));
             return result;
         }
 
