@@ -39,6 +39,10 @@ final class LeaseRenewals {
 
     private static final int TIMEOUT_SHARE = 6;
 
+    /// Further renewals wait in the client, where they do not time out. Otherwise a burst would
+    /// time out behind itself, and be sent to one member after the other until the leases are lost.
+    private static final int IN_FLIGHT_MAX = 1_000;
+
     /// A closing client gives up once no revocation has completed for this long.
     private static final long REVOCATION_GAP_NANOS_MAX = Duration.ofSeconds(2).toNanos();
 
@@ -205,7 +209,7 @@ final class LeaseRenewals {
         var nanos = Long.MAX_VALUE;
         for (var lease : leases) {
             nanos = Math.min(nanos, lease.nanosUntilChange());
-            if (!isInFlight(lease)) {
+            if (!isPending(lease)) {
                 var retry = retryAt - runtime.nanoTime();
                 nanos = Math.min(nanos, Math.max(lease.nanosUntilRenewal(), retry));
             }
@@ -222,11 +226,11 @@ final class LeaseRenewals {
     }
 
     private boolean isDue(KeptLease lease) {
-        return !isInFlight(lease) && lease.nanosUntilRenewal() <= 0;
+        return !isPending(lease) && lease.nanosUntilRenewal() <= 0;
     }
 
-    private boolean isInFlight(KeptLease lease) {
-        return stream != null && stream.isInFlight(lease);
+    private boolean isPending(KeptLease lease) {
+        return stream != null && stream.isPending(lease);
     }
 
     private void renew() {
@@ -234,7 +238,7 @@ final class LeaseRenewals {
             var open = stream == null ? open() : stream;
             stream = open;
             leases.stream()
-                    .filter(lease -> !isInFlight(lease))
+                    .filter(lease -> !isPending(lease))
                     .filter(lease -> lease.nanosUntilRenewal() <= lease.ttlNanos() / SOON_SHARE)
                     .forEach(open::renew);
         } catch (CallFailure closed) {
@@ -308,6 +312,8 @@ final class LeaseRenewals {
         /// Renewals in flight by lease id, oldest first.
         private final Map<Long, Renewal> inFlight = new LinkedHashMap<>();
 
+        private final Set<KeptLease> unsent = new LinkedHashSet<>();
+
         Stream(Endpoint endpoint) {
             this.endpoint = endpoint;
             var channel = callContext.connections().forRenewals(endpoint);
@@ -316,12 +322,28 @@ final class LeaseRenewals {
             this.requests = ClientCalls.asyncBidiStreamingCall(call, this);
         }
 
-        boolean isInFlight(KeptLease lease) {
+        boolean isPending(KeptLease lease) {
             var renewal = inFlight.get(lease.id());
-            return renewal != null && renewal.leases().contains(lease);
+            return unsent.contains(lease) || (renewal != null && renewal.leases().contains(lease));
         }
 
         void renew(KeptLease due) {
+            unsent.add(due);
+            sendWhatFits();
+        }
+
+        private void sendWhatFits() {
+            var oldest = unsent.iterator();
+            while (inFlight.size() < IN_FLIGHT_MAX && oldest.hasNext()) {
+                var lease = oldest.next();
+                oldest.remove();
+                if (!lease.hasEnded()) {
+                    send(lease);
+                }
+            }
+        }
+
+        private void send(KeptLease due) {
             var renewal = inFlight.get(due.id());
             if (renewal == null) {
                 renewal = new Renewal(runtime.nanoTime(), new LinkedHashSet<>());
@@ -357,6 +379,7 @@ final class LeaseRenewals {
                     failureCount = 0;
                     lastFailure = null;
                     callContext.endpointSelector().onSuccess(ANY_MEMBER, endpoint);
+                    sendWhatFits();
                 }
             }
         }

@@ -13,13 +13,22 @@ import io.balsa.client.LeaseState;
 import io.balsa.simulator.cluster.RequestProxy;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.LeaseGrpc;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.MethodDescriptor;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.stream.Stream;
 
 /// The leases that the Java client keeps alive.
 class ClientLeaseTest {
@@ -93,6 +102,59 @@ class ClientLeaseTest {
 
         assertThat(hasKey(client)).isTrue();
         assertThat(states).doesNotContain(LeaseState.LOST);
+    }
+
+    /// A round of renewals takes almost a third of the TTL, and one renewal times out in a sixth.
+    @Test
+    void aMemberThatJustKeepsUpGetsEachRenewalOnce() {
+        var link = new SlowRenewals();
+        var options = ClientOptions.of(members.alone().address());
+        var leases = members.client().javaClient(options, List.of(link)).asyncLeases();
+        Stream.generate(() -> leases.keepAlive(TTL, states::add))
+                .limit(3_800)
+                .toList()
+                .forEach(members::await);
+
+        for (var tenths = 0; tenths < 2 * 10 * TTL.toSeconds(); tenths++) {
+            members.advance(Duration.ofMillis(100));
+            link.forward(100);
+        }
+
+        assertThat(states).isEmpty();
+        assertThat(link.streams).isOne();
+    }
+
+    /// Queues the renewals of all streams.
+    private static final class SlowRenewals implements ClientInterceptor {
+        private final Queue<Runnable> queued = new ArrayDeque<>();
+        private int streams;
+
+        void forward(int count) {
+            for (var i = 0; i < count && !queued.isEmpty(); i++) {
+                queued.remove().run();
+            }
+        }
+
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(
+                MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            var call = next.newCall(method, options);
+            if (!method.equals(LeaseGrpc.getLeaseKeepAliveMethod())) {
+                return call;
+            }
+            streams++;
+            return new SimpleForwardingClientCall<>(call) {
+                @Override
+                public void sendMessage(Q renewal) {
+                    queued.add(() -> call.sendMessage(renewal));
+                }
+
+                @Override
+                public void halfClose() {
+                    queued.add(call::halfClose);
+                }
+            };
+        }
     }
 
     @Test
