@@ -18,6 +18,7 @@ logs=target/nightly
 timeout_seconds=1800
 
 # NAME | NEEDS | COMMAND. Every budget of seeds or seconds is here, multiplied by `scale`.
+# Tests with real timeouts do not share the cores with other modules: hence -T1.
 suites='
 simulation      | | seeds "SimulationTest#*Faults*+*Corruption+*Files*" $((300 * scale))
 host-seeds      | | seeds "HostSimulationTest#everyGroup*" $((200 * scale))
@@ -37,7 +38,7 @@ static-analysis | | maven compile -pl tests/static-analysis "-Danalyzed.sources=
 planted-bugs    | | tagged "*Bugs*Test" -pl tests/simulation -am
 overload        | | tagged "**/scenarios/overload/*IT" -pl tests/scenarios -am
 scenarios       | root mkfs | tagged "**/scenarios/**/*,!**/overload/*,!ChaosIT,!HostileApplicationsIT" -pl tests/scenarios -am -Dscenario.transport=$(pick grpc http tcp)
-slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!RacesTest,!ShedLockKitIT,!**/scenarios/**/*" -Dfaults.seed=$seed
+slow-tests      | chromium | tagged "*Test,*IT,!*Bugs*Test,!RacesTest,!ShedLockKitIT,!**/scenarios/**/*" -T1 -Dfaults.seed=$seed
 documents       | etcd etcdctl jq | tests tests/scenarios DocumentedCommandsIT -Ddocs.pages=.
 packages        | root dpkg | deploy/packages/check.sh
 cgroup          | root etcdctl openssl | tests/compatibility/cgroup/run.sh $(pick 256 1024)
