@@ -121,6 +121,7 @@ final class LivenessCheck<R> {
     /// with lease reads, as soon after the lease, and not during it: they cannot know that the
     /// leader no longer serves reads.
     void runWithLostConnections() {
+        group.network().drain(); // A delayed heartbeat would make a dead leader seem alive.
         await("a stable leader", () -> isAgreed() && isEqual() && allVotersProven());
         var voters = votersFromLeader();
         if (voters.size() >= 3) {

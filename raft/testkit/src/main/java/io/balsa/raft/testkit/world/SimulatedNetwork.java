@@ -45,6 +45,7 @@ public final class SimulatedNetwork {
     private final Map<Route, Long> latestArrival = new HashMap<>();
     private final Map<Route, SlowLink> slowLinks = new HashMap<>();
     private NetworkConditions conditions;
+    private long lastArrival;
 
     /// Is notified of every message when it is sent.
     @FunctionalInterface
@@ -100,6 +101,11 @@ public final class SimulatedNetwork {
 
     public void setConditions(NetworkConditions conditions) {
         this.conditions = conditions;
+    }
+
+    /// Runs the simulation until all messages that have been sent so far have arrived or are lost.
+    public void drain() {
+        time.runUntil(Math.max(time.now(), lastArrival));
     }
 
     /// Stops all messages in this direction.
@@ -213,6 +219,7 @@ public final class SimulatedNetwork {
             arrival = Math.max(arrival, latestArrival.getOrDefault(route, 0L));
             latestArrival.put(route, arrival);
         }
+        lastArrival = Math.max(lastArrival, arrival);
         time.at(arrival, () -> arrive(route, from, message));
     }
 
