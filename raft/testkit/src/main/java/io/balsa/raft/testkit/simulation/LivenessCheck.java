@@ -7,6 +7,9 @@ import io.balsa.raft.core.MembershipStatus;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.history.Register.Action;
+import io.balsa.raft.testkit.world.Delay;
+import io.balsa.raft.testkit.world.NetworkConditions;
+import io.balsa.raft.testkit.world.ProcessingDelays;
 import io.balsa.raft.testkit.world.SimulatedTime;
 
 import java.util.Collections;
@@ -120,7 +123,13 @@ final class LivenessCheck<R> {
     /// its process is killed, they elect another before any election timeout could have expired;
     /// with lease reads, as soon after the lease, and not during it: they cannot know that the
     /// leader no longer serves reads.
+    ///
+    /// That takes messages and syncs that are faster than a turn, a tenth of the heartbeat
+    /// interval. Otherwise the vote may be split (docs/decisions/0050).
     void runWithLostConnections() {
+        var hundredth = scenario.timing().heartbeatNanos() / 100;
+        var quick = new Delay(hundredth, hundredth);
+        setDelays(NetworkConditions.perfect(quick), new ProcessingDelays(quick, quick));
         group.network().drain(); // A delayed heartbeat would make a dead leader seem alive.
         await("a stable leader", () -> isAgreed() && isEqual() && allVotersProven());
         var voters = votersFromLeader();
@@ -130,6 +139,12 @@ final class LivenessCheck<R> {
             killLeader(voters.getFirst());
             await("equal state after a failover", () -> isAgreed() && isEqual());
         }
+        setDelays(scenario.healthyNetwork(), scenario.processingDelays());
+    }
+
+    private void setDelays(NetworkConditions network, ProcessingDelays processing) {
+        group.network().setConditions(network);
+        group.members().forEach(member -> member.machine().setProcessingDelays(processing));
     }
 
     private void breakLink(SimulatedMember<R> leader, SimulatedMember<R> follower) {
