@@ -108,7 +108,7 @@ func TestWatchReportsProgress(t *testing.T) {
 }
 
 func TestCompactionCancelsOnlyWatchesThatNeedTheHistory(t *testing.T) {
-	client := open(t)
+	client := openOne(t, 1)
 	at := emptyPrefix(t, client)
 	old := put(t, client, at+"a", "1")
 	current := events(t, client.Watch(within(t), at+"a", clientv3.WithRev(old)))
@@ -118,13 +118,14 @@ func TestCompactionCancelsOnlyWatchesThatNeedTheHistory(t *testing.T) {
 		t.Fatal(err)
 	}
 
+	// Watches are not linearizable. After this read, their member has applied the compaction.
+	if _, err := client.Get(within(t), at+"a", clientv3.WithRev(old)); !errors.Is(err, rpctypes.ErrCompacted) {
+		t.Fatalf("a read at revision %d: %v", old, err)
+	}
 	change := next(t, client.Watch(within(t), at+"a", clientv3.WithRev(old)))
 	if !errors.Is(change.Err(), rpctypes.ErrCompacted) || change.CompactRevision != last {
 		t.Fatalf("a watch from revision %d ends with %v, compacted at %d, not %d",
 			old, change.Err(), change.CompactRevision, last)
-	}
-	if _, err := client.Get(within(t), at+"a", clientv3.WithRev(old)); !errors.Is(err, rpctypes.ErrCompacted) {
-		t.Fatalf("a read at revision %d: %v", old, err)
 	}
 	put(t, client, at+"a", "3")
 	expect(t, string(current().Kv.Value), "2")
