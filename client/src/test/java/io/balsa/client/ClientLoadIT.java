@@ -2,7 +2,6 @@ package io.balsa.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.client.recipes.HeldLock;
 import io.balsa.raft.testkit.network.FaultProxy;
 
 import org.junit.jupiter.api.Tag;
@@ -10,12 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,44 +54,6 @@ class ClientLoadIT {
     private static void changeAllKeys(Keys writer, AtomicIntegerArray changes, int count) {
         IntStream.range(0, 100).forEach(key -> writer.put("k" + key, ""));
         LiveCluster.await(() -> IntStream.range(0, MANY).allMatch(i -> changes.get(i) == count));
-    }
-
-    @Test
-    void tenThousandWaitersKeepTheirLeasesAndAllGetTheLock() throws Exception {
-        var client = cluster.client(cluster.three());
-        var lock = client.recipes().lock("lock");
-        var first = lock.acquire();
-        var holders = new AtomicInteger();
-        var waiters =
-                Stream.generate(lock::acquireAsync)
-                        .limit(MANY)
-                        .map(waiter -> waiter.thenAccept(held -> holdAlone(held, holders)))
-                        .toArray(CompletableFuture<?>[]::new);
-        var queue = RangeQuery.of(KeyRange.startingWith("lock/")).with(RangeQuery.Content.COUNT);
-        LiveCluster.await(() -> client.keys().range(queue).count() > MANY || anyIsDone(waiters));
-        awaitTheExpiryOfALease(client, Duration.ofSeconds(20));
-        assertThat(waiters).noneMatch(CompletableFuture::isDone);
-
-        first.close();
-
-        CompletableFuture.allOf(waiters).get();
-    }
-
-    private static boolean anyIsDone(CompletableFuture<?>[] futures) {
-        return Stream.of(futures).anyMatch(CompletableFuture::isDone);
-    }
-
-    /// Shorter leases that are not renewed have expired by then.
-    private static void awaitTheExpiryOfALease(BalsaClient client, Duration ttl) {
-        var lease = client.leases().grant(ttl).id();
-        LiveCluster.await(() -> client.leases().status(lease, false).isEmpty());
-    }
-
-    private static void holdAlone(HeldLock held, AtomicInteger holders) {
-        try (held) {
-            assertThat(holders.incrementAndGet()).isOne();
-            holders.decrementAndGet();
-        }
     }
 
     @Test

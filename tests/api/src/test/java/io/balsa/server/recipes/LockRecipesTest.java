@@ -322,6 +322,20 @@ class LockRecipesTest {
         serveInTurn(Kind.LOCK, 10_000);
     }
 
+    @Test
+    @Tag("nightly")
+    void tenThousandWaitersKeepTheirLeases() {
+        var lock = client.recipes().lock("x");
+        var holder = members.await(lock.acquireAsync());
+        var waiters = Stream.generate(lock::acquireAsync).limit(10_000).toList();
+
+        members.advance(Duration.ofSeconds(35)); // More than twice the default TTL.
+
+        assertThat(holder.state()).isEqualTo(LeaseState.HELD);
+        assertThat(waiters).noneMatch(CompletableFuture::isDone);
+        assertThat(count("x/")).isEqualTo(1 + waiters.size());
+    }
+
     private void serveInTurn(Kind kind, int count) {
         var gate = new CompletableFuture<Void>();
         var turns =
