@@ -2,7 +2,6 @@ package io.balsa.server.startup;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
-import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -50,14 +49,12 @@ record PeerCalls(PeerClient client, UnaryOperator<JoinResponse> filter) implemen
     @Override
     public CompletableFuture<SortedMap<String, CompletableFuture<JoinResponse>>> callEach(
             Address name, JoinRequest request) {
-        return supplyAsync(
-                () -> {
+        return client.callEach(name.peerAddress(), request.toByteString())
+                .thenApply(calls -> {
                     var responses = new TreeMap<String, CompletableFuture<JoinResponse>>();
-                    client.callEach(name.peerAddress(), request.toByteString())
-                            .forEach((address, call) -> responses.put(address, response(call)));
+                    calls.forEach((address, call) -> responses.put(address, response(call)));
                     return responses;
-                },
-                Thread::startVirtualThread);
+                });
     }
 
     private CompletableFuture<JoinResponse> response(CompletableFuture<ByteString> call) {

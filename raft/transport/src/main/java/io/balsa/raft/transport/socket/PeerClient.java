@@ -1,7 +1,10 @@
 package io.balsa.raft.transport.socket;
 
+import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import com.google.protobuf.ByteString;
 
@@ -19,6 +22,7 @@ import io.balsa.raft.transport.protocol.SocketFamily;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.protocol.TransportProtocol;
+import io.balsa.raft.transport.socket.SourceAddressCheck.Resolver;
 import io.balsa.raft.transport.v1.Wire.Frame;
 import io.balsa.raft.transport.v1.Wire.Hello;
 
@@ -27,11 +31,16 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 
 /// Sends requests to the peer ports of members ([SocketTransport#serve]), for a process that does
 /// not know its id or its cluster yet. Thread-safe.
@@ -41,11 +50,20 @@ public final class PeerClient implements AutoCloseable {
     private final TransportProtocol protocol;
     private final SocketSettings sockets;
     private final @Nullable SharedSecret secret;
+    private final Function<String, List<InetAddress>> resolver;
 
     /// @param own the first listener that this process will have; the others are assumed to be
     ///   alike
     /// @param options those of the members
     public PeerClient(TransportProtocol protocol, PeerListener own, TransportOptions options) {
+        this(protocol, own, options, Resolver.SYSTEM::addressesOf);
+    }
+
+    PeerClient(
+            TransportProtocol protocol,
+            PeerListener own,
+            TransportOptions options,
+            Function<String, List<InetAddress>> resolver) {
         var tls = PeerTls.of(options.credentials(), protocol.applicationProtocols());
         var eventLoop = SocketEventLoop.open("raft-client");
         this.protocol = protocol;
@@ -57,65 +75,119 @@ public final class PeerClient implements AutoCloseable {
                         options.timing(),
                         own.isTls() ? tls : null);
         this.secret = options.secret();
+        this.resolver = resolver;
     }
 
-    /// Sends one request on a connection of its own. Fails with an [IOException] that says why, at
-    /// the latest after the connect timeout. The request may have been executed even then.
+    /// Sends one request to the process at `address`, on a connection of its own. It tries the IP
+    /// addresses of a host name in turn, each for at most the connect timeout.
+    ///
+    /// Fails with an [IOException] that says why. The request may have been executed even then, and
+    /// may be executed once for each IP address.
     public CompletableFuture<ByteString> call(PeerAddress address, ByteString request) {
-        return call(() -> new InetSocketAddress(address.host(), address.port()), request);
+        return call(address, resolver, request);
     }
 
-    /// Sends a request to each IP address of a host name, like [#call]. Of a name with both IPv4
-    /// and IPv6 addresses, only the preferred family counts. Certificates must be valid for the
-    /// name.
+    /// Sends a request to each process behind a host name, like [#call]. Certificates must be valid
+    /// for the name.
     ///
-    /// Blocks while it resolves the name.
+    /// A process may have both an IPv4 and an IPv6 address, and listen on only one. So if all
+    /// addresses of one family respond, and the other has no more, the other's failures are left
+    /// out.
     ///
-    /// @return the responses by IP address and port; one failure if the name cannot be resolved
-    public SortedMap<String, CompletableFuture<ByteString>> callEach(
+    /// @return the completed calls, by IP address and port; one failure if the name cannot be
+    ///   resolved
+    public CompletableFuture<SortedMap<String, CompletableFuture<ByteString>>> callEach(
             PeerAddress name, ByteString request) {
-        var responses = new TreeMap<String, CompletableFuture<ByteString>>();
+        return supplyAsync(() -> callEachAndWait(name, request), Thread::startVirtualThread);
+    }
+
+    private SortedMap<String, CompletableFuture<ByteString>> callEachAndWait(
+            PeerAddress name, ByteString request) {
+        var calls = new TreeMap<String, CompletableFuture<ByteString>>();
         var hosts =
                 sockets.family() == SocketFamily.TCP
-                        ? resolve(name.host())
+                        ? resolver.apply(name.host())
                         : List.<InetAddress>of();
         if (hosts.size() < 2) {
-            responses.put(name.toString(), call(name, request));
-            return responses;
+            calls.put(name.toString(), call(name, _ -> hosts, request));
+            var _ = allSucceed(calls.values());
+            return calls;
         }
-        for (var host : hosts) {
-            responses.put(
-                    new PeerAddress(host.getHostAddress(), name.port()).toString(),
-                    call(() -> new InetSocketAddress(host, name.port()), request));
+        var families =
+                hosts.stream()
+                        .collect(groupingBy(InetAddress::getClass, LinkedHashMap::new, toList()))
+                        .values();
+        for (var family : families) {
+            var ofFamily = new TreeMap<String, CompletableFuture<ByteString>>();
+            for (var host : family) {
+                ofFamily.put(
+                        new PeerAddress(host.getHostAddress(), name.port()).toString(),
+                        call(name, _ -> List.of(host), request));
+            }
+            calls.putAll(ofFamily);
+            if (allSucceed(ofFamily.values()) && 2 * family.size() >= hosts.size()) {
+                calls.values().removeIf(CompletableFuture::isCompletedExceptionally);
+                break;
+            }
         }
-        return responses;
+        return calls;
     }
 
-    private static List<InetAddress> resolve(String host) {
-        var all = SourceAddressCheck.Resolver.SYSTEM.addressesOf(host);
-        return all.stream()
-                .filter(each -> each.getAddress().length == all.getFirst().getAddress().length)
-                .toList();
+    /// Blocks until all have ended.
+    private static boolean allSucceed(Collection<? extends CompletableFuture<?>> calls) {
+        return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+                .handle((_, failure) -> failure == null)
+                .join();
     }
 
     private CompletableFuture<ByteString> call(
-            Supplier<InetSocketAddress> resolver, ByteString request) {
+            PeerAddress name, Function<String, List<InetAddress>> hosts, ByteString request) {
+        var dialer = new Dialer(PossibleAddresses.of(name), sockets.family(), hosts, this::execute);
+        var result = new CompletableFuture<ByteString>();
+        execute(() -> attempt(dialer, request, result, new LinkedHashSet<>()));
+        return result;
+    }
+
+    /// @param problems of the earlier attempts
+    private void attempt(
+            Dialer dialer,
+            ByteString request,
+            CompletableFuture<ByteString> result,
+            Set<String> problems) {
         var response = new CompletableFuture<ByteString>();
-        var loop = sockets.eventLoop().loop();
         var _ =
-                loop.schedule(
-                        () -> fail(response, "it did not respond in time"),
-                        sockets.timing().connectNanos(),
-                        NANOSECONDS);
-        Thread.startVirtualThread(() -> {
-            var resolved = resolver.get();
-            if (resolved.isUnresolved() && sockets.family() == SocketFamily.TCP) {
-                fail(response, "its host name cannot be resolved");
-            } else if (!loop.isShuttingDown()) {
-                loop.execute(() -> new Call(resolved, request, response).start());
-            }
-        });
-        return response;
+                sockets.eventLoop()
+                        .loop()
+                        .schedule(
+                                () -> fail(response, "it did not respond in time"),
+                                sockets.timing().connectNanos(),
+                                NANOSECONDS);
+        dialer.next(
+                address -> new Call(address, request, response).start(),
+                failure -> fail(response, failure.reason()));
+        var _ =
+                response.whenCompleteAsync(
+                        (bytes, failure) -> {
+                            if (failure == null) {
+                                result.complete(bytes);
+                                return;
+                            }
+                            problems.add(String.valueOf(failure.getMessage()));
+                            if (dialer.hasUntried()) {
+                                attempt(dialer, request, result, problems);
+                            } else {
+                                fail(result, String.join("; ", problems));
+                            }
+                        },
+                        this::execute);
+    }
+
+    private void execute(Runnable task) {
+        try {
+            sockets.eventLoop().loop().execute(task);
+        } catch (RejectedExecutionException _) {
+            // This client was closed.
+        }
     }
 
     private static void fail(CompletableFuture<?> response, String why) {

@@ -6,7 +6,7 @@ import io.balsa.raft.transport.PeerAddress;
 
 import java.util.List;
 
-/// The candidate addresses of a member, the most likely first. They are tried round-robin. After
+/// The candidate addresses of a member, the most likely first. A [Dialer] tries them in turn. After
 /// all members of a group have moved, they must find each other this way before the log can be
 /// updated.
 record PossibleAddresses(List<PeerAddress> inOrder) {
@@ -19,14 +19,6 @@ record PossibleAddresses(List<PeerAddress> inOrder) {
 
     static PossibleAddresses of(PeerAddress... inOrder) {
         return new PossibleAddresses(List.of(inOrder));
-    }
-
-    int count() {
-        return inOrder.size();
-    }
-
-    PeerAddress of(int attempt) {
-        return inOrder.get(attempt % inOrder.size());
     }
 
     @Override

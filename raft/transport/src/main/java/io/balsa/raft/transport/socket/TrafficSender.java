@@ -1,7 +1,6 @@
 package io.balsa.raft.transport.socket;
 
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.message.MessageEncoder;
 import io.balsa.raft.transport.message.OutboundMessage;
 import io.balsa.raft.transport.protocol.Disconnect;
@@ -22,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// send. Everything else runs on the event loop.
 final class TrafficSender implements OutboundConnection.Owner {
     private final MemberId member;
-    private final PossibleAddresses addresses;
+    private final Dialer dialer;
     private final TrafficKind traffic;
     private final ConnectionContext context;
     private final Reachability reachability;
@@ -40,7 +39,6 @@ final class TrafficSender implements OutboundConnection.Owner {
     private @Nullable OutboundConnection connection;
     private @Nullable Future<?> redial;
     private long openedAt;
-    private int attempts;
     private boolean isOpen;
     private boolean isClosed;
 
@@ -51,7 +49,7 @@ final class TrafficSender implements OutboundConnection.Owner {
             ConnectionContext context,
             Reachability r) {
         this.member = member;
-        this.addresses = addresses;
+        this.dialer = context.dialer(addresses);
         this.traffic = traffic;
         this.context = context;
         this.reachability = r;
@@ -86,25 +84,16 @@ final class TrafficSender implements OutboundConnection.Owner {
         redial = null;
         if (!isClosed) {
             queue.open();
-            var address = addresses.of(attempts);
-            context.resolve(
-                    address,
-                    attempts++ / addresses.count(),
-                    resolved -> connect(address, resolved));
+            dialer.next(this::connect, this::onConnectFailed);
         }
     }
 
-    private void connect(PeerAddress address, @Nullable InetSocketAddress resolved) {
-        if (isClosed) {
-            return;
+    private void connect(InetSocketAddress address) {
+        if (!isClosed) {
+            connection =
+                    new OutboundConnection(context, member, context.stream(address, traffic), this);
+            connection.dial(traffic);
         }
-        if (resolved == null) {
-            onConnectFailed(Disconnect.network("cannot resolve the host name " + address.host()));
-            return;
-        }
-        connection =
-                new OutboundConnection(context, member, context.stream(resolved, traffic), this);
-        connection.dial(traffic);
     }
 
     /// Skips the backoff and reconnects now, because the member has shown that it is up.
@@ -117,7 +106,7 @@ final class TrafficSender implements OutboundConnection.Owner {
     @Override
     public void onOpen(Hello response) {
         isOpen = true;
-        attempts = (attempts - 1) % addresses.count(); // Try this address first next time.
+        dialer.onConnected();
         reachability.onHello(response);
         openedAt = System.nanoTime();
         reachability.onConnected(traffic);
@@ -179,8 +168,10 @@ final class TrafficSender implements OutboundConnection.Owner {
     }
 
     private void onConnectFailed(Disconnect disconnect) {
-        onBroken(disconnect, backoff.next());
-        reachability.onConnectFailed();
+        if (!isClosed) {
+            onBroken(disconnect, dialer.hasUntried() ? 0 : backoff.next());
+            reachability.onConnectFailed();
+        }
     }
 
     private void onBroken(Disconnect disconnect, long redialDelayNanos) {
