@@ -161,15 +161,17 @@ public final class SharedSecret {
             mac.init(key);
             mac.update(side.label.getBytes(US_ASCII));
             mac.update(
-                    ByteBuffer.allocate(4 * Long.BYTES + 2 * Integer.BYTES)
+                    ByteBuffer.allocate(5 * Long.BYTES + 2 * Integer.BYTES)
                             .putInt(hello.getProtocol())
                             .putLong(hello.getCluster())
                             .putLong(hello.getFrom())
                             .putLong(hello.getTo())
                             .putInt(hello.getTrafficValue())
                             .putLong(hello.getAddressBytes().size())
+                            .putLong(hello.getLoggedAddressBytes().size())
                             .flip());
             mac.update(hello.getAddressBytes().asReadOnlyByteBuffer());
+            mac.update(hello.getLoggedAddressBytes().asReadOnlyByteBuffer());
             mac.update(hello.getNonce().asReadOnlyByteBuffer());
             mac.update(nonce.asReadOnlyByteBuffer());
             return mac.doFinal();

@@ -7,6 +7,7 @@ import io.balsa.raft.transport.RateLimitedLog;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 
 /// The addresses of other members, from the most to the least reliable source: the memberships in
 /// the groups' logs, the configuration, and what a member advertised when it connected. The last
-/// lets a new member respond to a leader that it does not know yet.
+/// lets a member respond to a leader that its log does not have yet, or has at a former address.
 ///
 /// Guarded by the lock of [MemberRoutes].
 final class AddressBook {
@@ -33,15 +34,22 @@ final class AddressBook {
     private final Map<GroupId, Set<MemberId>> removed = new HashMap<>();
 
     @SuppressWarnings("serial")
-    private final Map<MemberId, PeerAddress> callers =
+    private final Map<MemberId, Advertised> callers =
             new LinkedHashMap<>() {
                 @Override
-                protected boolean removeEldestEntry(Map.Entry<MemberId, PeerAddress> eldest) {
+                protected boolean removeEldestEntry(Map.Entry<MemberId, Advertised> eldest) {
                     return size() > CALLERS_MAX;
                 }
             };
 
     private Map<MemberId, PeerAddress> configured = Map.of();
+
+    /// Where a member says that it is. Null for unknown.
+    ///
+    /// @param own according to its configuration, which counts only if no log here has the member.
+    ///   So a copy of a member at another address gets no messages
+    /// @param logged according to its log, which may be newer than those here
+    record Advertised(@Nullable PeerAddress own, @Nullable PeerAddress logged) {}
 
     AddressBook(MemberId self, RateLimitedLog rateLimitedLog) {
         this.self = self;
@@ -75,10 +83,9 @@ final class AddressBook {
         memberships.put(group, new TreeMap<>(addresses));
     }
 
-    /// Records the address that `member` advertised when it connected. Returns false if it is
-    /// unchanged.
-    boolean onAdvertised(MemberId member, PeerAddress address) {
-        return !address.equals(callers.put(member, address));
+    /// Records what `member` advertised when it connected. Returns false if it is unchanged.
+    boolean onAdvertised(MemberId member, Advertised addresses) {
+        return !addresses.equals(callers.put(member, addresses));
     }
 
     /// Whether `member` is in a log or in the configuration. Its own claim does not count.
@@ -111,25 +118,30 @@ final class AddressBook {
     }
 
     /// The addresses of all members to connect to. As long as no group has a log, these are the
-    /// configured ones. Later, a configured address is an alternative for a member of the log, so
-    /// that members which have all moved can find each other.
+    /// configured ones. Later, a member of the log has two alternatives: its configured address, so
+    /// that members which have all moved can find each other, and the address in its own log.
     SortedMap<MemberId, PossibleAddresses> addresses() {
         var logged = logged();
         var all = new TreeMap<MemberId, PossibleAddresses>();
         logged.forEach((member, address) -> {
-            var other = configured.getOrDefault(member, address);
-            all.put(
-                    member,
-                    isTaken(other, logged)
-                            ? PossibleAddresses.of(address)
-                            : PossibleAddresses.of(address, other));
+            var possible = new ArrayList<>(List.of(address));
+            var other = configured.get(member);
+            if (other != null && !isTaken(other, logged)) {
+                possible.add(other);
+            }
+            var caller = callers.get(member);
+            if (caller != null && caller.logged != null) {
+                possible.add(caller.logged);
+            }
+            all.put(member, new PossibleAddresses(possible));
         });
         if (!memberships.keySet().containsAll(joined) || memberships.isEmpty()) {
             configured.forEach(
                     (member, address) -> all.putIfAbsent(member, PossibleAddresses.of(address)));
         }
-        callers.forEach((member, address) -> {
-            if (!isReplaced(member, address, logged)) {
+        callers.forEach((member, caller) -> {
+            var address = caller.own;
+            if (address != null && !isReplaced(member, address, logged)) {
                 all.putIfAbsent(member, PossibleAddresses.of(address));
             }
         });

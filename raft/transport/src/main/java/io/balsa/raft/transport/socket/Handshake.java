@@ -18,12 +18,14 @@ import java.util.function.Supplier;
 /// Validates the handshake between two members. Both sides run the same checks.
 ///
 /// @param address this member's peer address, as `host:port`; empty if unknown
+/// @param loggedAddress its peer address according to its log; empty if unknown
 /// @param clientAddress its client address; empty if unknown
 /// @param applicationVersion the feature version of its application
 /// @param secret the secret that both sides must know; null for none
 record Handshake(
         Identity self,
         Supplier<String> address,
+        Supplier<String> loggedAddress,
         Supplier<String> clientAddress,
         int applicationVersion,
         @Nullable SharedSecret secret) {
@@ -53,6 +55,7 @@ record Handshake(
                 .setTo(to)
                 .setTrafficValue(traffic)
                 .setAddress(address.get())
+                .setLoggedAddress(loggedAddress.get())
                 .setClientAddress(clientAddress.get());
     }
 
@@ -114,7 +117,7 @@ record Handshake(
                             + " check the peer addresses")
                     .formatted(from, hello.getTo(), self.member());
         }
-        return isAddress(hello.getAddress())
+        return isAddress(hello.getAddress()) && isAddress(hello.getLoggedAddress())
                 ? secretMismatch(hello, from)
                 : "member %s advertises an address that is not host:port: check its address"
                         .formatted(from);
@@ -147,7 +150,7 @@ record Handshake(
         return null;
     }
 
-    private static boolean isAddress(String text) {
+    static boolean isAddress(String text) {
         if (text.isEmpty()) {
             return true; // The sender does not know its address.
         }

@@ -203,18 +203,18 @@ final class InboundConnection implements InboundStream {
         var sender = new Caller(MemberId.of(hello.getFrom()), traffic);
         var isNew = !sender.equals(caller);
         if (isNew) {
-            onCaller(sender, hello.getAddress());
+            onCaller(sender, hello);
         }
         return isNew;
     }
 
-    private void onCaller(Caller sender, String address) {
+    private void onCaller(Caller sender, Hello hello) {
         handshakeTimeout.cancel(false);
         if (caller != null) {
             inboundConnections.onClosed(caller, this);
         }
         caller = sender;
-        inboundConnections.onOpen(sender, address, this);
+        inboundConnections.onOpen(sender, hello, this);
     }
 
     /// With a secret, the challenge was already the response.

@@ -12,6 +12,7 @@ import io.balsa.raft.transport.protocol.InboundStreams;
 import io.balsa.raft.transport.protocol.ProtocolDetector;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.socket.SourceAddressCheck.Resolver;
+import io.balsa.raft.transport.v1.Wire.Hello;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 
@@ -75,9 +76,7 @@ final class InboundConnections implements InboundStreams {
     }
 
     /// The caller has completed the handshake. Closes its previous stream.
-    ///
-    /// @param address the address that the caller advertises
-    void onOpen(InboundConnection.Caller caller, String address, InboundConnection stream) {
+    void onOpen(InboundConnection.Caller caller, Hello hello, InboundConnection stream) {
         connections.onIdentified(stream.address(), routes.isKnown(caller.member()));
         var before = streams.put(caller, stream);
         if (before != null) {
@@ -86,7 +85,7 @@ final class InboundConnections implements InboundStreams {
                     CloseReason.REPLACED, "replaced by a newer connection from the same member");
         }
         receivers.onStreamOpened(caller);
-        routes.onAdvertised(caller.member(), address);
+        routes.onAdvertised(caller.member(), hello.getAddress(), hello.getLoggedAddress());
         routes.reconnectNow(caller.member());
     }
 

@@ -8,6 +8,7 @@ import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.RateLimitedLog;
 import io.balsa.raft.transport.message.OutboundMessage;
 import io.balsa.raft.transport.protocol.TrafficKind;
+import io.balsa.raft.transport.socket.AddressBook.Advertised;
 
 import org.jspecify.annotations.Nullable;
 
@@ -135,14 +136,16 @@ final class MemberRoutes {
         }
     }
 
-    /// Records the address that `member` advertised, which the handshake has validated. Called on
-    /// the event loop.
-    synchronized void onAdvertised(MemberId member, String address) {
-        if (!isClosed
-                && !address.isEmpty()
-                && book.onAdvertised(member, PeerAddress.parse(address))) {
+    /// Records the addresses in the `Hello` of `member`, which the handshake has validated. Called
+    /// on the event loop.
+    synchronized void onAdvertised(MemberId member, String own, String logged) {
+        if (!isClosed && book.onAdvertised(member, new Advertised(parse(own), parse(logged)))) {
             update(book.addresses());
         }
+    }
+
+    private static @Nullable PeerAddress parse(String address) {
+        return address.isEmpty() ? null : PeerAddress.parse(address);
     }
 
     /// Whether `member` is in a log or the configuration, or all peers are authenticated anyway.

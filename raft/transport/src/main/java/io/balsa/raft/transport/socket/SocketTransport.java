@@ -56,6 +56,7 @@ public final class SocketTransport implements Transport {
     private final List<TransportProtocol.Acceptor> acceptors = new ArrayList<>();
     private final int port;
     private final AtomicReference<String> advertised = new AtomicReference<>("");
+    private final AtomicReference<String> logged = new AtomicReference<>("");
     private final AtomicReference<String> clientAddress = new AtomicReference<>("");
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -73,6 +74,7 @@ public final class SocketTransport implements Transport {
                 new Handshake(
                         identity,
                         advertised::get,
+                        logged::get,
                         clientAddress::get,
                         options.applicationVersion(),
                         options.secret());
@@ -291,6 +293,8 @@ public final class SocketTransport implements Transport {
         @Override
         public void members(SortedMap<MemberId, String> addresses) {
             if (isOpen.get()) {
+                var own = addresses.getOrDefault(identity.member(), "");
+                logged.set(Handshake.isAddress(own) ? own : "");
                 routes.learn(book -> book.setMembership(group, addresses));
             }
         }

@@ -6,6 +6,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.transport.PeerAddress;
 import io.balsa.raft.transport.RateLimitedLog;
+import io.balsa.raft.transport.socket.AddressBook.Advertised;
 
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
@@ -110,17 +111,28 @@ class AddressBookTest {
     @Test
     void usesTheAdvertisedAddressOfAnUnknownMember() {
         book.configure(Map.of(ONE, at(1)));
-        assertThat(book.onAdvertised(ONE, at(7))).isTrue();
-        assertThat(book.onAdvertised(TWO, at(8))).isTrue();
-        assertThat(book.onAdvertised(TWO, at(8))).isFalse();
+        assertThat(book.onAdvertised(ONE, new Advertised(at(7), null))).isTrue();
+        assertThat(book.onAdvertised(TWO, new Advertised(at(8), null))).isTrue();
+        assertThat(book.onAdvertised(TWO, new Advertised(at(8), null))).isFalse();
 
         assertThat(book.addresses()).isEqualTo(Map.of(ONE, only(1), TWO, only(8)));
     }
 
     @Test
+    void triesTheAddressInAMembersOwnLogButNotTheOneThatItMerelyClaims() {
+        book.onAdvertised(ONE, new Advertised(at(7), at(7)));
+        book.onAdvertised(TWO, new Advertised(at(8), at(2)));
+
+        setMembership(GroupId.FIRST, Map.of(ONE, "127.0.0.1:1", TWO, "127.0.0.1:2"));
+
+        assertThat(book.addresses())
+                .isEqualTo(Map.of(ONE, PossibleAddresses.of(at(1), at(7)), TWO, only(2)));
+    }
+
+    @Test
     void forgetsTheFirstOfTooManyCallers() {
         for (var id = 1; id <= 65; id++) {
-            book.onAdvertised(MemberId.of(id), at(id));
+            book.onAdvertised(MemberId.of(id), new Advertised(at(id), null));
         }
 
         assertThat(book.addresses()).hasSize(64).doesNotContainKey(ONE);

@@ -58,7 +58,7 @@ class MemberRoutesTest {
     void dialsNoFormerMemberWhenItsGroupLeaves() {
         var routes = routes(null, null);
         var group = GroupId.FIRST;
-        routes.onAdvertised(MemberId.of(2), "127.0.0.1:1");
+        routes.onAdvertised(MemberId.of(2), "127.0.0.1:1", "");
         routes.learn(book -> {
             book.join(group);
             book.setRemoved(group, Set.of(MemberId.of(2)));
@@ -74,7 +74,7 @@ class MemberRoutesTest {
         var self = new Identity(1, MemberId.of(1));
         var context =
                 new ConnectionContext(
-                        new Handshake(self, () -> "", () -> "", 0, secret),
+                        new Handshake(self, () -> "", () -> "", () -> "", 0, secret),
                         new TcpProtocol(),
                         new SocketSettings(
                                 eventLoop,
