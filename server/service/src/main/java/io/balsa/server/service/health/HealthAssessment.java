@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -41,6 +42,11 @@ final class HealthAssessment {
     private static final String REPLACE =
             "Stop it, run 'balsa cluster remove %s', and let it join again with an empty data"
                     + " directory.";
+
+    private static final String REGAIN_QUORUM =
+            "Restart or reconnect members until a majority of the voters is up with its data. If"
+                    + " that data is lost, stop all members, start the one with the highest last"
+                    + " index with cluster.force_new, and add the others again.";
 
     private final ClusterView view;
     private final RaftState state;
@@ -65,7 +71,9 @@ final class HealthAssessment {
     ClusterHealth verdict() {
         verdict.setComputedBy(state.member().value()).setTerm(state.term());
         if (state.logTrust() == LogTrust.ISOLATED) {
-            addIsolated(state.member());
+            addIsolated(
+                    state.member(),
+                    "It does not know the state of its cluster: ask another member what to do.");
         } else if (!ClusterView.isMember(state)) {
             addNonMember();
         } else {
@@ -167,10 +175,17 @@ final class HealthAssessment {
                 null,
                 "%s has no leader, and reaches %d of %d voters"
                         .formatted(view.label(state.member()), reached.count(), voters.size()),
-                spareVoters(member -> member != State.UNREACHABLE) < 0
-                        ? "Restart or reconnect members until a majority of the voters is up."
-                        : "An election takes seconds. If it takes longer, check the members' logs"
-                                + " and the network between them.");
+                hasQuorum()
+                        ? "An election takes seconds. If it takes longer, check the members' logs"
+                                + " and the network between them."
+                        : REGAIN_QUORUM);
+    }
+
+    /// Whether enough voters count to elect a leader and to change the membership. Without a
+    /// leader, a member that has not caught up has lost its data.
+    private boolean hasQuorum() {
+        var cannotVote = Set.of(State.UNREACHABLE, State.ISOLATED, State.LAGGING);
+        return view.hasLeader() || spareVoters(member -> !cannotVote.contains(member)) >= 0;
     }
 
     private void checkQuota() {
@@ -310,13 +325,14 @@ final class HealthAssessment {
         var id = MemberId.of(member.getId());
         switch (member.getState()) {
             case UP, STATE_UNSPECIFIED, UNRECOGNIZED -> {}
-            case ISOLATED -> addIsolated(id);
+            case ISOLATED -> addIsolated(id, hasQuorum() ? REPLACE.formatted(id) : REGAIN_QUORUM);
             case UNREACHABLE ->
                     add(
                             Kind.MEMBER_UNREACHABLE,
                             id,
                             "is unreachable at " + state.membership().addresses().get(id),
-                            "Restart it, or check the network. If it is lost, replace it.");
+                            "Restart it, or check the network."
+                                    + (hasQuorum() ? " If it is lost, replace it." : ""));
             case LAGGING ->
                     add(
                             Kind.MEMBER_LAGGING,
@@ -341,12 +357,12 @@ final class HealthAssessment {
         }
     }
 
-    private void addIsolated(MemberId member) {
+    private void addIsolated(MemberId member, String remedy) {
         add(
                 Kind.MEMBER_ISOLATED,
                 member,
                 "is isolated, because it lost entries that it had acknowledged",
-                REPLACE.formatted(member));
+                remedy);
     }
 
     private void checkReport(MemberId member, Known known) {
