@@ -9,6 +9,7 @@ final class CampaignPolicy {
     private final CoreState state;
     private final RandomGenerator random;
     private boolean isKnownToBeRemoved;
+    private EntryId required = EntryId.NONE;
 
     CampaignPolicy(CoreState state, RandomGenerator random) {
         this.state = state;
@@ -29,6 +30,22 @@ final class CampaignPolicy {
         isKnownToBeRemoved = true;
     }
 
+    /// See [Event.EntryRequired].
+    void require(EntryId entry) {
+        required = entry;
+    }
+
+    /// A leader has made contact, so the election that this member has stayed out of is over.
+    void onLeader() {
+        required = required.equals(Ballot.UNKNOWN) ? EntryId.NONE : required;
+    }
+
+    /// Whether a log that ends with `lastEntry` has all that is known to be committed. Without a
+    /// loss of data, no other log could win an election anyway (§5.4.1).
+    boolean hasRequiredEntry(EntryId lastEntry) {
+        return lastEntry.compareTo(required) >= 0;
+    }
+
     /// Whether this member may campaign. Voters of the latest membership may, and so may voters of
     /// the committed one, because the latest may be lost together with its leader. A member with an
     /// unwritable disk may not, since it cannot persist its own vote; nor may one that is repairing
@@ -37,6 +54,7 @@ final class CampaignPolicy {
         return membershipStatus() == MembershipStatus.VOTER
                 && !state.ownLogTrust().isIsolated()
                 && !state.ballot().repairing()
+                && hasRequiredEntry(state.log().lastEntry())
                 && state.canWrite();
     }
 

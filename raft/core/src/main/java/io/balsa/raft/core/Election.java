@@ -296,6 +296,7 @@ final class Election {
     private boolean isUpToDate(EntryId lastEntry) {
         var lost = state.ballot().lost();
         return lastEntry.compareTo(state.log().lastEntry()) >= 0
+                && state.campaignPolicy().hasRequiredEntry(lastEntry)
                 && (lost == null || lastEntry.compareTo(lost) >= 0);
     }
 

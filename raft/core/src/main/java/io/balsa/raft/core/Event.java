@@ -68,6 +68,11 @@ public sealed interface Event {
     /// @param preVote whether to run a pre-vote first
     record ElectionRequested(boolean preVote) implements Event {}
 
+    /// Another member knows that `entry` is committed, so this one supports no candidate that lacks
+    /// it, including itself. [Ballot#UNKNOWN] rules out every candidate until the next such event,
+    /// or until a leader makes contact.
+    record EntryRequired(EntryId entry) implements Event {}
+
     /// Makes a leader send heartbeats now. Has no effect on other members.
     record HeartbeatRequested() implements Event {}
 

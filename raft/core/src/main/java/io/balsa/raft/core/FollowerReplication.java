@@ -110,6 +110,7 @@ final class FollowerReplication {
                 !(state.roleState() instanceof FollowerState other && other.leader() != null),
                 "one leader per term (§5.2)");
         var followerState = FollowerState.of(leader, state);
+        state.campaignPolicy().onLeader();
         state.become(followerState);
         return followerState;
     }

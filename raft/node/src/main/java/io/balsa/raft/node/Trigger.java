@@ -21,6 +21,8 @@ public final class Trigger {
     private final OperatorRequest electionWithPreVote;
     private final OperatorRequest heartbeat;
     private final OperatorRequest purge;
+    private final OperatorRequest requirement;
+    private volatile EntryId required = EntryId.NONE;
     private final AtomicLong purgeThrough = new AtomicLong();
 
     Trigger(RunningMember<?> runningMember) {
@@ -31,6 +33,8 @@ public final class Trigger {
         electionWithPreVote =
                 new OperatorRequest(runningMember.inbox(), () -> new Event.ElectionRequested(true));
         heartbeat = new OperatorRequest(runningMember.inbox(), Event.HeartbeatRequested::new);
+        requirement =
+                new OperatorRequest(runningMember.inbox(), () -> new Event.EntryRequired(required));
         purge =
                 new OperatorRequest(
                         runningMember.inbox(),
@@ -47,6 +51,18 @@ public final class Trigger {
     ///   follow
     public void elect(boolean preVote) {
         (preVote ? electionWithPreVote : election).submit();
+    }
+
+    /// Supports no candidate whose log ends before `committed`, including this member, until the
+    /// next call. A member whose disk was rolled back cannot tell that by itself, and would help to
+    /// elect a leader that lacks committed entries.
+    ///
+    /// @param committed an entry that another member knows to be committed. While you are still
+    ///   asking, pass [io.balsa.raft.core.Ballot#UNKNOWN]: it rules out every candidate until a
+    ///   leader makes contact
+    public void requireEntry(EntryId committed) {
+        required = committed;
+        requirement.submit();
     }
 
     /// Makes a leader send heartbeats now.
