@@ -10,8 +10,12 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.StartException;
+import io.grpc.HandlerRegistry;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,10 +47,31 @@ public final class EmbeddedMember implements AutoCloseable {
         this.server = server;
         var name = InProcessServerBuilder.generateName();
         var builder = InProcessServerBuilder.forName(name).directExecutor();
-        server.services().forEach(builder::addService);
+        builder.fallbackHandlerRegistry(new CurrentServices(server));
         this.services = start(builder);
         this.transport = transportTo(name);
         this.client = BalsaClient.of(CLIENT_OPTIONS, transport);
+    }
+
+    /// A member that joins its cluster again has new services.
+    private static final class CurrentServices extends HandlerRegistry {
+        private final Server server;
+
+        CurrentServices(Server server) {
+            this.server = server;
+        }
+
+        @Override
+        public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
+                String name, @Nullable String authority) {
+            for (var service : server.services()) {
+                var method = service.getMethod(name);
+                if (method != null) {
+                    return method;
+                }
+            }
+            return null;
+        }
     }
 
     private static InProcessTransport transportTo(String serverName) {

@@ -51,7 +51,6 @@ class ForcedClusterTest {
         old.forEach(SimulatedServer::crash);
 
         last.forceNewCluster();
-        last.start();
         put(last, "k");
         members.restart(last);
         members.awaitLeader(last);
@@ -84,12 +83,40 @@ class ForcedClusterTest {
         old.forEach(SimulatedServer::crash);
 
         last.forceNewCluster();
-        last.start();
 
         assertThat(put(last, "k")).isGreaterThan(seen);
         var past = RangeRequest.newBuilder().setKey(copyFromUtf8("k")).setRevision(seen).build();
         assertThatThrownBy(() -> KVGrpc.newBlockingStub(members.channel(last)).range(past))
                 .hasMessageContaining("compacted");
+    }
+
+    @Test
+    void takesEffectAgainOnlyAfterAStartWithoutTheSetting() {
+        var member = members.alone();
+        var first = member.identity().cluster();
+        var second = clusterAfterForcing(member);
+        assertThat(second).isNotEqualTo(first);
+        assertThat(second >> Integer.SIZE).as("its name").isEqualTo(first >> Integer.SIZE);
+
+        assertThat(clusterAfterForcing(member)).isEqualTo(second);
+
+        members.restart(member);
+        assertThat(clusterAfterForcing(member)).isNotEqualTo(second);
+    }
+
+    @Test
+    void isHarmlessOnAMemberThatHadItFromTheStart() {
+        var member = members.alone(Map.of("cluster.force_new", "true"));
+        var first = member.identity().cluster();
+
+        assertThat(clusterAfterForcing(member)).isEqualTo(first);
+    }
+
+    private long clusterAfterForcing(SimulatedServer member) {
+        members.stop(member);
+        member.forceNewCluster();
+        members.awaitLeader(member);
+        return member.identity().cluster();
     }
 
     @Test
@@ -108,7 +135,11 @@ class ForcedClusterTest {
         }
 
         assertThatIOException()
-                .isThrownBy(member::forceNewCluster)
+                .isThrownBy(() -> {
+                    try (var stores = member.openStores()) {
+                        ForcedMembership.prepare(stores.log(), stores.snapshots());
+                    }
+                })
                 .withMessageContaining("discarded corrupt data");
     }
 

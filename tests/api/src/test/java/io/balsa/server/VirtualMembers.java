@@ -134,6 +134,10 @@ public final class VirtualMembers implements AfterEachCallback {
     public SimulatedServer start(Map<String, String> settings) {
         var member = add(settings);
         member.start();
+        if (member.config().cluster().isJoining()
+                && member.config().cluster().discovery() == null) {
+            runUntil(member::isUp); // It asks for the id of its cluster.
+        }
         return member;
     }
 
@@ -252,7 +256,7 @@ public final class VirtualMembers implements AfterEachCallback {
     }
 
     /// Stops at the very event that makes a condition true, which must not make calls.
-    void runUntil(BooleanSupplier condition) {
+    public void runUntil(BooleanSupplier condition) {
         if (!world.runUntil(condition, TIMEOUT.toNanos())) {
             throw new AssertionError("timed out waiting for a response");
         }

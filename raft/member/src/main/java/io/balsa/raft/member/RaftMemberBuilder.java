@@ -38,7 +38,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 
 /// Configures and starts a member. Required: [#id]; [#dataDirectory] or a [#log]; and an address,
 /// from [#initialMembers], [#listen] or a [#transport]. Everything else has a default.
@@ -297,17 +296,9 @@ public final class RaftMemberBuilder<R> {
                 MemberStores.openOrRepair(
                         new SegmentFiles(directory.disk("log"), SegmentedLog.SEGMENT_BYTES),
                         directory.disk("snapshots"),
-                        null,
-                        self,
-                        knowsOthers(self));
+                        self);
         stores.repairs().forEach(repair -> LOG.warn("in {}: {}", path, repair));
         return new Stores(parts.add(stores.log()), parts.add(stores.snapshots()), claim);
-    }
-
-    private boolean knowsOthers(MemberId self) {
-        return Stream.of(initialMembers, contacts)
-                .flatMap(members -> members.addresses().keySet().stream())
-                .anyMatch(member -> !member.equals(self));
     }
 
     private SocketTransport openTransport(MemberId self) throws IOException {

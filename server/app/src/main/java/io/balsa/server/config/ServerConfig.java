@@ -20,7 +20,6 @@ import io.balsa.server.service.backup.BackupLocation;
 import io.balsa.server.service.backup.BackupSettings;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.compaction.CompactionPolicy.Retention;
-import io.balsa.server.service.join.Applicant;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.watch.WatchLimits;
 import io.balsa.server.telemetry.tracing.TracingOptions;
@@ -120,32 +119,6 @@ public record ServerConfig(
     /// Heartbeats and election timeouts.
     public Timing timing() {
         return raft.timing;
-    }
-
-    /// This member as one that finds its cluster through join addresses; null if it has none.
-    ///
-    /// @param adminToken empty for none
-    public @Nullable Applicant applicant(String adminToken) {
-        var discovery = cluster.discovery;
-        return discovery == null || discovery.joinAddresses.isEmpty()
-                ? null
-                : new Applicant(
-                        advertised.name(),
-                        node.advertised,
-                        discovery.joinAddresses,
-                        discovery.expectedVoters,
-                        adminToken);
-    }
-
-    /// How this member would start after the loss of its disk; null if that is left to an operator
-    /// or to other initial members. Bootstrapping alone is like expecting one voter and calling no
-    /// one.
-    public @Nullable Applicant applicantAfterDiskLoss() {
-        var applicant = applicant("");
-        var foundsAlone = cluster.discovery != null && cluster.bootstrap && cluster.peers.isEmpty();
-        return applicant == null && foundsAlone && autopilot.isEnabled()
-                ? new Applicant(name(), node.advertised, List.of(), 1, "")
-                : applicant;
     }
 
     /// The member's name.
@@ -278,40 +251,16 @@ public record ServerConfig(
             peers = List.copyOf(peers);
         }
 
-        /// A copy for an initial member.
-        public Cluster initial(boolean bootstraps, List<Peer> others) {
+        /// A copy for a member whose place in a cluster has been determined.
+        ///
+        /// @param found null to derive it from the initial members
+        public Cluster with(
+                boolean bootstraps, boolean joins, List<Peer> others, @Nullable Long found) {
             return new Cluster(
                     name,
                     bootstraps,
-                    false,
+                    joins,
                     others,
-                    null,
-                    discovery,
-                    hasStrictReconfigCheck,
-                    forcesNew);
-        }
-
-        public Cluster withId(long chosen) {
-            return new Cluster(
-                    name,
-                    bootstrap,
-                    isJoining,
-                    peers,
-                    chosen,
-                    discovery,
-                    hasStrictReconfigCheck,
-                    forcesNew);
-        }
-
-        /// A copy for a member of the existing cluster `found`.
-        ///
-        /// @param hasPeers whether the cluster is known to have other members
-        public Cluster existing(long found, boolean hasPeers) {
-            return new Cluster(
-                    name,
-                    false,
-                    hasPeers,
-                    peers,
                     found,
                     discovery,
                     hasStrictReconfigCheck,

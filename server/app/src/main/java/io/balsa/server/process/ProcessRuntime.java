@@ -7,6 +7,7 @@ import io.balsa.raft.node.runtime.Lane;
 import io.balsa.raft.node.runtime.ThreadRuntime;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.runtime.ServiceRuntime;
+import io.micrometer.core.instrument.Timer;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,17 +30,20 @@ public final class ProcessRuntime implements ServiceRuntime, Scheduler, AutoClos
     private static final Logger LOG = LoggerFactory.getLogger(ProcessRuntime.class);
     private static final long IDLE_SECONDS = 10;
 
-    private final ScheduledThreadPoolExecutor timers =
-            new ScheduledThreadPoolExecutor(
-                    1,
-                    Thread.ofPlatform().daemon().name("scheduler").factory(),
-                    new DiscardPolicy());
+    private final ScheduledThreadPoolExecutor timers;
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
     private final ThreadRuntime lanes = new ThreadRuntime("service");
     private final SecureRandom random = new SecureRandom();
     private final ProcessCpus cpus = new ProcessCpus();
 
     public ProcessRuntime() {
+        this("scheduler");
+    }
+
+    /// @param name of the scheduler's thread
+    public ProcessRuntime(String name) {
+        var threads = Thread.ofPlatform().daemon().name(name).factory();
+        timers = new ScheduledThreadPoolExecutor(1, threads, new DiscardPolicy());
         timers.setRemoveOnCancelPolicy(true);
     }
 

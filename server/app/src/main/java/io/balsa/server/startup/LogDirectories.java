@@ -2,6 +2,7 @@ package io.balsa.server.startup;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
+import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.DataDirectory;
@@ -16,6 +17,9 @@ import io.balsa.server.config.ServerConfig.LogKind;
 import io.balsa.server.startup.directory.LogLocation;
 import io.balsa.server.startup.directory.Subdirectories;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +29,8 @@ import java.util.stream.Stream;
 /// The log directories in a data directory, one per log implementation. Only one holds a log,
 /// unless a crash interrupted a migration; then both hold the same log.
 public final class LogDirectories {
+    private static final Logger LOG = LoggerFactory.getLogger(LogDirectories.class);
+
     private static final String UNFINISHED = ".new";
     private static final String OBSOLETE = ".old";
     private static final int BATCH_BYTES = 8 << 20;
@@ -84,6 +90,23 @@ public final class LogDirectories {
     private static LogFiles rocks(Path directory) throws IOException {
         RocksLibrary.load();
         return new RocksLogFiles(directory);
+    }
+
+    /// The files of the member's log, after a migration to the `wanted` kind. A corrupt log stays
+    /// what it is until it has been repaired.
+    LogFiles migratedTo(LogKind wanted) throws IOException {
+        var present = present(wanted);
+        keepOnly(present);
+        if (present != wanted) {
+            LOG.info("migrating the Raft log to {} from {}", wanted, present);
+            try (var log = files(present).open()) {
+                copy(log, wanted);
+            } catch (CorruptLogException _) {
+                return files(present);
+            }
+            keepOnly(wanted);
+        }
+        return files(wanted);
     }
 
     /// Copies `log` into the directory of another kind. After a crash, the copy is either complete

@@ -1,5 +1,12 @@
 package io.balsa.server.startup;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.grpc.GrpcProtocol;
@@ -16,8 +23,13 @@ import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.raft.transport.tcp.TcpProtocol;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.ServerConfig.Peer;
+import io.balsa.server.service.lifecycle.PeerNetwork;
+import io.balsa.server.service.lifecycle.Supervisor;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.tls.Credentials;
+import io.balsa.wire.v1.JoinRequest;
+import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +37,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /// Opens the peer port, and clients of other members' peer ports, which share its certificates.
 final class PeerPortOpener {
@@ -40,13 +54,13 @@ final class PeerPortOpener {
                 files == null ? null : CertificateLoader.open(resources, "the peer port", files);
     }
 
-    SocketTransport open(ServerMetrics metrics, long cluster, OpenPorts ports)
+    SocketTransport open(
+            ServerMetrics metrics, Identity identity, List<Peer> peers, OpenPorts ports)
             throws StartException {
         var others = new HashMap<MemberId, PeerAddress>();
-        config.cluster().peers().stream()
+        peers.stream()
                 .filter(peer -> !peer.address().equals(config.node().advertised()))
                 .forEach(peer -> others.put(peer.id(), peer.address().peerAddress()));
-        var identity = new Identity(cluster, config.node().id());
         if (credentials != null) {
             metrics.bindExpiry("peer", credentials);
         }
@@ -66,9 +80,7 @@ final class PeerPortOpener {
     SocketTransport openWithoutIdentity() throws StartException {
         var protocol = protocol(OpenPorts.ALL);
         try {
-            return resources.add(
-                    SocketTransport.open(
-                            protocol, Identity.NONE, listeners(), Map.of(), options()));
+            return SocketTransport.open(protocol, Identity.NONE, listeners(), Map.of(), options());
         } catch (IOException failure) {
             throw cannotListen(failure);
         }
@@ -80,9 +92,36 @@ final class PeerPortOpener {
     }
 
     /// Opens a client of the other members' peer ports.
-    PeerClient openClient() {
+    PeerNetwork openClient() {
         var own = listeners().getFirst();
-        return resources.add(new PeerClient(protocol(OpenPorts.ALL), own, options()));
+        var client = resources.add(new PeerClient(protocol(OpenPorts.ALL), own, options()));
+        return (name, request) ->
+                client.callEach(name.peerAddress(), request.toByteString())
+                        .thenApply(calls -> {
+                            var responses = new TreeMap<String, CompletableFuture<JoinResponse>>();
+                            calls.forEach((address, call) ->
+                                    responses.put(
+                                            address,
+                                            call.thenCompose(
+                                                    bytes -> parse(JoinResponse.parser(), bytes))));
+                            return responses;
+                        });
+    }
+
+    /// Passes the requests that arrive on a peer port to the supervisor.
+    static void serve(SocketTransport transport, Supervisor supervisor) {
+        transport.serve((bytes, caller) ->
+                parse(JoinRequest.parser(), bytes)
+                        .thenCompose(request -> supervisor.serve(request, caller))
+                        .thenApply(JoinResponse::toByteString));
+    }
+
+    private static <M> CompletableFuture<M> parse(Parser<M> parser, ByteString bytes) {
+        try {
+            return completedFuture(parser.parseFrom(bytes));
+        } catch (InvalidProtocolBufferException malformed) {
+            return failedFuture(malformed);
+        }
     }
 
     private List<PeerListener> listeners() {

@@ -4,6 +4,7 @@ import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.transport.Identity;
 import io.balsa.server.config.Listener;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.process.SocketFile;
@@ -34,10 +35,11 @@ final class Preflight {
     }
 
     /// Returns the data directory, which stays open.
-    static DataDirectory check(ServerConfig config, OpenResources parts) throws StartException {
+    static DataDirectory check(ServerConfig config, Identity owner, OpenResources parts)
+            throws StartException {
         FileDescriptors.ofProcess().check(config);
         var preflight = new Preflight(config, System::nanoTime);
-        var directory = preflight.openDataDirectory(parts);
+        var directory = preflight.openDataDirectory(owner, parts);
         config.listeners().forEach(preflight::tryPort);
         if (directory == null || !preflight.problems.isEmpty()) {
             throw StartExceptions.all(preflight.problems);
@@ -60,11 +62,11 @@ final class Preflight {
         }
     }
 
-    private @Nullable DataDirectory openDataDirectory(OpenResources parts) {
+    private @Nullable DataDirectory openDataDirectory(Identity owner, OpenResources parts) {
         var dataPath = config.node().dataDirectory();
         try {
-            var cluster = ClusterId.effective(config);
-            var directory = parts.add(DataDirectory.open(dataPath, cluster, config.node().id()));
+            var directory =
+                    parts.add(DataDirectory.open(dataPath, owner.cluster(), owner.member()));
             parts.add(directory.claim());
             tryDisk(directory.disk("probe"));
             return directory;

@@ -16,6 +16,7 @@ import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
@@ -23,6 +24,7 @@ import io.balsa.server.config.ServerConfig;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.lifecycle.RecoveryFiles;
 import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.directory.Subdirectories;
 
@@ -77,7 +79,9 @@ public final class SnapshotRestore {
     /// A member of the new cluster.
     ///
     /// @param voters the peer addresses of all its members
-    public record InitialMember(long cluster, MemberId id, SortedMap<MemberId, String> voters) {}
+    /// @param predecessor the cluster that the data comes from; 0 if that is not known
+    public record InitialMember(
+            long cluster, MemberId id, SortedMap<MemberId, String> voters, long predecessor) {}
 
     /// Creates the configured data directory atomically.
     ///
@@ -88,7 +92,7 @@ public final class SnapshotRestore {
     public static long restore(
             Path file, ServerConfig configured, Options options, Progress progress)
             throws StartException, IOException {
-        var config = MemberIdentity.asInitialMember(configured);
+        var config = IntentReader.asInitialMember(configured);
         try (var snapshot =
                 SnapshotFile.open(FileDisk.openReadOnly(file), progress, options.checksum)) {
 
@@ -98,7 +102,8 @@ public final class SnapshotRestore {
                     new InitialMember(
                             ClusterId.of(config),
                             config.node().id(),
-                            ClusterId.initialMembers(config));
+                            ClusterId.initialMembers(config),
+                            snapshot.cluster());
             restore.create(config.node().dataDirectory(), member, config);
             return snapshot.revision();
         }
@@ -169,7 +174,7 @@ public final class SnapshotRestore {
                         new KvStore(
                                 directory.disk(Subdirectories.REVISIONS),
                                 config.storage().store())) {
-            writeTo(log, snapshots, member, store);
+            writeTo(log, snapshots, directory.disk(Subdirectories.RECOVERY), member, store);
         }
     }
 
@@ -177,8 +182,16 @@ public final class SnapshotRestore {
     /// atomic: discard them if it fails.
     ///
     /// @param store an empty store on the member's disk, which writes the revision files
-    public void writeTo(LogStore log, DiskSnapshots snapshots, InitialMember member, KvStore store)
+    public void writeTo(
+            LogStore log,
+            DiskSnapshots snapshots,
+            Disk recovery,
+            InitialMember member,
+            KvStore store)
             throws IOException {
+        if (member.predecessor != 0) {
+            new RecoveryFiles(recovery).addPredecessor(member.predecessor);
+        }
         store.restore(content);
         var membership = Membership.ofVoters(member.voters);
         var metadata = new SnapshotMetadata(FIRST, new MembershipEntry(FIRST, membership));

@@ -2,14 +2,18 @@ package io.balsa.server.startup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.kv.store.KvStore;
+import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.node.runtime.ThreadRuntime;
+import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.socket.SocketTransport;
 import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.ClientPort.Handlers;
+import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.process.AdminToken;
 import io.balsa.server.process.BackupStores;
 import io.balsa.server.process.ProbeFile;
@@ -17,8 +21,6 @@ import io.balsa.server.process.ProcessRuntime;
 import io.balsa.server.process.TokenFile;
 import io.balsa.server.service.backup.archive.ObjectStore;
 import io.balsa.server.service.debug.Diagnostics;
-import io.balsa.server.service.join.LoneBootstrapCheck;
-import io.balsa.server.service.join.MembershipWatchdog;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.Tuning;
@@ -30,9 +32,11 @@ import io.balsa.server.telemetry.metrics.RevisionTimesFile;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
 import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
@@ -45,7 +49,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Opens the parts of a member in order: storage, peer port, services, client port.
+/// Opens the parts of a member in order: peer port, services, client port.
 public final class StartupSequence {
 
     private final ServerConfig config;
@@ -60,8 +64,8 @@ public final class StartupSequence {
     private final List<Consumer<ServerConfig>> reloads = new CopyOnWriteArrayList<>();
 
     /// @param tracing null if writes are not traced
-    /// @param failure becomes [#failure()]
-    public StartupSequence(
+    /// @param failure is completed as soon as any component can no longer serve
+    StartupSequence(
             ServerConfig config,
             OpenResources parts,
             @Nullable Tracing tracing,
@@ -74,11 +78,6 @@ public final class StartupSequence {
         this.tracing = tracing;
         this.ports = ports;
         this.process = process;
-    }
-
-    /// Completes with the cause as soon as any component can no longer serve.
-    public CompletableFuture<Throwable> failure() {
-        return failure;
     }
 
     /// Passes a changed configuration to the parts that have been opened.
@@ -95,62 +94,68 @@ public final class StartupSequence {
     /// @param clientAddress its client address, with the bound port; 0 for none
     /// @param peerAddress its peer listen address; the port is 0 for none
     /// @param ready completes when it can serve requests, and lists its own name and URLs
-    /// @param watchdog null if it has no join addresses
     public record OpenedMember(
             Member member,
             SocketTransport transport,
             OpenResources clientPorts,
-            List<BindableService> services,
+            List<ServerServiceDefinition> services,
             Address clientAddress,
             Address peerAddress,
-            CompletableFuture<Void> ready,
-            @Nullable MembershipWatchdog watchdog) {
+            CompletableFuture<Void> ready) {
         public OpenedMember {
             services = List.copyOf(services);
         }
     }
 
-    public OpenedMember open() throws StartException {
-        var loading = ClientPortOpener.loadLibraries();
-        var disks = StorageOpener.open(config, parts);
+    /// @param replica empty; the member restores it from its snapshot and its log
+    /// @param claim gives up a new directory, until the member may have sent a message
+    /// @param loading of the libraries, which [ClientPortOpener#loadLibraries] has begun
+    OpenedMember open(
+            Identity identity,
+            MemberStores stores,
+            KvStore replica,
+            PeerPortOpener peerPort,
+            Closeable claim,
+            CompletableFuture<?> loading)
+            throws StartException {
         var metrics =
-                parts.add(new ServerMetrics(config.node().id(), config.metrics().isExtensive()));
-        var peerPort = new PeerPortOpener(config, parts);
-        var transport = peerPort.open(metrics, disks.cluster(), ports);
-        var member = startMember(disks, transport, metrics);
+                parts.add(new ServerMetrics(identity.member(), config.metrics().isExtensive()));
+        var transport = peerPort.open(metrics, identity, config.cluster().peers(), ports);
+        var member = startMember(identity.cluster(), stores, replica, transport, metrics);
+        parts.release(claim);
         reloads.add(changed -> new MemberStarter(config).reload(member, changed));
         var _ = member.failure().thenAccept(failure::complete);
         var _ = transport.failure().thenAccept(failure::complete);
-        PeerCalls.serve(transport, member.joinRequests(loneBootstrapCheck(peerPort)));
         var runtime = member.environment().runtime();
         parts.add(
                 RevisionTimesFile.open(
                         config.node().dataDirectory(), metrics.revisionTimes(), runtime));
         metrics.bind(member, transport::statistics);
         member.health().watchCertificates(metrics::expiringCertificates);
-        metrics.bindSnapshots(disks.snapshots()::chain);
+        metrics.bindSnapshots(stores.snapshots()::chain);
         loading.join();
-        return openForClients(member, transport, metrics, peerPort);
+        return openForClients(member, transport, metrics);
     }
 
     private Member startMember(
-            StorageOpener.Disks disks, SocketTransport transport, ServerMetrics metrics)
+            long cluster,
+            MemberStores stores,
+            KvStore replica,
+            SocketTransport transport,
+            ServerMetrics metrics)
             throws StartException {
-        var replica = disks.store();
         var raft =
                 new RaftSetup.Environment(
                         transport.runtime(new ThreadRuntime("member-" + config.node().id())),
-                        disks.log(),
-                        disks.snapshots(),
+                        stores.log(),
+                        stores.snapshots(),
                         transport,
                         new SplittableRandom(),
                         observer(metrics));
-        var services = environment(disks.cluster(), metrics);
+        var services = environment(cluster, metrics);
         try {
             var member = parts.add(new MemberStarter(config).start(replica, raft, services));
-            parts.release(disks.log());
-            parts.release(disks.snapshots());
-            parts.release(disks.claim());
+            parts.release(stores);
             return member;
         } catch (UncheckedIOException problem) {
             throw StartExceptions.data(
@@ -194,11 +199,7 @@ public final class StartupSequence {
     }
 
     private OpenedMember openForClients(
-            Member member,
-            SocketTransport transport,
-            ServerMetrics metrics,
-            PeerPortOpener peerPort)
-            throws StartException {
+            Member member, SocketTransport transport, ServerMetrics metrics) throws StartException {
         var peerAddress = config.node().listen().withPort(transport.port());
         var listen = config.http().listen();
         var clientAddress =
@@ -226,11 +227,10 @@ public final class StartupSequence {
                 member,
                 transport,
                 clientPorts,
-                grpc,
+                grpc.stream().map(CallErrorInterceptor::around).toList(),
                 clientAddress.get(),
                 peerAddress,
-                ready,
-                startWatchdog(member, peerPort));
+                ready);
     }
 
     private static CompletableFuture<Void> whenReady(Member member, ClientUrls urls) {
@@ -251,21 +251,6 @@ public final class StartupSequence {
                     new Handlers(grpc, httpOnly.isEmpty() ? http : ClientApis.referTo(httpOnly)));
         }
         return handlers;
-    }
-
-    private @Nullable LoneBootstrapCheck loneBootstrapCheck(PeerPortOpener peerPort) {
-        var applicant = config.applicantAfterDiskLoss();
-        return applicant == null
-                ? null
-                : new LoneBootstrapCheck(new PeerCalls(peerPort.openClient()), applicant);
-    }
-
-    private @Nullable MembershipWatchdog startWatchdog(Member member, PeerPortOpener peerPort)
-            throws StartException {
-        var applicant = MemberIdentity.applicant(config);
-        return applicant == null
-                ? null
-                : member.startWatchdog(new PeerCalls(peerPort.openClient()), applicant);
     }
 
     private Observer observer(ServerMetrics metrics) {

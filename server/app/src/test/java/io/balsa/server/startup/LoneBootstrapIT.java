@@ -6,6 +6,8 @@ import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.TestMembers;
 import io.balsa.server.config.ConfigReader;
+import io.balsa.server.service.lifecycle.PeerNetwork;
+import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
 
@@ -67,16 +69,21 @@ class LoneBootstrapIT {
         try (var server = members.start(settings);
                 var parts = new OpenResources()) {
             server.ready().get();
-            var network = new PeerCalls(new PeerPortOpener(config, parts).openClient());
+            var network = new PeerPortOpener(config, parts).openClient();
             var address = config.node().advertised();
-            var description = network.call(address, JoinRequest.getDefaultInstance()).get();
+            var description = call(network, address, JoinRequest.getDefaultInstance());
             var addition =
                     JoinRequest.newBuilder()
                             .setAction(JoinRequest.Action.ADD)
                             .setCluster(description.getCluster())
                             .setName("b")
                             .setPeerAddress(NEWCOMER);
-            return network.call(address, addition.build()).get();
+            return call(network, address, addition.build());
         }
+    }
+
+    private static JoinResponse call(PeerNetwork network, Address address, JoinRequest request)
+            throws Exception {
+        return network.callEach(address, request).get().firstEntry().getValue().get();
     }
 }

@@ -34,7 +34,7 @@ final class ConfigReload implements Runnable {
     }
 
     /// Applies all earlier and later reloads to a member that has started with the configuration of
-    /// the process's start. A member may wait long for its cluster, and start again to rejoin it.
+    /// the process's start. A member may wait long for its cluster.
     synchronized Server follow(Server started) {
         server = started;
         if (reloaded != null) {

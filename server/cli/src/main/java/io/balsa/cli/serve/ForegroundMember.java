@@ -78,9 +78,7 @@ record ForegroundMember(
             shutdown.followStdin();
         }
         try {
-            while (serve(reload.follow(start(reading.config(), process, shutdown)))) {
-                LoggerFactory.getLogger(Server.class).info("starting again");
-            }
+            serve(reload.follow(start(reading.config(), process, shutdown)));
             return ExitCode.OK;
         } catch (StartException failure) {
             shutdown.onFailed(failure);
@@ -93,15 +91,14 @@ record ForegroundMember(
         }
     }
 
-    /// Waits until the member has stopped, and returns whether it wants to be started again.
-    private boolean serve(Server server) {
+    /// Waits until the member has stopped.
+    private void serve(Server server) {
         announceWhenReady(server);
         if (exitsWhenRemoved) {
             shutDownWhenRemoved(server);
         }
         try {
             server.termination().join();
-            return server.isRejoining();
         } catch (CompletionException failure) {
             var cause = failure.getCause() == null ? failure : failure.getCause();
             throw CommandLineFailure.failed(
@@ -189,7 +186,7 @@ record ForegroundMember(
             explain(configuration.node().dataDirectory(), isUp);
         }
         try {
-            var server = Server.start(configuration, OpenPorts.ALL, process, shutdown.onStarting());
+            var server = Server.start(configuration, OpenPorts.ALL, process, shutdown.failure());
             shutdown.onStarted(server);
             return server;
         } finally {

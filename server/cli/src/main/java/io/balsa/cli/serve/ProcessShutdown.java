@@ -29,8 +29,7 @@ final class ProcessShutdown {
 
     private final Thread hook = new Thread(this::end, "ending");
 
-    /// Of the member that is starting or running.
-    private volatile CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
     /// Null while the member is starting.
     private volatile @Nullable Server running;
@@ -46,10 +45,8 @@ final class ProcessShutdown {
         return shutdown;
     }
 
-    /// A member begins to start. Returns what it must complete if it fails, even before it is up.
-    CompletableFuture<Throwable> onStarting() {
-        running = null;
-        failure = new CompletableFuture<>();
+    /// What the member must complete if it fails, even before it is up.
+    CompletableFuture<Throwable> failure() {
         return failure;
     }
 

@@ -7,7 +7,7 @@ import io.balsa.cli.CliRunner;
 import io.balsa.raft.testkit.network.FreePorts;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.Overrides;
-import io.balsa.server.startup.MemberIdentity;
+import io.balsa.server.startup.IntentReader;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -62,7 +62,7 @@ class EtcdCommandIT {
                 .anyMatch(note ->
                         note.startsWith("--experimental-initial-corrupt-check has no effect"));
         var config = ConfigReader.read(null, Overrides.of(settings.values())).config();
-        var initial = MemberIdentity.asInitialMember(config);
+        var initial = IntentReader.asInitialMember(config);
         assertThat(initial.node().id().value()).isEqualTo(2);
         assertThat(initial.cluster().peers()).hasSize(2);
     }

@@ -1,7 +1,6 @@
 package io.balsa.simulator.cluster;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.server.service.join.JoinRequests;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.startup.ClientApis;
 import io.balsa.simulator.world.SimulatedProcess;
@@ -17,5 +16,4 @@ public record Incarnation(
         Member member,
         KvStore replica,
         ClientApis apis,
-        JoinRequests joins,
         List<String> repairs) {}

@@ -3,7 +3,7 @@ package io.balsa.simulator.cluster;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.balsa.server.service.join.PeerNetwork;
+import io.balsa.server.service.lifecycle.PeerNetwork;
 import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
@@ -47,8 +47,7 @@ public record JoinNetwork(
         return completedFuture(calls);
     }
 
-    @Override
-    public CompletableFuture<JoinResponse> call(Address peer, JoinRequest request) {
+    private CompletableFuture<JoinResponse> call(Address peer, JoinRequest request) {
         var response = new CompletableFuture<JoinResponse>();
         var time = cluster.world().time();
         time.after(

@@ -40,6 +40,8 @@ public final class SimulatedCluster {
     /// Hashing is not what the simulation tests.
     private static final Passwords.Cost PASSWORD_COST = new Passwords.Cost(8, 1);
 
+    private static final double JOIN_LOSS_RATE = 0.02;
+
     private final World world;
     private final SplittableRandom random;
     private final Hardware hardware;
@@ -61,6 +63,8 @@ public final class SimulatedCluster {
     private Function<SimulatedServer, AuditSink> auditSinks = _ -> AuditSink.logger();
     private BiPredicate<SimulatedServer, SimulatedServer> isCut = (_, _) -> false;
     private Predicate<SimulatedServer> isInDns = member -> !member.isSwitchedOff();
+    private double joinLossRate;
+    private boolean expectsRefusals;
     private int clientCount;
     private int versionOfNewMachines = KvStore.VERSION;
 
@@ -272,8 +276,23 @@ public final class SimulatedCluster {
     }
 
     /// Decides between which machines the requests of [JoinNetwork] cannot pass, in one direction.
+    /// Some of the others are lost too.
     public void cutJoinRequests(BiPredicate<SimulatedServer, SimulatedServer> between) {
         isCut = between;
+        joinLossRate = JOIN_LOSS_RATE;
+    }
+
+    double joinLossRate() {
+        return joinLossRate;
+    }
+
+    /// From now on, a member that refuses to start or to go on violates nothing.
+    public void expectRefusals() {
+        expectsRefusals = true;
+    }
+
+    boolean expectsRefusals() {
+        return expectsRefusals;
     }
 
     boolean isCut(SimulatedServer from, SimulatedServer to) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.core.LogTrust;
@@ -16,6 +17,8 @@ import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.Transport.Link;
+import io.balsa.raft.node.Transport.Receiver;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.testkit.checker.Violation;
 import io.balsa.raft.testkit.fault.FaultTarget;
@@ -30,27 +33,25 @@ import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.grpc.CallErrorInterceptor;
 import io.balsa.server.service.debug.Diagnostics;
-import io.balsa.server.service.join.ClusterDiscovery;
-import io.balsa.server.service.join.JoinRequests;
-import io.balsa.server.service.join.LoneBootstrapCheck;
-import io.balsa.server.service.join.MembershipWatchdog;
-import io.balsa.server.service.join.OlderCopyCheck;
-import io.balsa.server.service.join.PeerNetwork;
+import io.balsa.server.service.lifecycle.Intent;
+import io.balsa.server.service.lifecycle.PeerNetwork;
+import io.balsa.server.service.lifecycle.RecoveryFiles;
+import io.balsa.server.service.lifecycle.Supervisor;
+import io.balsa.server.service.lifecycle.Supervisor.Storage;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.member.MemberEnvironment;
 import io.balsa.server.service.member.ShutdownSteps;
-import io.balsa.server.service.membership.ForcedMembership;
-import io.balsa.server.service.membership.RevisionBump;
+import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.RequestListener;
 import io.balsa.server.service.store.WriteTracer;
 import io.balsa.server.startup.ClientApis;
 import io.balsa.server.startup.ClientUrls;
 import io.balsa.server.startup.ClusterId;
 import io.balsa.server.startup.CompositeObserver;
-import io.balsa.server.startup.MemberIdentity;
+import io.balsa.server.startup.IntentReader;
 import io.balsa.server.startup.MemberStarter;
 import io.balsa.server.startup.SnapshotRestore;
-import io.balsa.server.startup.StorageOpener;
 import io.balsa.server.telemetry.metrics.RevisionTimes;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
 import io.balsa.server.telemetry.tracing.Tracing;
@@ -59,17 +60,19 @@ import io.balsa.simulator.world.SimulatedProcess;
 import io.balsa.simulator.world.World;
 import io.balsa.wire.v1.JoinRequest;
 import io.balsa.wire.v1.JoinResponse;
+import io.micrometer.core.instrument.Timer;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -82,13 +85,13 @@ public final class SimulatedServer implements FaultTarget {
     /// The directory of the revision files on its [#disk].
     public static final String STORE_DIRECTORY = "revisions";
 
+    private static final String RECOVERY_DIRECTORY = "recovery";
+
     /// How long a shutdown waits for the calls in flight.
     private static final long DRAIN_NANOS = MILLISECONDS.toNanos(100);
 
     /// How long a service manager waits before it restarts a member that has failed.
     private static final long RESTART_NANOS = MILLISECONDS.toNanos(100);
-
-    private static final double JOIN_LOSS_RATE = 0.02;
 
     /// The simulated network has no frames or connections to count.
     private static final TransportStatistics NO_TRAFFIC =
@@ -103,16 +106,21 @@ public final class SimulatedServer implements FaultTarget {
     private final Host host;
     private final SplittableRandom random;
     private final SplittableRandom objectStoreRandom;
+    private final MemberId configuredId;
+    private Map<String, String> settings;
+    private ServerConfig configured;
+
+    /// With the ids of its last start.
     private ServerConfig config;
 
-    /// With join addresses: what its data directory says; null while that is empty.
+    /// What its data directory says; null while that is empty.
     private @Nullable Identity identity;
 
-    private @Nullable SimulatedDiscovery discovery;
-    private @Nullable MembershipWatchdog watchdog;
+    /// Null while it has no process.
+    private @Nullable Life life;
 
-    /// The process of a sole voter, while it waits for its [OlderCopyCheck].
-    private @Nullable SimulatedProcess checking;
+    private String refusal = "";
+    private int operationsBeforeFailure = -1;
 
     private Supplier<@Nullable ServerMetrics> metrics = () -> null;
     private @Nullable Tracing tracing;
@@ -136,7 +144,11 @@ public final class SimulatedServer implements FaultTarget {
         this.host = host;
         this.random = random;
         this.objectStoreRandom = random.split();
-        this.config = read(settings);
+        this.settings = Map.copyOf(settings);
+        this.configured = read(settings);
+        this.config = configured;
+        this.configuredId =
+                config.cluster().discovery() == null ? config.node().id() : Identity.NONE.member();
     }
 
     private static ServerConfig read(Map<String, String> settings) {
@@ -149,7 +161,9 @@ public final class SimulatedServer implements FaultTarget {
 
     /// Replaces the settings from the next start on.
     public void configure(Map<String, String> settings) {
-        config = read(settings);
+        this.settings = Map.copyOf(settings);
+        configured = read(settings);
+        config = configured;
     }
 
     /// Installs a release that supports this cluster version. It runs from the next start on.
@@ -180,117 +194,156 @@ public final class SimulatedServer implements FaultTarget {
         if (hasProcess() || isSwitchedOff) {
             return;
         }
-        if (hasJoinAddresses() && identity == null) {
-            narrate("looks for its cluster");
-            discovery = SimulatedDiscovery.start(this, peerNetwork(), this::onDiscovered);
-            return;
-        }
-        if (identity != null) {
-            config = MemberIdentity.restarted(config, identity);
-        }
-        open();
+        var started = new Life();
+        life = started;
+        refusal = "";
+        world.whenDone(started.supervisor.end(), (cause, _) -> onEnd(started, cause));
+        started.supervisor.start();
     }
 
     @Override
     public void startAndFail(int operations) {
-        if (hasProcess() || isSwitchedOff || hasJoinAddresses()) {
+        if (hasProcess() || isSwitchedOff) {
             return;
         }
         narrate("fails while it starts");
-        var process = host.boot();
-        disk().losePowerAfter(operations);
-        startOrFail(process, () -> openStores().close());
-        process.control().crash();
-    }
-
-    private void onDiscovered(ClusterDiscovery.Result result) {
-        endDiscovery();
-        identity = result.identity();
-        config = MemberIdentity.discovered(config, result);
-        narrate(result.initialMembers().isEmpty() ? "is given its id" : "founds a cluster");
-        open();
-    }
-
-    private void endDiscovery() {
-        if (discovery != null) {
-            discovery.process().control().crash();
-            discovery = null;
-        }
+        operationsBeforeFailure = operations;
+        start();
+        operationsBeforeFailure = -1;
+        crash();
     }
 
     private boolean hasJoinAddresses() {
-        return config.applicant("") != null;
+        return IntentReader.hasJoinAddresses(configured);
     }
 
-    private PeerNetwork peerNetwork() {
-        return new JoinNetwork(cluster, random.split(), JOIN_LOSS_RATE, this);
-    }
+    /// The real supervisor on this machine, from the start of its process to the end.
+    private final class Life implements Supervisor.Machine, Scheduler {
+        final Supervisor supervisor = new Supervisor(this, this);
+        final PeerNetwork network =
+                new JoinNetwork(
+                        cluster, random.split(), cluster.joinLossRate(), SimulatedServer.this);
 
-    private void open() {
-        var process = host.boot();
-        startOrFail(
-                process,
-                () -> {
-                    var replica = newStore();
-                    var stores = openStores(replica);
-                    narrate(
-                            stores.repairs().isEmpty()
-                                    ? "starts"
-                                    : "starts and quarantines corrupt data");
-                    if (!stores.repairs().isEmpty()) {
-                        cluster.redundancy().onDataLost();
-                    }
-                    var check =
-                            Optional.ofNullable(identity)
-                                    .flatMap(own -> OlderCopyCheck.of(own, stores));
-                    if (check.isEmpty()) {
-                        run(process, stores, replica);
-                    } else {
-                        runAfter(check.get(), process, stores, replica);
-                    }
-                });
-    }
+        /// A member's threads end with it, so the next one gets a new process.
+        SimulatedProcess process = host.boot();
 
-    private void runAfter(
-            OlderCopyCheck check, SimulatedProcess process, MemberStores stores, KvStore replica) {
-        checking = process;
-        var result = check.isOlder(peerNetwork(), requireNonNull(config.applicant("")));
-        Consumer<Boolean> proceed =
-                isOlder -> {
-                    checking = null;
-                    if (isOlder) {
-                        narrate("finds that it is no longer the only voter");
-                        startOrFail(
-                                process,
-                                () -> {
-                                    OlderCopyCheck.recordLoss(stores.log());
-                                    stores.close();
-                                    run(process, openStores(replica), replica);
-                                });
-                    } else {
-                        startOrFail(process, () -> run(process, stores, replica));
-                    }
-                };
-        var _ = result.thenAcceptAsync(proceed, process);
-    }
+        @Nullable CompletableFuture<Boolean> restart;
+        boolean isListening;
+        private IntentReader reader = new IntentReader(configured, identity);
+        private @Nullable KvStore replica;
 
-    private interface StartupStep {
-        void run() throws IOException;
-    }
+        @Override
+        public @Nullable Identity owner() throws IOException {
+            if (identity != null && disk().usedBytes() == 0) {
+                identity = null;
+            }
+            if (operationsBeforeFailure >= 0) {
+                disk().losePowerAfter(operationsBeforeFailure);
+            }
+            return identity;
+        }
 
-    private void startOrFail(SimulatedProcess process, StartupStep step) {
-        try {
-            step.run();
-        } catch (IOException failure) {
-            onFailedStart(process, failure);
-        } catch (UncheckedIOException failure) {
-            onFailedStart(process, requireNonNull(failure.getCause()));
+        @Override
+        public Intent intent(@Nullable Identity owner) {
+            reader = new IntentReader(configured, owner);
+            return reader.intent(process.random());
+        }
+
+        @Override
+        public Storage open(Identity owner) throws IOException {
+            if (identity != null && !identity.equals(owner)) {
+                throw new ForeignDirectory();
+            }
+            identity = owner;
+            replica = newStore();
+            return storage(replica);
+        }
+
+        @Override
+        public void moveTo(long other) {
+            identity = new Identity(other, requireNonNull(identity).member());
+            narrate("is forced into a new cluster");
+        }
+
+        @Override
+        public void restore(Identity owner) throws IOException {
+            throw new IOException("restore it with SimulatedServer.restore");
+        }
+
+        @Override
+        public void discard() {
+            narrate("discards its data");
+            wipe();
+        }
+
+        @Override
+        public PeerNetwork network() {
+            return network;
+        }
+
+        @Override
+        public void listen() {
+            isListening = true;
+        }
+
+        @Override
+        public Member start(
+                Identity self, SortedMap<MemberId, Address> initialMembers, MemberStores stores) {
+            config = reader.configOf(self, initialMembers);
+            var isRepaired =
+                    stores.repairs().stream().anyMatch(each -> each.contains("Quarantined"));
+            narrate(isRepaired ? "starts and quarantines corrupt data" : "starts");
+            if (!stores.repairs().isEmpty()) {
+                cluster.redundancy().onDataLost();
+            }
+            isListening = true;
+            return run(process, stores, requireNonNull(replica));
+        }
+
+        @Override
+        public CompletableFuture<?> stop() {
+            var stopped = new CompletableFuture<Boolean>();
+            restart = stopped;
+            shutDown(true);
+            return stopped;
+        }
+
+        @Override
+        public Instant now() {
+            return host.timeOfDay();
+        }
+
+        @Override
+        public long nanoTime() {
+            return process.nanoTime();
+        }
+
+        @Override
+        public Timer schedule(Runnable task, long delayNanos) {
+            return process.schedule(task, delayNanos);
         }
     }
 
-    /// Opens the log and the snapshots like a start does. The disk must have power.
+    private static final class ForeignDirectory extends IOException {
+        private static final long serialVersionUID = 1;
+
+        ForeignDirectory() {
+            super("the directory belongs to another member or cluster");
+        }
+    }
+
+    private Storage storage(KvStore replica) {
+        return new Storage(
+                new SegmentFiles(disk(), cluster.hardware().segmentBytes()),
+                disk(),
+                RevisionFilesCheck.atStartup(replica),
+                recoveryDisk());
+    }
+
+    /// Opens the log and the snapshots, and quarantines what is corrupt. The disk must have power.
     public MemberStores openStores() throws IOException {
-        return openStores(newStore());
+        var storage = storage(newStore());
+        return MemberStores.open(storage.log(), storage.snapshots(), storage.revisions(), true);
     }
 
     /// Fills its empty disk, as `balsa snapshot restore` does.
@@ -298,27 +351,36 @@ public final class SimulatedServer implements FaultTarget {
     /// @param voters the peer addresses of the new cluster's members
     public void restore(SnapshotRestore backup, SortedMap<MemberId, String> voters)
             throws IOException {
-        var member = new SnapshotRestore.InitialMember(ClusterId.of(config), id(), voters);
+        restore(backup, voters, null);
+    }
+
+    /// @param predecessor a member of the cluster that the backup comes from
+    public void restore(
+            SnapshotRestore backup,
+            SortedMap<MemberId, String> voters,
+            @Nullable Identity predecessor)
+            throws IOException {
+        var old = predecessor == null ? 0 : predecessor.cluster();
+        var id = voters.containsKey(id()) ? id() : voters.firstKey();
+        var member =
+                new SnapshotRestore.InitialMember(
+                        ClusterId.of(configured) ^ (old & 0xFFFF), id, voters, old);
+        identity = new Identity(member.cluster(), id);
         try (var stores = openStores()) {
             var store = new KvStore(storeDisk(), StoreOptions.DEFAULT);
-            backup.writeTo(stores.log(), stores.snapshots(), member, store);
+            backup.writeTo(stores.log(), stores.snapshots(), recoveryDisk(), member, store);
         }
         narrate("is restored from a backup");
     }
 
-    /// Makes it the only member, as `cluster.force_new` does. It must be down, and the others must
-    /// stay down, because the simulated network has no cluster ids.
-    public void forceNewCluster() throws IOException {
-        disk().powerOn();
-        try (var stores = openStores()) {
-            ForcedMembership.prepare(stores.log(), stores.snapshots())
-                    .orElseThrow()
-                    .write(
-                            id(),
-                            config.node().advertised().toString(),
-                            RevisionBump.at(host.timeOfDay()));
-        }
-        narrate("is forced into a new cluster");
+    /// Starts it once with `cluster.force_new`.
+    public void forceNewCluster() {
+        var usual = configured;
+        var forced = new TreeMap<>(settings);
+        forced.put("cluster.force_new", "true");
+        configured = read(forced);
+        start();
+        configured = usual;
     }
 
     private KvStore newStore() {
@@ -326,20 +388,40 @@ public final class SimulatedServer implements FaultTarget {
         return cluster.newStore(storeDisk(), options, installedVersion);
     }
 
-    private MemberStores openStores(KvStore replica) throws IOException {
-        var segments = new SegmentFiles(disk(), cluster.hardware().segmentBytes());
-        return StorageOpener.open(config, segments, disk(), replica);
-    }
-
-    private void onFailedStart(SimulatedProcess process, IOException failure) {
-        if (!(failure instanceof DiskFullException) && !hasBadReads && disk().hasPower()) {
-            world.fail(new Violation("MembersStart", this + " cannot start: " + failure));
+    private void onEnd(Life ended, @Nullable Exception cause) {
+        if (cause == null || !ended.equals(life)) {
+            return;
         }
-        narrate("cannot start because of its disk");
-        process.control().crash();
+        var failure =
+                cause instanceof UncheckedIOException unchecked ? unchecked.getCause() : cause;
+        if (failure instanceof Supervisor.Refusal || failure instanceof ForeignDirectory) {
+            refusal = String.valueOf(failure.getMessage());
+            narrate("refuses to go on");
+            if (!cluster.expectsRefusals()) {
+                world.fail(new Violation("MembersStart", this + " refuses: " + refusal));
+            }
+        } else if (failure instanceof IOException
+                && (failure instanceof DiskFullException || hasBadReads || !disk().hasPower())) {
+            narrate("cannot start because of its disk");
+        } else {
+            var violation = new Violation("MembersStart", this + " cannot start: " + failure);
+            violation.initCause(failure);
+            world.fail(violation);
+        }
+        kill();
     }
 
-    private void run(SimulatedProcess process, MemberStores stores, KvStore replica) {
+    /// Why its last process has ended itself; empty if it has not.
+    public String refusal() {
+        return refusal;
+    }
+
+    /// Why its process has not started the member yet; empty if it is not waiting.
+    public String reasonForWaiting() {
+        return life == null ? "" : life.supervisor.reasonForWaiting();
+    }
+
+    private Member run(SimulatedProcess process, MemberStores stores, KvStore replica) {
         var meters = metrics.get();
         runningVersion = installedVersion;
         var raft =
@@ -362,24 +444,19 @@ public final class SimulatedServer implements FaultTarget {
                 apis.grpc(diagnostics, new RevisionTimes()).stream()
                         .map(CallErrorInterceptor::around)
                         .toList();
-        var started =
-                new Incarnation(
-                        process, member, replica, apis, joinRequests(member), stores.repairs());
+        var started = new Incarnation(process, member, replica, apis, stores.repairs());
         incarnation = started;
         cluster.clientNetwork().listen(address(), process, services);
         member.onListening();
-        startWatchdog(started);
         world.whenDone(member.failure(), (cause, _) -> onFailure(started, cause));
         cluster.onStarted(this);
+        return member;
     }
 
-    /// Members that find their cluster by themselves may found several, which must not mix.
+    /// Members of different clusters do not hear each other.
     private Transport transport(SimulatedProcess process) {
         var transport = cluster.peers().transport(id(), process.control());
-        if (identity == null) {
-            return transport;
-        }
-        var ofCluster = new GroupId(1 + (identity.cluster() >>> 2));
+        var ofCluster = new GroupId(1 + (requireNonNull(identity).cluster() >>> 2));
         return new Transport() {
             @Override
             public Link join(GroupId group, Receiver receiver) {
@@ -393,43 +470,16 @@ public final class SimulatedServer implements FaultTarget {
         };
     }
 
-    private JoinRequests joinRequests(Member member) {
-        var self = config.applicantAfterDiskLoss();
-        return member.joinRequests(
-                self == null ? null : new LoneBootstrapCheck(peerNetwork(), self));
-    }
-
-    private void startWatchdog(Incarnation started) {
-        var self = config.applicant("");
-        watchdog = self == null ? null : started.member().startWatchdog(peerNetwork(), self);
-        if (watchdog != null) {
-            world.whenDone(watchdog.mustRejoin(), (_, _) -> stop(true));
-        }
-    }
-
-    private void rejoinIfWanted() {
-        if (watchdog != null && watchdog.mustRejoin().isDone()) {
-            if (watchdog.isDataObsolete()) {
-                narrate("discards its data");
-                wipe();
-            }
-            start();
-        }
-    }
-
     /// Serves a request on its peer port, unless nothing listens there.
     void serve(JoinRequest request, Consumer<JoinResponse> respond) {
-        var running = incarnation;
-        if (discovery != null) {
-            discovery.serve(request, respond);
-        } else if (running != null) {
-            running.process()
-                    .execute(() -> {
-                        var _ =
-                                running.joins()
-                                        .serve(request, "anonymous at a joining process")
-                                        .thenAccept(respond);
-                    });
+        var current = life;
+        if (current != null && current.isListening) {
+            current.process.execute(() -> {
+                var _ =
+                        current.supervisor
+                                .serve(request, "anonymous at a joining process")
+                                .thenAccept(respond);
+            });
         }
     }
 
@@ -507,6 +557,17 @@ public final class SimulatedServer implements FaultTarget {
     ///
     /// @param transfersLeadership false when the whole cluster shuts down
     public void stop(boolean transfersLeadership) {
+        if (life != null) {
+            life.supervisor.close();
+            life.restart = null;
+            if (incarnation == null) {
+                kill();
+            }
+        }
+        shutDown(transfersLeadership);
+    }
+
+    private void shutDown(boolean transfersLeadership) {
         var running = incarnation;
         if (running == null || isStopping) {
             return;
@@ -547,8 +608,15 @@ public final class SimulatedServer implements FaultTarget {
         public void releaseResources() {
             if (stopping.equals(incarnation)) {
                 disk().keepPageCache(true);
+                var current = requireNonNull(life);
                 kill();
-                rejoinIfWanted();
+                if (current.restart != null) {
+                    life = current;
+                    current.process = host.boot();
+                    current.isListening = false;
+                    current.restart.complete(true);
+                    current.restart = null;
+                }
             }
         }
     }
@@ -556,19 +624,15 @@ public final class SimulatedServer implements FaultTarget {
     /// Ends the process like a power failure, which may tear a write.
     @Override
     public void crash() {
-        endDiscovery();
-        if (checking != null) {
-            checking.control().crash();
-            checking = null;
-        }
-        if (incarnation != null) {
+        if (life != null) {
             narrate("crashes");
             kill();
         }
     }
 
     private void kill() {
-        var process = requireNonNull(incarnation).process();
+        var process = requireNonNull(life).process;
+        life = null;
         incarnation = null;
         isStopping = false;
         process.control().crash();
@@ -595,7 +659,7 @@ public final class SimulatedServer implements FaultTarget {
         crash();
         narrate("loses its disk");
         cluster.redundancy().onDataLost();
-        disk().wipe();
+        wipe();
     }
 
     /// Empties its data directory. It must be down.
@@ -616,8 +680,13 @@ public final class SimulatedServer implements FaultTarget {
         };
     }
 
-    /// The cluster and the id in the data directory of a member with join addresses; null while it
-    /// is empty.
+    /// Replaces its data directory with a copy of another's. Both must be down.
+    public void copyDataOf(SimulatedServer other) {
+        disk().copyFrom(other.disk());
+        identity = other.identity;
+    }
+
+    /// The cluster and the id in its data directory; null while that is empty.
     public @Nullable Identity identity() {
         return identity;
     }
@@ -667,13 +736,11 @@ public final class SimulatedServer implements FaultTarget {
 
     // ---- State ----
 
-    /// While a member with join addresses has no data, an id that no member has.
+    /// While it has no data, the id that it was first configured with, or else one that no member
+    /// has.
     @Override
     public MemberId id() {
-        if (hasJoinAddresses()) {
-            return identity == null ? Identity.NONE.member() : identity.member();
-        }
-        return config.node().id();
+        return identity == null ? configuredId : identity.member();
     }
 
     /// The highest cluster version that it supports; if it is down, from its next start on.
@@ -714,14 +781,19 @@ public final class SimulatedServer implements FaultTarget {
         return disk().directory(STORE_DIRECTORY);
     }
 
+    /// The directory of its [RecoveryFiles].
+    public Disk recoveryDisk() {
+        return disk().directory(RECOVERY_DIRECTORY);
+    }
+
     /// Whether a graceful shutdown is in progress.
     public boolean isStopping() {
         return isStopping;
     }
 
-    /// Whether it is up, or looking for its cluster.
+    /// Whether it is up, or waiting to start.
     public boolean hasProcess() {
-        return isUp() || discovery != null || checking != null;
+        return life != null;
     }
 
     public boolean isUp() {

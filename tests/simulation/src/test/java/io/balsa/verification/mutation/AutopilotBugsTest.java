@@ -25,7 +25,7 @@ class AutopilotBugsTest {
     void theExpectedNumberIsEnoughForANewCluster() throws Exception {
         assertFound(
                 "an address that does not respond counts as empty",
-                "join/ClusterDiscovery",
+                "lifecycle/Rules",
                 new Change("!survey.isComplete()", "false"),
                 OnlyOneCluster.class);
     }
@@ -34,8 +34,8 @@ class AutopilotBugsTest {
     void aLoneInitialMemberLetsItsClusterGrow() throws Exception {
         assertFound(
                 "an initial member that lists only itself admits members",
-                "join/LoneBootstrapCheck",
-                new Change("self.expectedVoters() != 1", "self.expectedVoters() >= 0"),
+                "lifecycle/Intent",
+                new Change("discovery.expectedVoters == 1", "discovery.expectedVoters < 0"),
                 EveryoneIsServed.class);
     }
 

@@ -41,9 +41,9 @@ class OperatorBugsTest {
         BUGS.assertFound(
                 PlantedBug.inService(
                         "a joining member takes the id of any member that has not started",
-                        "join/ClusterJoin",
+                        "lifecycle/Rules",
                         new Change(
-                                "isOwn.test(Address.parse(member.getPeerAddress()))",
+                                "way.own().contains(Address.parse(member.getPeerAddress()))",
                                 "member.getName().isEmpty()")),
                 JoinersGetTheirOwnId.class);
     }

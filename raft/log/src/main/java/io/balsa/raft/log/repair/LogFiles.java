@@ -1,5 +1,7 @@
 package io.balsa.raft.log.repair;
 
+import io.balsa.raft.core.Ballot;
+import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.LogStore;
@@ -15,6 +17,16 @@ public interface LogFiles {
     ///
     /// @throws CorruptLogException when durable data is corrupt; nothing is changed then
     LogStore open() throws IOException;
+
+    /// Whether there is a log, intact or corrupt. True if this kind of log cannot tell.
+    default boolean exists() throws IOException {
+        return true;
+    }
+
+    /// The last entry of a corrupt log, or [Ballot#UNKNOWN].
+    default EntryId lastEntry() throws IOException {
+        return Ballot.UNKNOWN;
+    }
 
     /// The memberships that can still be read in a corrupt log; null if this kind of log cannot
     /// tell.

@@ -3,7 +3,9 @@ package io.balsa.raft.log.repair;
 import static java.util.Comparator.comparingLong;
 
 import io.balsa.raft.core.Ballot;
+import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.SnapshotMetadata;
 import io.balsa.raft.log.CorruptLogException;
@@ -19,7 +21,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -63,59 +64,78 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                 : openVerified(log, snapshots, files);
     }
 
-    /// Opens and [verifies][#verify] both, and repairs them unless the member is the only voter, to
-    /// which nobody could send its data again. The stored membership says whether it is.
+    /// Opens and [verifies][#verify] both, and repairs them if the stored membership has another
+    /// voter, which can send the data again.
     ///
-    /// @param files of a state machine that keeps its own; null for none
-    /// @param expectsPeers what to assume if the corruption hides the membership
-    public static MemberStores openOrRepair(
-            LogFiles log,
-            Disk snapshots,
-            @Nullable StateFilesCheck files,
-            MemberId self,
-            boolean expectsPeers)
+    /// @throws CorruptLogException if it has none, or the corruption hides it; nothing is changed
+    /// @throws CorruptSnapshotException likewise
+    public static MemberStores openOrRepair(LogFiles log, Disk snapshots, MemberId self)
             throws IOException {
         try {
-            return openIntact(log, snapshots, files);
+            return openIntact(log, snapshots, null);
         } catch (CorruptLogException | CorruptSnapshotException corruption) {
-            var isAlone =
-                    readableMembership(log, snapshots)
-                            .map(stored -> stored.membership().voters().equals(Set.of(self)))
-                            .orElse(!expectsPeers);
-            if (isAlone) {
+            if (Set.of(self).containsAll(remains(log, snapshots).membership.voters())) {
                 throw corruption;
             }
-            return openAndRepair(log, snapshots, files);
+            return openAndRepair(log, snapshots, null);
         }
     }
 
-    private static Optional<MembershipEntry> readableMembership(LogFiles log, Disk snapshots)
-            throws IOException {
-        List<MembershipEntry> ofLog;
-        try (var opened = log.open()) {
-            ofLog = opened.recovery().log().memberships();
-        } catch (CorruptLogException _) {
-            ofLog = log.intactMemberships();
-        }
-        if (ofLog == null) {
-            return Optional.empty();
-        }
+    /// What can still be read of a log and snapshots, one of which is corrupt or missing.
+    ///
+    /// @param membership the latest that is intact, or [Membership#NONE]
+    /// @param last the last entry of the log, or [Ballot#UNKNOWN]
+    /// @param hasAllEntries whether the log is intact and was never purged, so that it needs no
+    ///   snapshot
+    public record Remains(Membership membership, EntryId last, boolean hasAllEntries) {}
+
+    /// Reads what is left. Quarantines nothing.
+    public static Remains remains(LogFiles log, Disk snapshots) throws IOException {
+        SnapshotMetadata snapshot;
         try (var opened = DiskSnapshots.open(snapshots)) {
-            return latest(ofLog, opened.latest());
+            snapshot = opened.latest();
         } catch (CorruptSnapshotException _) {
-            return latest(ofLog, null);
+            snapshot = null;
+        }
+        if (!log.exists()) {
+            return new Remains(membership(List.of(), snapshot), Ballot.UNKNOWN, false);
+        }
+        try (var opened = log.open()) {
+            var entries = opened.recovery().log();
+            return new Remains(
+                    membership(entries.memberships(), snapshot),
+                    entries.lastEntry(),
+                    entries.previous().index() == 0 && entries.lastIndex() > 0);
+        } catch (CorruptLogException _) {
+            var intact = log.intactMemberships();
+            return new Remains(
+                    intact == null ? Membership.NONE : membership(intact, snapshot),
+                    log.lastEntry(),
+                    false);
         }
     }
 
-    /// The membership that the member starts with; empty if it has none yet.
-    public Optional<MembershipEntry> membership() {
-        return latest(log.recovery().log().memberships(), snapshots.latest());
+    /// The membership that the member starts with; [Membership#NONE] if it has none yet.
+    public Membership membership() {
+        return membership(log.recovery().log().memberships(), snapshots.latest());
     }
 
-    private static Optional<MembershipEntry> latest(
+    private static Membership membership(
             List<MembershipEntry> ofLog, @Nullable SnapshotMetadata snapshot) {
-        var ofSnapshot = Optional.ofNullable(snapshot).map(SnapshotMetadata::membership).stream();
-        return Stream.concat(ofSnapshot, ofLog.stream()).max(comparingLong(MembershipEntry::index));
+        var ofSnapshot = Stream.ofNullable(snapshot).map(SnapshotMetadata::membership);
+        return Stream.concat(ofSnapshot, ofLog.stream())
+                .max(comparingLong(MembershipEntry::index))
+                .map(MembershipEntry::membership)
+                .orElse(Membership.NONE);
+    }
+
+    /// The last entry of the log or, if that is later, of the snapshot.
+    public EntryId lastEntry() {
+        var ofLog = log.recovery().log().lastEntry();
+        var snapshot = snapshots.latest();
+        return snapshot != null && snapshot.last().index() > ofLog.index()
+                ? snapshot.last()
+                : ofLog;
     }
 
     /// Opens and [verifies][#verify] both, and repairs nothing. Deletes what an earlier repair has

@@ -1,5 +1,6 @@
 package io.balsa.raft.log.repair;
 
+import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogStore;
@@ -20,6 +21,16 @@ public record SegmentFiles(Disk disk, int segmentBytes) implements LogFiles {
     @Override
     public LogStore open() throws IOException {
         return SegmentedLog.open(disk, segmentBytes);
+    }
+
+    @Override
+    public boolean exists() throws IOException {
+        return SegmentedLog.exists(disk);
+    }
+
+    @Override
+    public EntryId lastEntry() throws IOException {
+        return SegmentedLog.lastEntryOfCorrupt(disk);
     }
 
     @Override

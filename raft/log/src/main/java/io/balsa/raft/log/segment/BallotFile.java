@@ -2,8 +2,6 @@ package io.balsa.raft.log.segment;
 
 import static io.balsa.raft.core.Check.check;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
@@ -30,10 +28,12 @@ final class BallotFile implements AutoCloseable {
             new TwoCopyFile.Descriptor(
                     "lost", 0x4C4F5331, CONTENT_BYTES, "last lost entry"); // LOS1
 
+    private final Disk disk;
     private final TwoCopyFile file;
     private Ballot current;
 
-    private BallotFile(TwoCopyFile file, EntryId lost) {
+    private BallotFile(Disk disk, TwoCopyFile file, EntryId lost) {
+        this.disk = disk;
         this.file = file;
         this.current = decoded(file.content(), lost);
     }
@@ -46,14 +46,14 @@ final class BallotFile implements AutoCloseable {
     /// A new file that holds [Ballot#NONE].
     static BallotFile create(Disk disk) throws IOException {
         var file = TwoCopyFile.create(disk, DESCRIPTOR, encoded(Ballot.NONE));
-        return new BallotFile(file, Ballot.UNKNOWN);
+        return new BallotFile(disk, file, Ballot.UNKNOWN);
     }
 
     /// Reads the ballot. Changes nothing.
     ///
     /// @throws CorruptLogException when both copies are corrupt
     static BallotFile open(Disk disk) throws IOException {
-        return new BallotFile(TwoCopyFile.open(disk, DESCRIPTOR), lost(disk));
+        return new BallotFile(disk, TwoCopyFile.open(disk, DESCRIPTOR), lost(disk));
     }
 
     private static EntryId lost(Disk disk) throws IOException {
@@ -75,13 +75,11 @@ final class BallotFile implements AutoCloseable {
     static void recordCorruption(Disk disk, EntryId last) throws IOException {
         if (exists(disk)) {
             try (var file = open(disk)) {
-                var isFirst = !file.current.repairing();
-                var noted = file.current.withCorruption(last);
-                recordLost(disk, requireNonNull(noted.lost()));
-                if (isFirst) {
+                file.repair();
+                if (!file.current.repairing()) {
                     QuarantinedFiles.delete(disk);
-                    file.write(noted);
                 }
+                file.write(file.current.withCorruption(last));
                 return;
             } catch (CorruptLogException _) {
                 // It is recreated below.
@@ -113,6 +111,9 @@ final class BallotFile implements AutoCloseable {
     /// the new one.
     void write(Ballot ballot) throws IOException {
         check(ballot.term() >= current.term(), "the term of a ballot never decreases");
+        if (ballot.lost() != null && !ballot.lost().equals(current.lost())) {
+            recordLost(disk, ballot.lost());
+        }
         file.write(encoded(ballot));
         current = ballot;
     }

@@ -3,6 +3,7 @@ package io.balsa.raft.log.segment;
 import static io.balsa.raft.core.Check.check;
 
 import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogStore;
@@ -154,6 +155,12 @@ public final class SegmentedLog implements LogStore {
     private static void createFirstSegment(Disk disk, int segmentBytes) throws IOException {
         var header = new SegmentHeader(1, 0, EntryId.NONE, segmentBytes);
         Segment.create(disk, header).file().close();
+    }
+
+    /// The last entry of a corrupt log, or [io.balsa.raft.core.Ballot#UNKNOWN] if its end is
+    /// corrupt too. Changes nothing.
+    public static EntryId lastEntryOfCorrupt(Disk disk) throws IOException {
+        return CorruptLogEnd.of(disk);
     }
 
     /// Replaces a corrupt log with an empty one, and quarantines its files. The ballot first

@@ -33,7 +33,7 @@ public final class UnusableMarkerFile {
         try (var file = disk.open(NAME)) {
             var reason = ByteBuffer.allocate((int) file.size());
             file.read(0, reason);
-            throw new CorruptLogException(
+            throw CorruptLogException.unusable(
                     ("this member's data must not be used again, according to %s in"
                                     + " its log directory: %s")
                             .formatted(NAME, UTF_8.decode(reason.flip()).toString().strip()));

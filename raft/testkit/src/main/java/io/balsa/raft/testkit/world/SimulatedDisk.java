@@ -267,6 +267,12 @@ public final class SimulatedDisk implements Disk {
         };
     }
 
+    /// Replaces the content of this disk by a copy of another's. No process may be using it.
+    public void copyFrom(SimulatedDisk other) {
+        files.clear();
+        other.files.forEach((name, contents) -> files.put(name, contents.copy()));
+    }
+
     /// Flips one random bit of all files, and returns the name of its file. There must be at least
     /// one file with content.
     public String flipAnyBit() throws IOException {

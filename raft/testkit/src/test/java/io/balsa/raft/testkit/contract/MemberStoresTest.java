@@ -206,7 +206,6 @@ class MemberStoresTest {
         assertThat(failures).isGreaterThan(10);
     }
 
-    /// The member's settings say the opposite of its data.
     @ParameterizedTest
     @CsvSource({".log, true", ".log, false", ".snapshot, true", ".snapshot, false"})
     void theLastStoredMembershipSaysWhetherItMayRepair(String suffix, boolean isAlone)
@@ -220,9 +219,8 @@ class MemberStoresTest {
         var before = disk.list();
 
         var failure =
-                catchThrowable(() ->
-                        MemberStores.openOrRepair(files(), disk, null, MemberId.of(1), isAlone)
-                                .close());
+                catchThrowable(
+                        () -> MemberStores.openOrRepair(files(), disk, MemberId.of(1)).close());
 
         if (isAlone) {
             assertThat(failure)

@@ -8,13 +8,14 @@ public final class Subdirectories {
     public static final String ROCKSDB_LOG = "log-rocksdb";
     public static final String SNAPSHOTS = "snapshots";
     public static final String REVISIONS = "revisions";
+    public static final String RECOVERY = "recovery";
 
     /// The link to the log's parent, if that is [elsewhere][LogLocation].
     static final String LOG_LINK = "wal";
 
     /// Without backups, certificates and whatever else an operator keeps there.
-    static final List<String> ALL =
-            List.of(SEGMENTED_LOG, ROCKSDB_LOG, LOG_LINK, SNAPSHOTS, REVISIONS);
+    public static final List<String> ALL =
+            List.of(SEGMENTED_LOG, ROCKSDB_LOG, LOG_LINK, SNAPSHOTS, REVISIONS, RECOVERY);
 
     private Subdirectories() {}
 }

@@ -157,7 +157,8 @@ public final class EtcdDataDirectory {
                     new SnapshotRestore.InitialMember(
                             clusterId(restore, snapshot),
                             restore.members().idOf(restore.name()),
-                            voters);
+                            voters,
+                            snapshot.cluster());
             var options =
                     new SnapshotRestore.Options(bump(snapshot), Duration.ZERO, Checksum.OPTIONAL);
             new SnapshotRestore(snapshot, options, Progress.IGNORED)

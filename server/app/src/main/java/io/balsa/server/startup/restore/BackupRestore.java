@@ -1,9 +1,9 @@
 package io.balsa.server.startup.restore;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.StoreContent;
-import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.config.ServerConfig;
@@ -15,9 +15,10 @@ import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
+import io.balsa.server.service.lifecycle.Intent;
 import io.balsa.server.service.membership.RevisionBump;
 import io.balsa.server.startup.ClusterId;
-import io.balsa.server.startup.MemberIdentity;
+import io.balsa.server.startup.IntentReader;
 import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.server.startup.SnapshotRestore.InitialMember;
 import io.balsa.server.startup.StartException;
@@ -29,6 +30,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +45,7 @@ public final class BackupRestore {
     private static final long LOG_INTERVAL_NANOS = SECONDS.toNanos(10);
 
     private final ServerConfig config;
-    private final InitialMember member;
+    private final Identity first;
     private final Progress progress;
 
     /// The state that was restored.
@@ -54,8 +56,7 @@ public final class BackupRestore {
     private BackupRestore(ServerConfig config, Identity first, Progress progress) {
         this.config = config;
         this.progress = progress;
-        var voters = new TreeMap<>(Map.of(first.member(), config.node().advertised().toString()));
-        this.member = new InitialMember(first.cluster(), first.member(), voters);
+        this.first = first;
     }
 
     /// Prepares a restore into the data directory of a member that is not running.
@@ -63,8 +64,8 @@ public final class BackupRestore {
     /// @throws StartException if the configuration is that of one of several initial members
     public static BackupRestore into(ServerConfig configured, Progress progress)
             throws StartException {
-        var hasJoinAddresses = configured.applicant("") != null;
-        var config = hasJoinAddresses ? configured : MemberIdentity.asInitialMember(configured);
+        var hasJoinAddresses = IntentReader.hasJoinAddresses(configured);
+        var config = hasJoinAddresses ? configured : IntentReader.asInitialMember(configured);
         if (!config.cluster().peers().isEmpty()) {
             throw new StartException(
                     "a backup is restored into one member, which the others join with --join:"
@@ -72,7 +73,10 @@ public final class BackupRestore {
                     null);
         }
         var named = ClusterId.of(config);
-        var cluster = config.cluster().id() == null ? ClusterId.unique(named) : named;
+        var cluster =
+                config.cluster().id() == null
+                        ? Intent.newCluster(named, new SecureRandom())
+                        : named;
         return new BackupRestore(config, new Identity(cluster, config.node().id()), progress);
     }
 
@@ -90,39 +94,26 @@ public final class BackupRestore {
                 target,
                 progress,
                 point -> {
-                    create(point, bump);
+                    create(point, point.cluster(), bump);
                     return new Result(point.revision(), point.time(), reader.problems());
                 });
     }
 
-    private void create(StoreContent content, RevisionBump bump)
+    private void create(StoreContent content, long predecessor, RevisionBump bump)
             throws StartException, IOException {
+        var voters = new TreeMap<>(Map.of(first.member(), config.node().advertised().toString()));
+        var member = new InitialMember(first.cluster(), first.member(), voters, predecessor);
         var options = new SnapshotRestore.Options(bump, Duration.ZERO, Checksum.REQUIRED);
         new SnapshotRestore(content, options, progress)
                 .create(config.node().dataDirectory(), member, config);
     }
 
-    /// Like [MemberIdentity#resolve(ServerConfig)], but a member that would found an empty cluster
-    /// restores what the section `restore` names instead. It founds one only if all its join
-    /// addresses respond and none has data. So a member that has lost its disk joins the others, or
-    /// waits for them, and never restores a second cluster.
-    public static ServerConfig resolveOrRestore(ServerConfig config) throws StartException {
-        var wanted = config.restore();
-        if (wanted == null) {
-            return MemberIdentity.resolve(config);
-        }
-        try {
-            DataDirectory.deleteUnfinished(config.node().dataDirectory());
-        } catch (IOException failure) {
-            throw cannotRestore(wanted, failure);
-        }
-        return MemberIdentity.resolve(
-                config,
-                founding -> {
-                    var first = founding.identity();
-                    new BackupRestore(config, first, loggedProgress()).restore(wanted);
-                    return MemberIdentity.restarted(config, first);
-                });
+    /// Restores what the section `restore` names, for a member that would otherwise found an empty
+    /// cluster.
+    public static void restoreConfigured(ServerConfig config, Identity first)
+            throws StartException {
+        new BackupRestore(config, first, loggedProgress())
+                .restore(requireNonNull(config.restore()));
     }
 
     private void restore(Restore wanted) throws StartException {
@@ -151,7 +142,7 @@ public final class BackupRestore {
         }
         try (var snapshot =
                 SnapshotFile.open(FileDisk.openReadOnly(file), progress, Checksum.REQUIRED)) {
-            create(snapshot, bump);
+            create(snapshot, snapshot.cluster(), bump);
             LOG.info("restored revision {}", snapshot.revision());
         }
     }

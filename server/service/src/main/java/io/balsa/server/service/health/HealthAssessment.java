@@ -1,6 +1,7 @@
 package io.balsa.server.service.health;
 
 import static java.util.Comparator.comparing;
+import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.core.LogTrust;
@@ -68,24 +69,27 @@ final class HealthAssessment {
     }
 
     /// Call it once.
-    ClusterHealth verdict() {
+    ///
+    /// @param whyNoLeader replaces the usual remedy for that, unless it is empty
+    ClusterHealth verdict(String whyNoLeader) {
+        var knownRemedy = whyNoLeader.isEmpty() ? null : sentence(whyNoLeader) + ".";
         verdict.setComputedBy(state.member().value()).setTerm(state.term());
         if (state.logTrust() == LogTrust.ISOLATED) {
             addIsolated(
                     state.member(),
                     "It does not know the state of its cluster: ask another member what to do.");
         } else if (!ClusterView.isMember(state)) {
-            addNonMember();
+            addNonMember(knownRemedy);
         } else {
-            return verdictOfCluster();
+            return verdictOfCluster(knownRemedy);
         }
         return verdict.setStatus(Status.UNAVAILABLE).addAllProblems(problems).build();
     }
 
-    private ClusterHealth verdictOfCluster() {
+    private ClusterHealth verdictOfCluster(@Nullable String knownRemedy) {
         var leader = view.hasLeader() ? state.leader() : null;
         if (leader == null) {
-            addNoLeader();
+            addNoLeader(knownRemedy);
         } else {
             verdict.setLeader(leader.value())
                     .setFailuresTolerated(Math.max(0, spareVoters(State.UP::equals)));
@@ -151,7 +155,7 @@ final class HealthAssessment {
 
     // ---- The cluster ----
 
-    private void addNonMember() {
+    private void addNonMember(@Nullable String knownRemedy) {
         if (state.membershipStatus() == MembershipStatus.REMOVED) {
             add(
                     Kind.NOT_A_MEMBER,
@@ -163,11 +167,13 @@ final class HealthAssessment {
                     Kind.NOT_A_MEMBER,
                     state.member(),
                     "does not belong to a cluster yet",
-                    "Add it to one, or create one with 'balsa cluster init'.");
+                    requireNonNullElse(
+                            knownRemedy,
+                            "Add it to one, or create one with 'balsa cluster init'."));
         }
     }
 
-    private void addNoLeader() {
+    private void addNoLeader(@Nullable String knownRemedy) {
         var voters = members.stream().filter(ClusterHealth.Member::getVoter).toList();
         var reached = voters.stream().filter(voter -> voter.getState() != State.UNREACHABLE);
         add(
@@ -175,10 +181,12 @@ final class HealthAssessment {
                 null,
                 "%s has no leader, and reaches %d of %d voters"
                         .formatted(view.label(state.member()), reached.count(), voters.size()),
-                hasQuorum()
-                        ? "An election takes seconds. If it takes longer, check the members' logs"
-                                + " and the network between them."
-                        : REGAIN_QUORUM);
+                requireNonNullElse(
+                        knownRemedy,
+                        hasQuorum()
+                                ? "An election takes seconds. If it takes longer, check the members' logs"
+                                        + " and the network between them."
+                                : REGAIN_QUORUM));
     }
 
     /// Whether enough voters count to elect a leader and to change the membership. Without a
@@ -379,6 +387,15 @@ final class HealthAssessment {
                         "Compare their data, and replace the member that is wrong.");
             }
         }
+        for (var file : report.getDroppedEntriesList()) {
+            add(
+                    Kind.WRITES_LOST,
+                    member,
+                    "had acknowledged writes that the cluster has lost, because a voter returned"
+                            + " with an older copy of its data",
+                    "Review them in recovery/%s in its data directory, then delete that file."
+                            .formatted(file));
+        }
         if (report.getDamagedFiles() > 0) {
             add(
                     Kind.FILES_DAMAGED,
@@ -414,8 +431,11 @@ final class HealthAssessment {
     /// @param member the subject of `what`; null if `what` is a whole sentence
     private void add(Kind kind, @Nullable MemberId member, String what, String remedy) {
         var sentence = member == null ? what : view.label(member) + " " + what;
-        var first = sentence.substring(0, 1).toUpperCase(Locale.ROOT);
-        addProblem(kind, member, first + sentence.substring(1), remedy);
+        addProblem(kind, member, sentence(sentence), remedy);
+    }
+
+    private static String sentence(String text) {
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
     private void addProblem(Kind kind, @Nullable MemberId member, String sentence, String remedy) {

@@ -58,6 +58,8 @@ public final class HealthMonitor {
     private volatile Map<String, Double> samples = Map.of();
     private volatile StoreUsage usage = StoreUsage.EMPTY;
     private volatile int damagedFiles;
+    private volatile String whyNoLeader = "";
+    private volatile List<String> droppedEntries = List.of();
     private volatile boolean isMeasuring;
 
     /// The commit index of [#LAG_NANOS] ago.
@@ -115,6 +117,20 @@ public final class HealthMonitor {
         certificates = expiring;
     }
 
+    /// Sets what this member's supervisor knows.
+    ///
+    /// @param whyNoLeader with the remedy; empty if it does not know
+    /// @param droppedEntries the files that hold committed entries which a leader has overwritten
+    public void setFindings(String whyNoLeader, List<String> droppedEntries) {
+        this.whyNoLeader = whyNoLeader;
+        this.droppedEntries = droppedEntries;
+    }
+
+    /// Why this member has no leader, with the remedy; empty if that is not known.
+    public String whyNoLeader() {
+        return whyNoLeader;
+    }
+
     /// The leader's verdict or, without one, this member's own. Never blocks.
     public ClusterHealth verdict() {
         var state = parts.store.state();
@@ -167,7 +183,7 @@ public final class HealthMonitor {
                         overdueIndex,
                         timing.electionMaxNanos());
         return new HealthAssessment(view, parts.store, usage, runtime.wallClock().instant())
-                .verdict();
+                .verdict(whyNoLeader);
     }
 
     private void poll() {
@@ -237,6 +253,7 @@ public final class HealthMonitor {
                         .setAppliedIndex(state.appliedIndex())
                         .setPriority(parts.priority)
                         .putAllSamples(samples)
+                        .addAllDroppedEntries(droppedEntries)
                         .setDamagedFiles(damagedFiles);
         parts.store.divergedFrom().forEach(other -> report.addDivergedFrom(other.value()));
         if (parts.upkeep.space().isNearlyFull()) {

@@ -5,20 +5,17 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.kv.store.command.Command.PublishMember;
 import io.balsa.kv.store.model.MemberAttributes;
-import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
-import io.balsa.raft.transport.Identity;
 import io.balsa.server.service.autopilot.Autopilot;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.AddNewMember;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
-import io.balsa.server.service.request.NotAMember;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -33,9 +30,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/// Serves the requests of [ClusterJoin] and [ClusterDiscovery], which arrive on the peer port.
-/// Thread-safe; never blocks.
+/// Serves processes that want to join the cluster, or to learn the id under which they were added.
+/// Their requests arrive on the peer port. Thread-safe; never blocks.
 public final class JoinRequests {
     /// The peer port may be open to everyone.
     private static final int IN_FLIGHT_MAX = 16;
@@ -48,7 +46,7 @@ public final class JoinRequests {
     private final Autopilot autopilot;
     private final Scheduler clock;
     private final Policy policy;
-    private final @Nullable LoneBootstrapCheck loneBootstrap;
+    private final Supplier<CompletableFuture<?>> growth;
     private final JoinAudit audit;
     private final Semaphore capacity = new Semaphore(IN_FLIGHT_MAX);
     private final Semaphore adding = new Semaphore(1);
@@ -78,14 +76,14 @@ public final class JoinRequests {
     public record Services(
             ReplicatedStore store, ClusterAdmin admin, Autopilot autopilot, Scheduler clock) {}
 
-    /// @param loneBootstrap null if its cluster may always grow
+    /// @param growth fails with the remedy if the cluster of this sole voter must not grow
     public JoinRequests(
             long cluster,
             Services services,
             Policy policy,
             JoinAudit audit,
-            @Nullable LoneBootstrapCheck loneBootstrap) {
-        this.loneBootstrap = loneBootstrap;
+            Supplier<CompletableFuture<?>> growth) {
+        this.growth = growth;
         this.audit = audit;
         this.cluster = cluster;
         this.store = services.store;
@@ -106,10 +104,9 @@ public final class JoinRequests {
         }
         CompletableFuture<JoinResponse> response =
                 switch (request.getAction()) {
-                    case DESCRIBE -> completedFuture(describe(request));
                     case LIST -> current().thenApply(state -> list(state.membership()));
                     case ADD -> addExclusively(request, caller);
-                    case UNRECOGNIZED ->
+                    case DESCRIBE, UNRECOGNIZED ->
                             failedFuture(RequestFailure.invalid("unknown request: upgrade Balsa"));
                 };
         return response.exceptionally(JoinRequests::error)
@@ -124,26 +121,6 @@ public final class JoinRequests {
                                         && state.lastEntry().index() >= state.appliedIndex()
                                 ? completedFuture(state)
                                 : failedFuture(retryable("the membership is changing")));
-    }
-
-    private JoinResponse describe(JoinRequest request) {
-        var state = store.state();
-        var leader = NotAMember.isRemoved(state) ? null : state.leader();
-        var committed = state.committed();
-        var retired = committed.membership().retired();
-        var hasOtherVoters =
-                committed.membership().voters().stream()
-                        .anyMatch(id -> id.value() != request.getMemberId());
-        return list(state.membership()).toBuilder()
-                .setMemberId(state.member().value())
-                .setLeaderId(leader == null ? 0 : leader.value())
-                .setIsForming(
-                        state.logTrust() == LogTrust.UNPROVEN && state.effective().index() == 1)
-                .setIsCallerRemoved(
-                        retired.stream().anyMatch(id -> id.value() == request.getMemberId()))
-                .setHasOutgrownCaller(
-                        hasOtherVoters && committed.index() > request.getMembershipIndex())
-                .build();
     }
 
     /// Requests are served one at a time, so that each sees the name of the one before.
@@ -168,10 +145,9 @@ public final class JoinRequests {
     }
 
     private CompletableFuture<?> permitGrowth() {
-        var state = store.state();
-        return loneBootstrap == null || state.membership().voters().size() > 1
+        return store.state().membership().voters().size() > 1
                 ? completedFuture(true)
-                : loneBootstrap.permitGrowth(new Identity(cluster, state.member()));
+                : growth.get();
     }
 
     private CompletableFuture<MemberId> add(JoinRequest request, String caller) {
@@ -246,7 +222,8 @@ public final class JoinRequests {
                         + " admin.token_file protects the cluster, the same token is sufficient");
     }
 
-    private JoinResponse list(Membership membership) {
+    /// The cluster and these members, with their names.
+    public JoinResponse list(Membership membership) {
         var response = JoinResponse.newBuilder().setCluster(cluster);
         var attributes = store.members();
         membership

@@ -38,12 +38,8 @@ import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.health.LeaderPresence;
 import io.balsa.server.service.health.Readiness;
 import io.balsa.server.service.health.ReportTransport;
-import io.balsa.server.service.join.Applicant;
 import io.balsa.server.service.join.JoinAudit;
 import io.balsa.server.service.join.JoinRequests;
-import io.balsa.server.service.join.LoneBootstrapCheck;
-import io.balsa.server.service.join.MembershipWatchdog;
-import io.balsa.server.service.join.PeerNetwork;
 import io.balsa.server.service.lease.Leases;
 import io.balsa.server.service.lock.Locks;
 import io.balsa.server.service.membership.ClusterAdmin;
@@ -74,6 +70,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// One member without its ports: the Raft node, the store and all services. Thread-safe.
 ///
@@ -339,9 +336,13 @@ public final class Member implements AutoCloseable {
 
     // ---- Life cycle ----
 
-    /// The ports are open. A sole voter now leads without waiting for an election timeout.
+    /// The ports are open.
     public void onListening() {
         readiness.startPolling();
+    }
+
+    /// Lets a sole voter lead without waiting for an election timeout.
+    public void leadIfAlone() {
         var state = node.state();
         if (state.membership().voters().equals(Set.of(state.member()))) {
             node.trigger().elect(false);
@@ -406,8 +407,8 @@ public final class Member implements AutoCloseable {
 
     /// Creates what serves new members on the peer port. Call it once.
     ///
-    /// @param loneBootstrap null if its cluster may always grow
-    public JoinRequests joinRequests(@Nullable LoneBootstrapCheck loneBootstrap) {
+    /// @param growth fails with the remedy if the cluster of this sole voter must not grow
+    public JoinRequests joinRequests(Supplier<CompletableFuture<?>> growth) {
         var access = settings.access();
         var policy =
                 new JoinRequests.Policy(
@@ -419,18 +420,7 @@ public final class Member implements AutoCloseable {
                 new JoinRequests.Services(store, membership.admin(), autopilot, scheduler),
                 policy,
                 new JoinAudit(environment.audit(), scheduler),
-                loneBootstrap);
-    }
-
-    /// Starts to watch whether this member, which has join addresses, must join again.
-    public MembershipWatchdog startWatchdog(PeerNetwork peers, Applicant self) {
-        var parts =
-                new MembershipWatchdog.Parts(
-                        environment.cluster(),
-                        node::state,
-                        autopilot.electionNanos(),
-                        settings.autopilot().removesDeadMembers());
-        return MembershipWatchdog.start(scheduler, peers, self, parts);
+                growth);
     }
 
     /// Completes with the cause as soon as the member can no longer serve. It must then be shut

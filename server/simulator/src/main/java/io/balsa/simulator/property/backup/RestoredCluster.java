@@ -72,18 +72,14 @@ final class RestoredCluster implements AutoCloseable {
     }
 
     /// Loses all members but the leader, and forces it into a cluster of its own.
-    void keepOnlyTheLeader() throws IOException {
+    void keepOnlyTheLeader() {
         var members = List.copyOf(cluster.members());
         var leader = members.getFirst().state().leader();
-        for (var member : members) {
-            if (member.id().equals(leader)) {
-                member.crash();
-                member.forceNewCluster();
-            } else {
-                cluster.decommission(member);
-            }
-        }
-        cluster.members().forEach(SimulatedServer::start);
+        members.forEach(SimulatedServer::crash);
+        members.stream()
+                .filter(member -> !member.id().equals(leader))
+                .forEach(cluster::decommission);
+        cluster.members().forEach(SimulatedServer::forceNewCluster);
         new EveryoneIsServed(cluster).await(List::of);
     }
 

@@ -1,7 +1,6 @@
 package io.balsa.simulator.property.operator;
 
 import io.balsa.raft.transport.Identity;
-import io.balsa.server.startup.ClusterId;
 import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.Property;
@@ -10,8 +9,8 @@ import io.balsa.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A joining member learns the id of its cluster, and an id that a committed membership has for its
-/// address. However often it crashes and retries, it is added only once.
+/// A joining member learns an id that a committed membership has for its address. However often it
+/// crashes and retries, it is added only once.
 public final class JoinersGetTheirOwnId implements Property {
     private final World world;
     private final CommittedMemberships history;
@@ -37,10 +36,10 @@ public final class JoinersGetTheirOwnId implements Property {
                     history.entries().stream()
                             .flatMap(entry -> entry.membership().addresses().entrySet().stream())
                             .filter(member -> member.getValue().equals(address))
-                            .map(member -> new Identity(ClusterId.of(config), member.getKey()))
+                            .map(member -> member.getKey())
                             .distinct()
                             .toList();
-            if (!added.equals(List.of(join.learned))) {
+            if (!added.equals(List.of(join.learned.member()))) {
                 world.fail(
                         getClass(),
                         "the process at %s became %s, but was added as %s"

@@ -1,12 +1,10 @@
 package io.balsa.simulator.workload.operator;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
-import io.balsa.server.service.join.Applicant;
-import io.balsa.server.service.join.ClusterDiscovery;
-import io.balsa.server.service.join.ClusterJoin;
 import io.balsa.simulator.cluster.CommittedMemberships;
 import io.balsa.simulator.cluster.SimulatedApiClient;
 import io.balsa.simulator.cluster.SimulatedCluster;
@@ -31,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -163,16 +162,42 @@ public final class MembershipWorkload implements Workload {
 
     // ---- Joining without an id ----
 
-    /// As after `etcdctl member add`. A fault may also start the machine, with its explicit id.
+    /// As after `etcdctl member add`.
     private void startAsAdded(SimulatedServer machine) {
-        var own = machine.config().node().advertised();
-        new JoiningProcess(
-                        context,
-                        machine,
-                        (clock, network, peers) ->
-                                new ClusterJoin(clock, network, peers).asAdded(own::equals),
-                        () -> !machine.isUp() && cluster.members().contains(machine))
-                .start(identity -> joins.onJoined(machine, identity), machine::start);
+        var list =
+                cluster.members().stream()
+                        .map(each ->
+                                "%s=http://%s"
+                                        .formatted(
+                                                each.config().name(),
+                                                each.config().node().advertised()))
+                        .collect(joining(","));
+        var way = Map.of("cluster.initial_members", list, "cluster.join", "true");
+        join(machine, way, () -> {});
+    }
+
+    /// Starts a machine without its id. It is restarted at random until it has one, and from then
+    /// on runs with that id in its settings.
+    private void join(SimulatedServer machine, Map<String, String> way, Runnable onJoined) {
+        var identity = machine.identity();
+        var usual = context.settings().of(machine.id().value(), 0);
+        if (identity != null) {
+            joins.onJoined(machine, identity);
+            context.world().count("membership: a process has joined");
+            machine.configure(usual);
+            onJoined.run();
+        } else if (cluster.members().contains(machine)) {
+            if (context.oneIn(10)) {
+                machine.crash();
+            }
+            usual.keySet()
+                    .removeIf(key -> key.matches("node.node_id|cluster.(peers|join|bootstrap)"));
+            usual.putAll(way);
+            machine.configure(usual);
+            machine.start();
+            var nanos = context.drawNanos(context.oneIn(3) ? 5 : 200);
+            context.world().time().after(nanos, () -> join(machine, way, onJoined));
+        }
     }
 
     /// The simulated peer port is open, so a cluster with users does not allow it.
@@ -187,36 +212,21 @@ public final class MembershipWorkload implements Workload {
     /// As with `--join`.
     private void addItself(MemberId id) {
         var machine = cluster.add(context.settings().of(id.value(), 0));
-        var config = machine.config();
         var report =
                 property.onRequest(List.of(Kind.ADDITION.of(id)), List.of(Kind.PROMOTION.of(id)));
         joiner = machine;
         irremovable.add(id);
-        new JoiningProcess(
-                        context,
-                        machine,
-                        (clock, network, peers) -> {
-                            var self =
-                                    new Applicant(
-                                            config.name(),
-                                            config.node().advertised(),
-                                            peers,
-                                            0,
-                                            "");
-                            return new ClusterDiscovery(clock, network, self, 0, 0)
-                                    .start()
-                                    .thenApply(ClusterDiscovery.Result::identity);
-                        },
-                        () -> !machine.isUp() || !history.latest().isMember(id))
-                .start(
-                        identity -> {
-                            joins.onJoined(machine, identity);
-                            report.accept(Outcome.ACKNOWLEDGED);
-                        },
-                        () -> {
-                            machine.start();
-                            pause(this::next);
-                        });
+        var addresses =
+                cluster.members().stream()
+                        .map(each -> each.config().node().advertised().toString())
+                        .collect(joining(","));
+        join(
+                machine,
+                Map.of("cluster.join_addrs", addresses),
+                () -> {
+                    report.accept(Outcome.ACKNOWLEDGED);
+                    pause(this::next);
+                });
     }
 
     // ---- Making it ----

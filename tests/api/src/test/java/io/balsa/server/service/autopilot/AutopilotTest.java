@@ -169,8 +169,9 @@ class AutopilotTest {
         copy.run();
         initial.start();
 
-        members.await(initial::isUp);
-        assertThat(initial.state().logTrust()).isEqualTo(LogTrust.REPAIRING);
+        members.await(() -> initial.state().leader() != null);
+
+        assertThat(initial.state().leader()).isNotEqualTo(initial.id());
         awaitVoters(3);
         assertThat(initial.id()).isEqualTo(MemberId.of(1));
     }

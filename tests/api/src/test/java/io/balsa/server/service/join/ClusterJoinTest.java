@@ -1,15 +1,14 @@
 package io.balsa.server.service.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.stream.Collectors.joining;
 
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.pipeline.AuditSink;
-import io.balsa.server.startup.ClusterId;
-import io.balsa.simulator.cluster.JoinNetwork;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.AuthEnableRequest;
@@ -21,46 +20,85 @@ import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MemberAddRequest;
 import io.balsa.wire.etcd.MemberRemoveRequest;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.event.Level;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
-import java.util.concurrent.Future;
 
 class ClusterJoinTest {
     private static final Address OWN = Address.parse(SimulatedCluster.peerAddress(4));
     private static final String TOKEN = "the-admin-token-of-the-test";
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
+    @TempDir private Path directory;
 
-    private ClusterJoin through(List<SimulatedServer> servers) {
-        return new ClusterJoin(
-                members.client().process(),
-                new JoinNetwork(members.cluster(), new SplittableRandom(1), 0),
-                servers.stream().map(server -> server.config().node().advertised()).toList());
+    @BeforeEach
+    void expectRefusals() {
+        members.cluster().expectRefusals();
     }
 
-    private Future<Identity> add(
+    /// Starts a process without data and without an id.
+    private SimulatedServer start(String name, Address own, Map<String, String> way) {
+        var settings = new HashMap<>(way);
+        settings.put("node.name", name);
+        settings.put("node.listen_addr", own.toString());
+        settings.put("http.listen_addr", own.withPort(own.port() + 10_000).toString());
+        return members.start(settings);
+    }
+
+    private SimulatedServer listed(List<SimulatedServer> servers, Address own, boolean isAdded) {
+        var others =
+                servers.stream()
+                        .map(each ->
+                                "a%s=http://%s,"
+                                        .formatted(each.id(), each.config().node().advertised()));
+        var list = others.collect(joining()) + "z=http://" + own;
+        return start(
+                "z", own, Map.of("cluster.initial_members", list, "cluster.join", "" + isAdded));
+    }
+
+    private SimulatedServer asAdded(List<SimulatedServer> servers, Address own) {
+        return listed(servers, own, true);
+    }
+
+    private SimulatedServer add(
             List<SimulatedServer> servers, String name, Address own, String token) {
-        var peers = servers.stream().map(server -> server.config().node().advertised()).toList();
-        var network = new JoinNetwork(members.cluster(), new SplittableRandom(1), 0);
-        return new ClusterDiscovery(
-                        members.client().process(),
-                        network,
-                        new Applicant(name, own, peers, 0, token),
-                        0,
-                        0)
-                .start()
-                .thenApply(ClusterDiscovery.Result::identity);
+        var peers = servers.stream().map(server -> server.config().node().advertised().toString());
+        var way = new HashMap<>(Map.of("cluster.join_addrs", peers.collect(joining(","))));
+        if (!token.isEmpty()) {
+            way.put("admin.token_file", tokenFile(token).toString());
+        }
+        return start(name, own, way);
+    }
+
+    private Path tokenFile(String token) {
+        try {
+            return Files.writeString(directory.resolve(token), token);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /// Its identity. The process then ends, before it has contacted any member under that.
+    private Identity joined(SimulatedServer process) {
+        members.runUntil(process::isUp);
+        members.cluster().decommission(process);
+        return process.identity();
     }
 
     private static Identity identity(SimulatedServer any, long id) {
-        return new Identity(ClusterId.of(any.config()), MemberId.of(id));
+        return new Identity(any.identity().cluster(), MemberId.of(id));
     }
 
     private long memberAdd(SimulatedServer server) {
@@ -75,11 +113,10 @@ class ClusterJoinTest {
         members.await(() -> server.running().member().store().members().size() == count);
     }
 
-    private void assertFails(Future<?> join, String message) {
-        assertThatThrownBy(() -> members.await(join))
-                .cause()
-                .isInstanceOf(JoinFailure.class)
-                .hasMessageContaining(message);
+    private void assertFails(SimulatedServer process, String message) {
+        members.await(() -> !process.hasProcess());
+        members.cluster().decommission(process);
+        assertThat(process.refusal()).contains(message);
     }
 
     @Test
@@ -88,19 +125,18 @@ class ClusterJoinTest {
         var id = memberAdd(servers.getFirst());
         members.stop(servers.getFirst());
 
-        assertThat(members.await(through(servers).asAdded(OWN::equals)))
-                .isEqualTo(identity(servers.getFirst(), id));
+        assertThat(joined(asAdded(servers, OWN))).isEqualTo(identity(servers.getFirst(), id));
     }
 
     @Test
     void waitsToBeAdded() {
         var server = members.alone();
-        var join = through(List.of(server)).asAdded(OWN::equals);
+        var join = asAdded(List.of(server), OWN);
         members.advance(Duration.ofSeconds(3));
 
         memberAdd(server);
 
-        assertThat(members.await(join)).isEqualTo(identity(server, 2));
+        assertThat(joined(join)).isEqualTo(identity(server, 2));
     }
 
     @Test
@@ -108,21 +144,21 @@ class ClusterJoinTest {
         var servers = members.three();
         var id = memberAdd(servers.getFirst());
         members.stop(servers.getFirst());
-        var join = through(List.of(servers.getFirst())).asAdded(OWN::equals);
+        var join = asAdded(List.of(servers.getFirst()), OWN);
         members.advance(Duration.ofSeconds(30));
 
         servers.getFirst().start();
 
-        assertThat(members.await(join)).isEqualTo(identity(servers.getFirst(), id));
+        assertThat(joined(join)).isEqualTo(identity(servers.getFirst(), id));
     }
 
     @Test
     void saysThatItWasNotAddedOrThatNoMemberResponds() {
         var server = members.alone();
-        assertFails(through(List.of(server)).asAdded(OWN::equals), "'etcdctl member add'");
+        assertFails(asAdded(List.of(server), OWN), "'etcdctl member add'");
 
         members.stop(server);
-        assertFails(through(List.of(server)).asAdded(OWN::equals), "10.0.0.1:2380: no response");
+        assertFails(asAdded(List.of(server), OWN), "10.0.0.1:2380: no response");
     }
 
     @Test
@@ -137,11 +173,11 @@ class ClusterJoinTest {
                 .memberRemove(MemberRemoveRequest.newBuilder().setID(removed).build());
         var id = memberAdd(leader);
 
-        var join = through(List.of(stale)).asAdded(OWN::equals);
+        var join = asAdded(List.of(stale), OWN);
         members.advance(Duration.ofSeconds(3));
         members.heal();
 
-        assertThat(members.await(join)).isEqualTo(identity(leader, id));
+        assertThat(joined(join)).isEqualTo(identity(leader, id));
     }
 
     @Test
@@ -149,13 +185,13 @@ class ClusterJoinTest {
         var servers = members.three();
 
         for (var start = 0; start < 2; start++) {
-            assertThat(members.await(add(servers, "d", OWN, "")))
+            assertThat(joined(add(servers, "d", OWN, "")))
                     .isEqualTo(identity(servers.getFirst(), 4));
         }
 
-        var joined = members.start(VirtualMembers.joining(4, servers));
-        members.await(() -> joined.state().membership().voters().size() == 4);
-        assertThat(joined.state().membership().learners()).isEmpty();
+        var started = members.start(VirtualMembers.joining(4, servers));
+        members.await(() -> started.state().membership().voters().size() == 4);
+        assertThat(started.state().membership().learners()).isEmpty();
     }
 
     @Test
@@ -163,19 +199,20 @@ class ClusterJoinTest {
         var servers = members.three();
         awaitNames(servers.getFirst(), 3);
         var lost = servers.getLast().config().node().advertised();
-        var join = through(servers.subList(0, 1));
+        members.cluster().decommission(servers.getLast());
         var error = "member 3 has already been bootstrapped";
 
-        assertFails(join.asAdded(lost::equals), error);
+        assertFails(asAdded(servers.subList(0, 1), lost), error);
         assertFails(add(servers, "c", lost, ""), error);
-        assertFails(join.checkIsNew(identity(servers.getFirst(), 3)), error);
+        assertFails(listed(servers.subList(0, 2), lost, false), error);
     }
 
     @Test
     void onlyTwoMembersThatNeverStartCanAddThemselves() {
         var servers = members.three();
+        members.cluster().onStart(members::separate);
         for (var port = 1; port <= 4; port++) {
-            var _ = add(servers, "new-" + port, OWN.withPort(port), "");
+            add(servers, "new-" + port, OWN.withPort(port), "");
         }
         members.advance(Duration.ofSeconds(5));
 
@@ -193,14 +230,13 @@ class ClusterJoinTest {
     @Test
     void anInitialMemberStartsUnlessAnotherClusterIsRunning() {
         var server = members.start(VirtualMembers.settings(1, 3, Map.of()));
-        members.await(through(List.of(server)).checkIsNew(identity(server, 2)));
+        var early = listed(List.of(server), OWN, false);
+        assertThat(joined(early).member().value()).isEqualTo(2);
         members.start(VirtualMembers.settings(2, 3, Map.of()));
         members.start(VirtualMembers.settings(3, 3, Map.of()));
         awaitNames(server, 3);
 
-        assertFails(
-                through(List.of(server)).checkIsNew(new Identity(7, MemberId.of(1))),
-                "is already running");
+        assertFails(listed(List.of(server), OWN, false), "is already running");
     }
 
     @Test
@@ -209,10 +245,10 @@ class ClusterJoinTest {
         var server = members.alone();
 
         assertFails(add(List.of(server), "d", OWN, ""), "may not add itself");
-        assertFails(add(List.of(server), "d", OWN, "another-token"), "may not add itself");
+        assertFails(
+                add(List.of(server), "d", OWN, "another-token-of-the-test"), "may not add itself");
         assertThat(server.state().membership().members()).hasSize(1);
-        assertThat(members.await(add(List.of(server), "d", OWN, TOKEN)))
-                .isEqualTo(identity(server, 2));
+        assertThat(joined(add(List.of(server), "d", OWN, TOKEN))).isEqualTo(identity(server, 2));
     }
 
     @Test
@@ -225,7 +261,7 @@ class ClusterJoinTest {
         for (var attempt = 0; attempt < 200; attempt++) {
             assertFails(add(List.of(server), "d", OWN, ""), "may not add itself");
         }
-        members.await(add(List.of(server), "d", OWN, TOKEN));
+        joined(add(List.of(server), "d", OWN, TOKEN));
 
         var start = "anonymous at a joining process: join as " + OWN;
         assertThat(lines).hasSizeLessThan(200).endsWith(start + ": allowed");
@@ -256,7 +292,6 @@ class ClusterJoinTest {
         auth.authEnable(AuthEnableRequest.getDefaultInstance());
 
         assertFails(add(List.of(server), "e", OWN.withPort(1), ""), "may not add itself");
-        assertThat(members.await(add(List.of(server), "d", OWN, "")))
-                .isEqualTo(identity(server, 2));
+        assertThat(joined(add(List.of(server), "d", OWN, ""))).isEqualTo(identity(server, 2));
     }
 }

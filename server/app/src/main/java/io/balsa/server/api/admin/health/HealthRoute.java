@@ -9,6 +9,7 @@ import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.service.health.ApplyProbe;
 import io.balsa.server.service.health.DiskProbe;
+import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.health.LeaderPresence;
 import io.balsa.server.service.member.Member;
 import io.balsa.server.service.request.FailureCauses;
@@ -30,6 +31,7 @@ final class HealthRoute implements HttpHandler {
     private final DiskProbe disk;
     private final ApplyProbe apply;
     private final LeaderPresence leader;
+    private final HealthMonitor health;
     private final boolean showsDetails;
 
     /// @param showsDetails whether the body has more than etcd's two fields
@@ -38,6 +40,7 @@ final class HealthRoute implements HttpHandler {
         this.disk = member.diskProbe();
         this.apply = member.applyProbe();
         this.leader = member.leaderPresence();
+        this.health = member.health();
         this.showsDetails = showsDetails;
     }
 
@@ -79,7 +82,9 @@ final class HealthRoute implements HttpHandler {
 
     private CompletionStage<Optional<String>> clusterProblem() {
         if (!leader.hasLeader()) {
-            return completedStage(Optional.of("RAFT NO LEADER"));
+            var why = health.whyNoLeader();
+            return completedStage(
+                    Optional.of("RAFT NO LEADER" + (why.isEmpty() ? "" : ": " + why)));
         }
         return store.catchUp()
                 .handle((_, failure) ->

@@ -60,6 +60,11 @@ public final class RestorePoint implements StoreContent {
         this.revision = mark.revision();
     }
 
+    /// The cluster that wrote the backup.
+    public long cluster() {
+        return timeline.cluster();
+    }
+
     /// @param changes follow the checkpoint without a gap; only the last may go beyond the target
     static RestorePoint open(
             Timeline timeline,

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -34,6 +35,13 @@ public record Timeline(ObjectStore store, String directory) {
 
     public static Timeline of(ObjectStore store, long cluster, long id) {
         return new Timeline(store, "%016x-%016x/".formatted(cluster, id));
+    }
+
+    /// The id of its cluster; 0 if the URL of the store leads into it.
+    long cluster() {
+        return directory.isEmpty()
+                ? 0
+                : HexFormat.fromHexDigitsToLong(directory, 0, 2 * Long.BYTES);
     }
 
     /// The timelines in a store, or the one that its URL leads into.

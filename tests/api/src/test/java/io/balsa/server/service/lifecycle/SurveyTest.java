@@ -1,4 +1,4 @@
-package io.balsa.server.service.join;
+package io.balsa.server.service.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,10 +7,9 @@ import io.balsa.wire.v1.JoinResponse;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import java.util.TreeMap;
 
 /// Which of two clusters prevails.
-class PeerSurveyTest {
+class SurveyTest {
     @Test
     void aMemberPrefersItsFormerClusterEvenWithoutALeader() {
         assertPrevails("b", cluster(2, "b"), cluster(1, "a").setLeaderId(1));
@@ -43,7 +42,7 @@ class PeerSurveyTest {
 
     private static void assertPrevails(
             String name, JoinResponse.Builder winner, JoinResponse.Builder loser) {
-        var survey = new PeerSurvey(List.of(loser.build(), winner.build()), new TreeMap<>());
+        var survey = Survey.NONE.with(List.of(loser.build(), winner.build()), List.of(), 0);
         assertThat(survey.prevailing(name)).isEqualTo(winner.build());
     }
 }

@@ -1,4 +1,4 @@
-package io.balsa.server.service.join;
+package io.balsa.server.service.lifecycle;
 
 import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinRequest;
@@ -7,13 +7,11 @@ import io.balsa.wire.v1.JoinResponse;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/// Carries requests to the peer ports of other processes, where [JoinRequests] or a
-/// [ClusterDiscovery] serves them. Never blocks.
+/// Carries requests to the peer ports of other processes, where their [Supervisor] serves them.
+@FunctionalInterface
 public interface PeerNetwork {
-    /// Completes or fails within a few seconds. A request that fails may have been executed.
-    CompletableFuture<JoinResponse> call(Address peer, JoinRequest request);
-
-    /// Calls every address that `name` resolves to now.
+    /// Calls every address that `name` resolves to now. Never blocks. Each call completes or fails
+    /// within a few seconds, and one that fails may have been executed.
     ///
     /// @return the calls by address: at least one, which fails if the name cannot be resolved
     CompletableFuture<SortedMap<String, CompletableFuture<JoinResponse>>> callEach(

@@ -3,25 +3,23 @@ package io.balsa.server.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.raft.core.MemberId;
-import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
 import io.balsa.server.config.ServerConfig;
-import io.balsa.wire.v1.JoinResponse;
+import io.balsa.server.service.lifecycle.Intent;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SplittableRandom;
 
-/// The cases in which no other member is called.
-class MemberIdentityTest {
+class IntentReaderTest {
     private static final String LIST =
             "a=http://a:1,b=http://localhost:1,b=http://b:1,c=http://c:1";
 
@@ -37,18 +35,22 @@ class MemberIdentityTest {
     }
 
     private ServerConfig initial(String name, String list) throws Exception {
-        return MemberIdentity.asInitialMember(config(name, "cluster.initial_members=" + list));
+        return IntentReader.asInitialMember(config(name, "cluster.initial_members=" + list));
+    }
+
+    private static Intent intent(ServerConfig config) {
+        return new IntentReader(config, null).intent(new SplittableRandom());
     }
 
     @ParameterizedTest
     @CsvSource({"production, true", "balsa, true", "staging, false"})
     void joinsNoClusterWithAnotherNameUnlessItWasGivenNone(String name, boolean joins)
             throws Exception {
-        var cluster = ClusterId.unique(ClusterId.of(config("a", "cluster.name=production")));
-        var response = JoinResponse.newBuilder().setCluster(cluster).build();
-        var joining = config("b", "cluster.join_addrs=127.0.0.1:1 cluster.name=" + name);
+        var cluster = intent(config("a", "cluster.name=production")).newCluster();
+        var joining = intent(config("b", "cluster.join_addrs=127.0.0.1:1 cluster.name=" + name));
 
-        assertThat(PeerCalls.checkName(joining, response).getError().isEmpty()).isEqualTo(joins);
+        var joinsAny = ((Intent.Discovery) joining.way()).joinsAnyName();
+        assertThat(joinsAny || joining.hasNameOf(cluster)).isEqualTo(joins);
     }
 
     @Test
@@ -64,57 +66,12 @@ class MemberIdentityTest {
         assertThat(b.cluster().bootstrap()).isFalse();
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "cluster.initial_members=nonsense",
-                "cluster.initial_members=a=http://a:1",
-                "cluster.initial_members=x=https://x:1 cluster.join=true",
-                "cluster.join_addrs=127.0.0.1:1",
-                "cluster.bootstrap=true cluster.name=another"
-            })
-    void aMemberWithDataTakesItsIdsFromThereAndBootstrapsNothing(String more) throws Exception {
-        DataDirectory.open(directory, 77, MemberId.of(5)).close();
-
-        var resolved = MemberIdentity.resolve(config("a", more));
-
-        assertThat(resolved.node().id()).isEqualTo(MemberId.of(5));
-        assertThat(ClusterId.effective(resolved)).isEqualTo(77);
-        assertThat(resolved.cluster().bootstrap()).isFalse();
-    }
-
     @Test
     void aDirectoryWithDataButNoOwnerDoesNotCountAsEmpty() throws Exception {
         Files.createDirectory(directory.resolve("log"));
         var config = config("a", "cluster.join_addrs=127.0.0.1:2380 cluster.expected_voters=1");
 
-        assertThatThrownBy(() -> MemberIdentity.resolve(config))
-                .hasMessageContaining("no FORMAT file");
-    }
-
-    @Test
-    void theFirstMemberStillBootstrapsAfterACrashDuringItsFirstStart() throws Exception {
-        DataDirectory.open(directory, ClusterId.of(initial("a", LIST)), MemberId.of(1)).close();
-
-        var resolved = MemberIdentity.resolve(config("a", "cluster.initial_members=" + LIST));
-
-        assertThat(resolved.cluster().bootstrap()).isTrue();
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"cluster.initial_members=a=http://127.0.0.1:1", "cluster.bootstrap=true"})
-    void aSoleMemberThatLostItsDataFoundsAnotherCluster(String more) throws Exception {
-        var config = config("a", more + " node.advertise_urls=http://127.0.0.1:1");
-
-        var first = ClusterId.of(MemberIdentity.resolve(config));
-        var second = ClusterId.of(MemberIdentity.resolve(config));
-
-        assertThat(second).isNotEqualTo(first);
-        DataDirectory.open(directory, second, MemberId.of(1)).close();
-        var afterACrash = MemberIdentity.resolve(config);
-        assertThat(ClusterId.of(afterACrash)).isEqualTo(second);
-        assertThat(afterACrash.cluster().bootstrap()).isTrue();
+        assertThatThrownBy(() -> Server.start(config)).hasMessageContaining("no FORMAT file");
     }
 
     @ParameterizedTest
@@ -126,9 +83,9 @@ class MemberIdentityTest {
     void acceptsAnEntryThatResolvesToWhatItAdvertises(String listed, String own) throws Exception {
         var more = "cluster.initial_members=a=%s node.advertise_urls=%s".formatted(listed, own);
 
-        var resolved = MemberIdentity.resolve(config("a", more));
+        var intent = intent(config("a", more));
 
-        assertThat("http://" + resolved.node().advertised()).isEqualTo(listed);
+        assertThat("http://" + intent.address()).isEqualTo(listed);
     }
 
     @ParameterizedTest
@@ -154,7 +111,6 @@ class MemberIdentityTest {
                 "cluster.join_addrs=localhost:1 cluster.discovery_srv=x | set only one of",
             })
     void rejectsAFirstStartThatCannotWork(String more, String why) {
-        assertThatThrownBy(() -> MemberIdentity.resolve(config("a", more)))
-                .hasMessageContaining(why);
+        assertThatThrownBy(() -> Server.start(config("a", more))).hasMessageContaining(why);
     }
 }

@@ -1,4 +1,4 @@
-package io.balsa.server;
+package io.balsa.server.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

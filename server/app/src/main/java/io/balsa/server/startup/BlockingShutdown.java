@@ -1,4 +1,4 @@
-package io.balsa.server;
+package io.balsa.server.startup;
 
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.service.member.ShutdownSteps;

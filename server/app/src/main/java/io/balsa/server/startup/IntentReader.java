@@ -1,0 +1,268 @@
+package io.balsa.server.startup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.transport.Identity;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.server.config.ServerConfig.Peer;
+import io.balsa.server.process.TokenFile;
+import io.balsa.server.service.join.InitialCluster;
+import io.balsa.server.service.lifecycle.Intent;
+import io.balsa.server.service.lifecycle.Intent.Added;
+import io.balsa.server.service.lifecycle.Intent.Initial;
+import io.balsa.server.service.lifecycle.Intent.Joining;
+import io.balsa.server.service.lifecycle.Intent.Unusable;
+import io.balsa.server.service.lifecycle.Intent.Way;
+import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.membership.PeerUrls;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/// Parses the ways to configure a cluster into an [Intent]. It decides nothing, and calls no other
+/// member.
+public final class IntentReader {
+    private final ServerConfig configured;
+
+    /// With the id, the address and the peers that a list of initial members gives it.
+    private ServerConfig config;
+
+    private final Way way;
+
+    /// @param owner of the data directory; null if it is empty
+    public IntentReader(ServerConfig configured, @Nullable Identity owner) {
+        this.configured = configured;
+        this.config = configured;
+        this.way = wayOrWhyNot(owner);
+    }
+
+    /// The configuration of a member that is restored from a snapshot.
+    public static ServerConfig asInitialMember(ServerConfig config) throws StartException {
+        if (config.cluster().isJoining() || hasJoinAddresses(config)) {
+            throw new StartException(
+                    "a restored member is an initial member of a new cluster: remove cluster.join"
+                            + " and cluster.join_addrs",
+                    null);
+        }
+        var listing = listing(config);
+        return listing == null ? config : listing.appliedTo(config);
+    }
+
+    public static boolean hasJoinAddresses(ServerConfig config) {
+        var discovery = config.cluster().discovery();
+        return discovery != null && !discovery.joinAddresses().isEmpty();
+    }
+
+    /// @param random for the id of a cluster that the member founds
+    public Intent intent(RandomGenerator random) {
+        var cluster = ClusterId.of(config);
+        return new Intent(
+                config.advertised().name(),
+                config.node().advertised(),
+                config.cluster().discovery() == null ? config.node().id() : null,
+                cluster,
+                Intent.newCluster(cluster, random),
+                way,
+                config.cluster().forcesNew(),
+                config.raft().repairsData(),
+                config.autopilot(),
+                config.timing().electionMinNanos());
+    }
+
+    /// The configuration to start with.
+    ///
+    /// @param initialMembers empty unless the member bootstraps their cluster
+    public ServerConfig configOf(Identity identity, SortedMap<MemberId, Address> initialMembers) {
+        var cluster = config.cluster();
+        var bootstraps = !initialMembers.isEmpty();
+        var peers =
+                bootstraps && cluster.peers().isEmpty()
+                        ? peers(initialMembers, identity.member())
+                        : cluster.peers();
+        return config.with(
+                config.node().with(identity.member(), config.node().advertised()),
+                cluster.with(
+                        bootstraps,
+                        !bootstraps && !(way instanceof Initial),
+                        peers,
+                        identity.cluster()));
+    }
+
+    private Way wayOrWhyNot(@Nullable Identity owner) {
+        try {
+            return way(owner);
+        } catch (StartException invalid) {
+            return new Unusable(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private Way way(@Nullable Identity owner) throws StartException {
+        var cluster = configured.cluster();
+        var discovery = cluster.discovery();
+        if (discovery != null && !discovery.joinAddresses().isEmpty()) {
+            if (discovery.expectedVoters() == 0) {
+                var _ = others(discovery.joinAddresses(), List.of(config.node().advertised()));
+            }
+            return new Intent.Discovery(
+                    discovery.joinAddresses(),
+                    discovery.expectedVoters(),
+                    config.raft().options().priority(),
+                    adminToken(),
+                    cluster.name().equals(ServerConfig.Cluster.DEFAULT_NAME),
+                    config.restore() != null);
+        }
+        var listing = listing(configured);
+        if (listing == null) {
+            var peers = cluster.peers().stream().map(Peer::address).toList();
+            return cluster.isJoining() ? new Joining(peers, cluster.id() != null) : initial();
+        }
+        if (listing.hasTls() && config.security().peers() == null) {
+            throw new StartException(
+                    "the initial cluster has https:// URLs, but this member has no peer"
+                            + " certificate: set --peer-cert-file and --peer-key-file, or peer_tls",
+                    null);
+        }
+        var own = listing.own.addresses();
+        if (cluster.isJoining()) {
+            return new Added(others(listing.addresses(), own), own);
+        }
+        var listed = listing.appliedTo(configured);
+        if (owner == null && !requireNonNull(discovery).initialMembers().isEmpty()) {
+            AdvertisedUrlCheck.check(configured, listing.own);
+        } else if (owner != null && !describes(listed, owner)) {
+            return new Added(others(listing.addresses(), own), own);
+        }
+        config = listed;
+        return initial();
+    }
+
+    /// Whether the directory is that of this initial member. A sole one has a random cluster id.
+    private static boolean describes(ServerConfig listed, Identity owner) {
+        return owner.member().equals(listed.node().id())
+                && (listed.cluster().peers().isEmpty() || owner.cluster() == ClusterId.of(listed));
+    }
+
+    private Initial initial() {
+        var members = new TreeMap<>(Map.of(config.node().id(), config.node().advertised()));
+        config.cluster().peers().forEach(peer -> members.put(peer.id(), peer.address()));
+        return new Initial(config.node().id(), members, config.cluster().bootstrap());
+    }
+
+    private static List<Address> others(List<Address> listed, List<Address> own)
+            throws StartException {
+        var others = listed.stream().filter(address -> !own.contains(address)).toList();
+        if (others.isEmpty()) {
+            throw new StartException(
+                    "cannot join the cluster: the data directory is empty, and no other member is"
+                            + " listed. List a running member or, to create a new cluster, do not"
+                            + " start as a member of an existing one",
+                    null);
+        }
+        return others;
+    }
+
+    /// The token is not sent where it is of no use, or where only the client port is encrypted.
+    private String adminToken() throws StartException {
+        var security = config.security();
+        var file = security.admin().token();
+        if (file == null || config.authenticatesPeers() || security.clients() != null) {
+            return "";
+        }
+        try {
+            return file.read();
+        } catch (TokenFile.UnusableException unusable) {
+            throw new StartException(
+                    "cannot load the admin token: " + unusable.getMessage(), unusable);
+        }
+    }
+
+    private static List<Peer> peers(SortedMap<MemberId, Address> members, MemberId self) {
+        return members.entrySet().stream()
+                .filter(member -> !member.getKey().equals(self))
+                .map(member -> new Peer(member.getKey(), member.getValue(), null))
+                .toList();
+    }
+
+    /// The listed members, and which of them this one is.
+    private record Listing(InitialCluster cluster, String name, PeerUrls own) {
+        List<Address> addresses() {
+            return cluster.members().values().stream()
+                    .flatMap(urls -> urls.addresses().stream())
+                    .toList();
+        }
+
+        boolean hasTls() {
+            return cluster.members().values().stream()
+                    .flatMap(urls -> urls.urls().stream())
+                    .anyMatch(url -> url.startsWith("https:") || url.startsWith("unixs:"));
+        }
+
+        ServerConfig appliedTo(ServerConfig config) {
+            var self = cluster.idOf(name);
+            return config.with(
+                    config.node().with(self, own.address()),
+                    config.cluster()
+                            .with(
+                                    self.value() == 1,
+                                    false,
+                                    peers(cluster.addresses(), self),
+                                    null));
+        }
+    }
+
+    /// Null if no list is configured.
+    private static @Nullable Listing listing(ServerConfig config) throws StartException {
+        var discovery = config.cluster().discovery();
+        if (discovery == null) {
+            return null;
+        }
+        try {
+            if (!discovery.srvDomain().isEmpty()) {
+                return fromDns(
+                        config,
+                        SrvRecords.ofSystem().members(discovery.srvDomain(), discovery.srvName()));
+            }
+            return discovery.initialMembers().isEmpty()
+                    ? null
+                    : fromList(config, InitialCluster.parse(discovery.initialMembers()));
+        } catch (IOException | IllegalArgumentException failure) {
+            throw new StartException(
+                    "cannot determine the initial cluster: " + failure.getMessage(), failure);
+        }
+    }
+
+    private static Listing fromList(ServerConfig config, InitialCluster cluster) {
+        var own = cluster.members().get(config.name());
+        if (own == null) {
+            throw new IllegalArgumentException(
+                    "it lists %s, but not this member, %s: correct the list or the name"
+                            .formatted(cluster.members().keySet(), config.name()));
+        }
+        return new Listing(cluster, config.name(), own);
+    }
+
+    /// A record may name the host of which this member advertises the IP address.
+    private static Listing fromDns(ServerConfig config, InitialCluster cluster) {
+        var urls = config.advertised().peerUrls();
+        var own =
+                urls.isEmpty()
+                        ? List.of(config.node().advertised())
+                        : new PeerUrls(urls).addresses();
+        var resolved = own.stream().map(Address::socketAddress).toList();
+        for (var member : cluster.members().entrySet()) {
+            if (resolved.contains(member.getValue().address().socketAddress())) {
+                return new Listing(cluster, member.getKey(), member.getValue());
+            }
+        }
+        throw new IllegalArgumentException(
+                "the SRV records list %s, but not this member's peer address, %s"
+                        .formatted(cluster.members().keySet(), config.node().advertised()));
+    }
+}

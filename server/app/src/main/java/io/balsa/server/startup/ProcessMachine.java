@@ -1,0 +1,328 @@
+package io.balsa.server.startup;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.RevisionFilesCheck;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.log.disk.DataDirectory;
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.raft.transport.Identity;
+import io.balsa.raft.transport.socket.SocketTransport;
+import io.balsa.server.config.Listener.Purpose;
+import io.balsa.server.config.ServerConfig;
+import io.balsa.server.process.BuildInfo;
+import io.balsa.server.process.ProcessRuntime;
+import io.balsa.server.service.debug.Diagnostics;
+import io.balsa.server.service.lifecycle.Intent;
+import io.balsa.server.service.lifecycle.PeerNetwork;
+import io.balsa.server.service.lifecycle.Supervisor;
+import io.balsa.server.service.lifecycle.Supervisor.Storage;
+import io.balsa.server.service.member.Member;
+import io.balsa.server.service.membership.Address;
+import io.balsa.server.startup.StartupSequence.OpenedMember;
+import io.balsa.server.startup.directory.Subdirectories;
+import io.balsa.server.startup.restore.BackupRestore;
+import io.balsa.server.telemetry.tracing.Tracing;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+
+/// The real directory, sockets and threads on which a [Supervisor] runs a member.
+public final class ProcessMachine implements Supervisor.Machine {
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessMachine.class);
+
+    private final ServerConfig configured;
+    private final Path path;
+    private final OpenPorts ports;
+    private final Diagnostics process;
+    private final CompletableFuture<Throwable> failure;
+    private final CompletableFuture<?> loading = ClientPortOpener.loadLibraries();
+    private final ProcessRuntime runtime = new ProcessRuntime("supervisor");
+    private final Supervisor supervisor = new Supervisor(this, runtime);
+
+    private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final CompletableFuture<Void> removed = new CompletableFuture<>();
+
+    /// Of the member that runs, or ran last.
+    private volatile @Nullable OpenedMember opened;
+
+    private volatile @Nullable StartupSequence startup;
+    private volatile @Nullable ServerConfig reloaded;
+
+    // These last until the member stops. Confined to the supervisor's steps, and then to `close`.
+    private final OpenResources parts = new OpenResources();
+    private @Nullable IntentReader reader;
+    private @Nullable DataDirectory directory;
+    private @Nullable KvStore store;
+    private @Nullable PeerPortOpener peerPort;
+    private @Nullable PeerNetwork network;
+    private @Nullable SocketTransport listener;
+    private @Nullable OpenedMember running;
+
+    /// @param process what `balsa debug` gets in addition to the member's metrics
+    /// @param failure is completed as soon as the member cannot start, or can no longer serve
+    public ProcessMachine(
+            ServerConfig configured,
+            OpenPorts ports,
+            Diagnostics process,
+            CompletableFuture<Throwable> failure) {
+        this.configured = configured;
+        this.path = configured.node().dataDirectory();
+        this.ports = ports;
+        this.process = process;
+        this.failure = failure;
+    }
+
+    /// Starts the supervisor, and returns once it has started the member.
+    ///
+    /// @throws StartException if it cannot start; everything it opened has been closed
+    public void supervise() throws StartException {
+        var end = supervisor.end().thenApply(this::explained);
+        var _ = end.thenAccept(failure::complete);
+        supervisor.start();
+        CompletableFuture.anyOf(end, started).join();
+        if (!started.isDone()) {
+            var _ = close(false);
+            if (end.join() instanceof StartException known) {
+                throw known;
+            }
+            throw end.join() instanceof RuntimeException bug
+                    ? bug
+                    : new IllegalStateException(end.join());
+        }
+    }
+
+    private Exception explained(Exception cause) {
+        return cause instanceof IOException ofData ? StartExceptions.data(path, ofData) : cause;
+    }
+
+    public OpenedMember opened() {
+        return requireNonNull(opened);
+    }
+
+    /// Completes when a member is ready for the first time.
+    public CompletableFuture<Void> ready() {
+        return ready.copy();
+    }
+
+    /// Completes when a member learns of its removal for the first time.
+    public CompletableFuture<Void> removed() {
+        return removed.copy();
+    }
+
+    /// Applies a changed configuration to this member and to every later one.
+    public void reload(ServerConfig changed) {
+        reloaded = changed;
+        requireNonNull(startup).reload(changed);
+    }
+
+    /// Ends the supervisor, and shuts the member down. Completes when it has stopped.
+    public CompletableFuture<?> close(boolean transfersLeadership) {
+        supervisor.close();
+        try (runtime) {
+            return shutDown(transfersLeadership);
+        }
+    }
+
+    // ---- The directory ----
+
+    @Override
+    public @Nullable Identity owner() throws IOException {
+        if (configured.restore() != null) {
+            DataDirectory.deleteUnfinished(path);
+        }
+        if (DataDirectory.isDiscarded(path)) {
+            discard(); // A crash may have interrupted it.
+        }
+        return DataDirectory.ownerOf(path)
+                .map(owner -> new Identity(owner.cluster(), owner.member()))
+                .orElse(null);
+    }
+
+    @Override
+    public Intent intent(@Nullable Identity owner) {
+        reader = new IntentReader(configured, owner);
+        return reader.intent(runtime.random());
+    }
+
+    @Override
+    public Storage open(Identity owner) throws StartException, IOException {
+        stopListening();
+        var locked = Preflight.check(configured, owner, parts);
+        directory = locked;
+        var revisions = FileDisk.open(locked.subdirectory(Subdirectories.REVISIONS));
+        store = parts.add(new KvStore(revisions, configured.storage().store()));
+        return new Storage(
+                LogDirectories.configured(locked, configured)
+                        .migratedTo(configured.storage().log()),
+                locked.disk(Subdirectories.SNAPSHOTS),
+                RevisionFilesCheck.atStartup(store),
+                locked.disk(Subdirectories.RECOVERY));
+    }
+
+    @Override
+    public void moveTo(long cluster) throws IOException {
+        requireNonNull(directory).moveToCluster(cluster);
+    }
+
+    @Override
+    public void restore(Identity owner) throws StartException {
+        BackupRestore.restoreConfigured(configured, owner);
+    }
+
+    @Override
+    public void discard() throws IOException {
+        DataDirectory.discard(path, Subdirectories.ALL);
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    // ---- The peer port ----
+
+    private PeerPortOpener peerPort() throws StartException {
+        if (peerPort == null) {
+            if (directory == null) {
+                Preflight.checkBeforeJoining(configured);
+            }
+            peerPort = new PeerPortOpener(configured, parts);
+        }
+        return peerPort;
+    }
+
+    @Override
+    public PeerNetwork network() throws StartException {
+        if (network == null) {
+            network = peerPort().openClient();
+        }
+        return network;
+    }
+
+    @Override
+    public void listen() throws StartException {
+        if (ports != OpenPorts.NONE) {
+            listener = peerPort().openWithoutIdentity();
+            PeerPortOpener.serve(listener, supervisor);
+        }
+    }
+
+    private void stopListening() {
+        try (var _ = listener) {
+            listener = null;
+        }
+    }
+
+    // ---- The member ----
+
+    @Override
+    public Member start(
+            Identity identity, SortedMap<MemberId, Address> initialMembers, MemberStores stores)
+            throws StartException {
+        parts.add(stores);
+        stopListening();
+        var config = requireNonNull(reader).configOf(identity, initialMembers);
+        var tracing =
+                config.tracing().enabled()
+                        ? parts.add(Tracing.open(identity.member(), config.tracing()))
+                        : null;
+        var sequence = new StartupSequence(config, parts, tracing, ports, process, failure);
+        var claim = requireNonNull(directory).claim();
+        var member =
+                sequence.open(identity, stores, requireNonNull(store), peerPort(), claim, loading);
+        running = member;
+        opened = member;
+        startup = sequence;
+        var changed = reloaded;
+        if (changed != null) {
+            sequence.reload(changed);
+        }
+        PeerPortOpener.serve(member.transport(), supervisor);
+        var _ = member.ready().thenAccept(ready::complete);
+        var _ = member.member().removed().thenAccept(removed::complete);
+        logStart(config, member);
+        StartupWarnings.logAll(config, member.member().node());
+        member.member().onListening();
+        started.complete(true);
+        return member.member();
+    }
+
+    private void logStart(ServerConfig config, OpenedMember member) {
+        var quota = member.member().store().initialQuota();
+        var listeners =
+                config.listeners().stream()
+                        .filter(each -> isOpen(each.purpose()))
+                        .map(each -> each.url() + " (" + each.purpose() + ")")
+                        .toList();
+        LOG.info(
+                "member {} of cluster \"{}\" is up: clients at {}, peers at {}, data in {}; Balsa"
+                        + " {}, heap {} MiB, quota {} MiB, index quota {} MiB; listeners: {}",
+                config.node().id(),
+                config.cluster().name(),
+                place(member.clientAddress()),
+                place(member.peerAddress()),
+                path,
+                BuildInfo.VERSION,
+                Runtime.getRuntime().maxMemory() >> 20,
+                quota.bytes() >> 20,
+                quota.indexBytes() >> 20,
+                listeners.isEmpty() ? "none" : String.join(", ", listeners));
+    }
+
+    private boolean isOpen(Purpose purpose) {
+        return switch (purpose) {
+            case METRICS -> true;
+            case PEERS -> ports != OpenPorts.NONE;
+            case CLIENTS, HTTP_CLIENTS -> ports == OpenPorts.ALL;
+        };
+    }
+
+    private static String place(Address address) {
+        return address.port() == 0 ? "no port" : address.toString();
+    }
+
+    @Override
+    public CompletableFuture<?> stop() {
+        return shutDown(true);
+    }
+
+    private CompletableFuture<?> shutDown(boolean transfersLeadership) {
+        var stopping = running;
+        running = null;
+        directory = null;
+        peerPort = null;
+        network = null;
+        stopListening();
+        if (stopping == null) {
+            parts.close();
+            return completedFuture(true);
+        }
+        var node = stopping.member().node();
+        LOG.info("member {} is shutting down", node.state().member());
+        stopping.member()
+                .shutDown(
+                        transfersLeadership,
+                        new BlockingShutdown(stopping.clientPorts(), parts::close));
+        return node.termination()
+                .handle((_, problem) -> {
+                    if (problem != null) {
+                        failure.complete(problem);
+                    }
+                    LOG.info("member {} has stopped", node.state().member());
+                    return true;
+                });
+    }
+}

@@ -1,0 +1,137 @@
+package io.balsa.server.service.lifecycle;
+
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.Entry;
+import io.balsa.raft.log.LogStore;
+import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.log.RecoveredLog;
+import io.balsa.raft.node.RaftState;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// A log whose committed end is recorded in the [RecoveryFiles], off the write path, and which
+/// gives up no entry before that end without keeping it.
+///
+/// Raft never truncates a committed entry. But a voter whose disk was rolled back can elect a
+/// leader that lacks one, and this member does not remember its commit index across a restart.
+final class GuardedLog implements LogStore {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedLog.class);
+
+    private static final int RECORDS_PER_SYNC = 10;
+
+    private final LogStore log;
+    private final RecoveryFiles files;
+    private volatile @Nullable Supplier<RaftState> member;
+    private volatile boolean hasDropped;
+
+    // Guarded by this.
+    private EntryId lastSeen = EntryId.NONE;
+    private int unsyncedRecords;
+    private boolean isClosed;
+
+    GuardedLog(LogStore log, RecoveryFiles files) throws IOException {
+        this.log = log;
+        this.files = files;
+        this.hasDropped = !files.dropped().isEmpty();
+    }
+
+    void follow(Supplier<RaftState> state) {
+        member = state;
+    }
+
+    /// Records how far the log is committed. Call it periodically; it blocks on the disk.
+    synchronized void record() {
+        var source = member;
+        if (source == null || isClosed) {
+            return;
+        }
+        var state = source.get();
+        var index = Math.min(state.commitIndex(), state.log().durableIndex());
+        // The state has the term of its last entry only. Within its term, an entry stays.
+        var entry = index == state.lastEntry().index() ? state.lastEntry() : EntryId.NONE;
+        if (entry.index() == 0 && lastSeen.term() == state.term() && lastSeen.index() <= index) {
+            entry = lastSeen;
+        }
+        lastSeen =
+                lastSeen.term() == state.term() && lastSeen.index() > index
+                        ? lastSeen
+                        : state.lastEntry();
+        var isNew = entry.index() > files.committed().index();
+        if (isNew || unsyncedRecords > 0) {
+            unsyncedRecords = isNew ? (unsyncedRecords + 1) % RECORDS_PER_SYNC : 0;
+            store(isNew ? entry : files.committed(), unsyncedRecords == 0);
+        }
+    }
+
+    private void store(EntryId entry, boolean syncs) {
+        try {
+            files.setCommitted(entry, syncs);
+        } catch (IOException failure) {
+            LOG.debug("could not record the end of the log: {}", failure.getMessage());
+        }
+    }
+
+    /// The files with committed entries that were overwritten.
+    List<String> dropped() {
+        try {
+            return hasDropped ? files.dropped() : List.of();
+        } catch (IOException _) {
+            return List.of("dropped-*");
+        }
+    }
+
+    @Override
+    public void write(LogWrite write) throws IOException {
+        var committed = files.committed();
+        var isTruncation = write.reset() != null || !write.entries().isEmpty();
+        if (isTruncation && write.keepThrough() < committed.index()) {
+            synchronized (this) {
+                var file = files.keep(log, write.keepThrough() + 1);
+                hasDropped = true;
+                LOG.error(
+                        "the leader overwrites the committed entries {} to {}, so acknowledged"
+                                + " writes are lost: a voter has returned with an older copy of"
+                                + " its data. They are kept in recovery/{}",
+                        write.keepThrough() + 1,
+                        committed.index(),
+                        file);
+            }
+        }
+        log.write(write);
+    }
+
+    @Override
+    public RecoveredLog recovery() {
+        return log.recovery();
+    }
+
+    @Override
+    public void purge(EntryId through) throws IOException {
+        log.purge(through);
+    }
+
+    @Override
+    public List<Entry> read(long firstIndex, long lastIndex, long bytesMax) throws IOException {
+        return log.read(firstIndex, lastIndex, bytesMax);
+    }
+
+    @Override
+    public void markUnusable(String reason) throws IOException {
+        log.markUnusable(reason);
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        try (log) {
+            record();
+            record(); // Syncs, since nothing is new.
+            isClosed = true;
+        }
+    }
+}

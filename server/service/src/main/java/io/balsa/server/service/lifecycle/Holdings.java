@@ -1,0 +1,59 @@
+package io.balsa.server.service.lifecycle;
+
+import io.balsa.raft.core.Ballot;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.transport.Identity;
+import io.balsa.wire.v1.JoinResponse;
+
+import org.jspecify.annotations.Nullable;
+
+/// What the data directory holds.
+sealed interface Holdings {
+    /// It has no owner.
+    record Empty() implements Holdings {}
+
+    /// The data of a member that is not running.
+    ///
+    /// @param membership the latest that can be read; empty if there is none
+    /// @param isBlank whether the member has never stored anything but its identity
+    /// @param damage null if the log and the snapshot are intact
+    /// @param superseded why the member must not serve again; empty if it may
+    /// @param wasForced whether its last start had `cluster.force_new`
+    record Stopped(
+            Identity identity,
+            Membership membership,
+            boolean isBlank,
+            @Nullable Damage damage,
+            String superseded,
+            boolean wasForced)
+            implements Holdings {}
+
+    /// A running member.
+    ///
+    /// @param description what it tells others about itself
+    /// @param hasAsked whether it has asked the others since it started
+    /// @param wasInContact whether it has had a leader for a while, up to now or to its removal
+    record Running(
+            Identity identity,
+            RaftState state,
+            JoinResponse description,
+            boolean hasAsked,
+            boolean wasInContact)
+            implements Holdings {}
+
+    /// A log or a snapshot that is corrupt, truncated or missing.
+    ///
+    /// @param what a sentence
+    /// @param last the last entry that the member had, or [Ballot#UNKNOWN]
+    record Damage(Kind kind, String what, EntryId last) {
+        enum Kind {
+            /// Only the snapshot is affected, and the log has all entries.
+            REPLAYABLE,
+            /// What is there is intact, but the end of the log is missing.
+            SHORT,
+            CORRUPT
+        }
+    }
+}

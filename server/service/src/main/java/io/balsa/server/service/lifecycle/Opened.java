@@ -1,0 +1,179 @@
+package io.balsa.server.service.lifecycle;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.raft.core.Ballot;
+import io.balsa.raft.log.CorruptLogException;
+import io.balsa.raft.log.LogWrite;
+import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.transport.Identity;
+import io.balsa.server.service.lifecycle.Holdings.Damage;
+import io.balsa.server.service.lifecycle.Holdings.Damage.Kind;
+import io.balsa.server.service.lifecycle.Holdings.Stopped;
+import io.balsa.server.service.lifecycle.Supervisor.Machine;
+import io.balsa.server.service.lifecycle.Supervisor.Storage;
+import io.balsa.server.service.membership.ForcedMembership;
+import io.balsa.server.service.membership.RevisionBump;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.List;
+
+/// The data directory of a member that has not started yet: what it holds, and the two ways to
+/// change that. Not thread-safe.
+final class Opened {
+    private static final Logger LOG = LoggerFactory.getLogger(Opened.class);
+
+    private final Storage storage;
+    private final RecoveryFiles files;
+
+    /// Null unless they are open, and still belong to this object.
+    private @Nullable MemberStores stores;
+
+    Opened(Storage storage) throws IOException {
+        this.storage = storage;
+        this.files = new RecoveryFiles(storage.recovery());
+    }
+
+    RecoveryFiles files() {
+        return files;
+    }
+
+    /// Verifies the log and the snapshot. Quarantines nothing.
+    Stopped read(Identity identity) throws IOException {
+        close();
+        var committed = files.committed();
+        if (!storage.log().exists() && (committed.index() > 0 || hasSnapshots())) {
+            return damaged(
+                    identity, hasSnapshots() ? Kind.SHORT : Kind.CORRUPT, "The log is missing.");
+        }
+        try {
+            var intact =
+                    MemberStores.openIntact(
+                            storage.log(), storage.snapshots(), storage.revisions());
+            stores = intact;
+            intact.repairs().forEach(LOG::warn);
+            var last = intact.lastEntry();
+            var ballot = intact.log().recovery().ballot();
+            var what = "The log ends at entry %d, but this member had entry %d.";
+            var damage =
+                    last.index() < committed.index() && !ballot.repairing()
+                            ? new Damage(
+                                    Kind.SHORT,
+                                    what.formatted(last.index(), committed.index()),
+                                    Ballot.UNKNOWN)
+                            : null;
+            var isBlank = last.index() == 0 && ballot.equals(Ballot.NONE) && damage == null;
+            return new Stopped(
+                    identity,
+                    intact.membership(),
+                    isBlank,
+                    damage,
+                    files.superseded(),
+                    files.wasForced());
+        } catch (CorruptLogException corrupt) {
+            if (corrupt.isUnusable()) {
+                throw corrupt;
+            }
+            return damaged(identity, Kind.CORRUPT, corrupt.corruption());
+        } catch (CorruptSnapshotException corrupt) {
+            return damaged(identity, Kind.CORRUPT, corrupt.corruption());
+        }
+    }
+
+    private boolean hasSnapshots() throws IOException {
+        return storage.snapshots().list().stream().anyMatch(name -> name.endsWith(".snapshot"));
+    }
+
+    private Stopped damaged(Identity identity, Kind kind, String what) throws IOException {
+        var remains = MemberStores.remains(storage.log(), storage.snapshots());
+        var isShort = remains.last().index() < files.committed().index();
+        var damage =
+                new Damage(
+                        remains.hasAllEntries() && !isShort ? Kind.REPLAYABLE : kind,
+                        what.endsWith(".") ? what : what + ".",
+                        isShort ? Ballot.UNKNOWN : remains.last());
+        return new Stopped(
+                identity,
+                remains.membership(),
+                false,
+                damage,
+                files.superseded(),
+                files.wasForced());
+    }
+
+    /// Quarantines what is corrupt. If entries are lost, the ballot records that before the
+    /// evidence goes, so that the member votes for no candidate that may lack them.
+    void repair(Damage damage) throws IOException {
+        close();
+        var repaired = open(true);
+        repaired.repairs().forEach(LOG::warn);
+        var recovered = repaired.log().recovery();
+        if (damage.last().equals(Ballot.UNKNOWN)
+                && !Ballot.UNKNOWN.equals(recovered.ballot().lost())) {
+            LOG.warn("{} The other members will resend the data.", damage.what());
+            var ballot = recovered.ballot().withCorruption(Ballot.UNKNOWN);
+            repaired.log().write(new LogWrite(ballot, recovered.log().lastIndex(), List.of()));
+            close();
+            repaired = open(true);
+        }
+        if (repaired.log().recovery().ballot().repairing()) {
+            files.forgetCommitted();
+        }
+    }
+
+    private MemberStores open(boolean isRepairing) throws IOException {
+        stores =
+                MemberStores.open(
+                        storage.log(), storage.snapshots(), storage.revisions(), isRepairing);
+        return stores;
+    }
+
+    /// Makes the member the only one of a new cluster, and returns its identity there. Operators
+    /// forget to remove the setting, so a file records that it has been applied. That is written
+    /// last, and the steps before it can be repeated.
+    Identity force(Intent intent, Stopped disk, Machine machine) throws IOException {
+        var self = disk.identity();
+        var opened = stores != null ? stores : open(false);
+        var forced = ForcedMembership.prepare(opened.log(), opened.snapshots()).orElse(null);
+        if (forced == null) {
+            LOG.info("cluster.force_new (--force-new-cluster) has no effect: there is no data");
+            files.setForced(true);
+            return self;
+        }
+        var cluster = intent.successorOf(self.cluster());
+        files.addPredecessor(self.cluster());
+        machine.moveTo(cluster);
+        forced.write(self.member(), intent.address().toString(), RevisionBump.at(machine.now()));
+        files.forgetCommitted();
+        files.setSuperseded("");
+        files.setForced(true);
+        LOG.warn(
+                "forced a new cluster {} with only this member, and its log up to entry {}. Writes"
+                        + " that only the other members had are lost. They are now rejected: add"
+                        + " them again with empty data directories",
+                Long.toHexString(cluster),
+                forced.last());
+        return new Identity(cluster, self.member());
+    }
+
+    /// Hands the stores over to the member, with a [GuardedLog].
+    MemberStores release() throws IOException {
+        var open = requireNonNull(stores);
+        var log = new GuardedLog(open.log(), files);
+        stores = null;
+        return new MemberStores(log, open.snapshots(), open.repairs());
+    }
+
+    void close() {
+        try (var _ = stores) {
+            stores = null;
+        } catch (IOException failure) {
+            LOG.warn("could not close the log or the snapshots: {}", failure.getMessage());
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.balsa.server.service.lifecycle;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.LogStore;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.GrowingFile;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/// What a member remembers outside its log, so that it can tell when the log is not what it was.
+///
+///     committed        the latest entry that it had stored and knew to be committed
+///     predecessor-ID   its cluster was forced or restored from the one with this id
+///     FORCED           its last start had `cluster.force_new`
+///     superseded.txt   why it must not serve again
+///     dropped-N.txt    committed entries from N on, which a leader has overwritten
+///
+/// `committed` is a series of checksummed records, of which the last intact one counts. It is only
+/// evidence: a record that is lost makes it older, never wrong. Thread-safe.
+public final class RecoveryFiles {
+    private static final String COMMITTED = "committed";
+    private static final String PREDECESSOR = "predecessor-";
+    private static final String FORCED = "FORCED";
+    private static final String SUPERSEDED = "superseded.txt";
+    private static final String DROPPED = "dropped-";
+    private static final String UNFINISHED = "unfinished";
+
+    private static final int RECORD_BYTES = 2 * Long.BYTES + Integer.BYTES;
+    private static final int FILE_BYTES_MAX = 4_096;
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private final Disk disk;
+    private volatile EntryId committed = EntryId.NONE;
+
+    /// Reads the files. Changes nothing.
+    public RecoveryFiles(Disk disk) throws IOException {
+        this.disk = disk;
+        for (var bytes = read(COMMITTED); bytes.remaining() >= RECORD_BYTES; ) {
+            var record = bytes.slice(bytes.position(), RECORD_BYTES);
+            bytes.position(bytes.position() + RECORD_BYTES);
+            if (record.getInt(2 * Long.BYTES) == checksum(record)) {
+                committed = new EntryId(record.getLong(0), record.getLong(Long.BYTES));
+            }
+        }
+    }
+
+    private ByteBuffer read(String name) throws IOException {
+        if (!disk.exists(name)) {
+            return ByteBuffer.allocate(0);
+        }
+        try (var file = disk.open(name)) {
+            var bytes = ByteBuffer.allocate((int) Math.min(file.size(), BATCH_BYTES));
+            file.read(0, bytes);
+            return bytes.flip();
+        }
+    }
+
+    private void write(String name, ByteBuffer content) throws IOException {
+        try (var file = begin()) {
+            file.append(content);
+            file.sync();
+        }
+        disk.rename(UNFINISHED, name);
+    }
+
+    private GrowingFile begin() throws IOException {
+        disk.delete(UNFINISHED);
+        return disk.grow(UNFINISHED);
+    }
+
+    private static int checksum(ByteBuffer record) {
+        var checksum = new CRC32C();
+        checksum.update(record.slice(0, 2 * Long.BYTES));
+        return (int) checksum.getValue();
+    }
+
+    private static ByteBuffer record(EntryId entry) {
+        var record = ByteBuffer.allocate(RECORD_BYTES).putLong(entry.term()).putLong(entry.index());
+        return record.putInt(checksum(record)).flip();
+    }
+
+    EntryId committed() {
+        return committed;
+    }
+
+    /// Records a later entry. That survives the end of the process, and with `syncs` a power cut.
+    synchronized void setCommitted(EntryId entry, boolean syncs) throws IOException {
+        committed = entry;
+        try (var file = disk.grow(COMMITTED)) {
+            if (file.size() + RECORD_BYTES <= FILE_BYTES_MAX && file.size() % RECORD_BYTES == 0) {
+                file.append(record(entry));
+                if (syncs) {
+                    file.sync();
+                }
+                return;
+            }
+        }
+        write(COMMITTED, record(entry));
+    }
+
+    /// Durably forgets the committed entry, whose loss has been recorded in another way.
+    synchronized void forgetCommitted() throws IOException {
+        disk.delete(COMMITTED);
+        committed = EntryId.NONE;
+    }
+
+    /// Keeps the entries from `first` up to the committed one in a file, as lines of index, term,
+    /// kind and the payload in Base64. Returns its name.
+    synchronized String keep(LogStore log, long first) throws IOException {
+        try (var file = begin()) {
+            var entries = log.read(first, committed.index(), BATCH_BYTES);
+            while (!entries.isEmpty()) {
+                for (var entry : entries) {
+                    var id = entry.id();
+                    file.append(
+                            UTF_8.encode(
+                                    "%d %d %s ".formatted(id.index(), id.term(), entry.kind())));
+                    file.append(Base64.getEncoder().encode(entry.payload()));
+                    file.append(UTF_8.encode("\n"));
+                }
+                var next = entries.getLast().id().index() + 1;
+                entries =
+                        next > committed.index()
+                                ? List.of()
+                                : log.read(next, committed.index(), BATCH_BYTES);
+            }
+            file.sync();
+        }
+        var name = "%s%d-%d.txt".formatted(DROPPED, first, committed.term());
+        disk.rename(UNFINISHED, name);
+        forgetCommitted();
+        return name;
+    }
+
+    /// The files that [#keep] has written, and the operator has not deleted.
+    List<String> dropped() throws IOException {
+        return disk.list().stream().filter(name -> name.startsWith(DROPPED)).toList();
+    }
+
+    /// Records that the member's cluster takes the place of the one with this id.
+    public void addPredecessor(long cluster) throws IOException {
+        disk.grow(PREDECESSOR + Long.toHexString(cluster)).close();
+    }
+
+    List<Long> predecessors() throws IOException {
+        return disk.list().stream()
+                .filter(name -> name.matches(PREDECESSOR + "\\p{XDigit}{1,16}"))
+                .map(name -> Long.parseUnsignedLong(name.substring(PREDECESSOR.length()), 16))
+                .toList();
+    }
+
+    boolean wasForced() throws IOException {
+        return disk.exists(FORCED);
+    }
+
+    void setForced(boolean isForced) throws IOException {
+        if (isForced) {
+            disk.grow(FORCED).close();
+        } else if (wasForced()) {
+            disk.delete(FORCED);
+        }
+    }
+
+    /// Empty if the member may serve.
+    String superseded() throws IOException {
+        return UTF_8.decode(read(SUPERSEDED)).toString().strip();
+    }
+
+    /// @param reason empty if the member may serve again
+    synchronized void setSuperseded(String reason) throws IOException {
+        if (reason.isEmpty()) {
+            disk.delete(SUPERSEDED);
+        } else {
+            write(SUPERSEDED, UTF_8.encode(reason + "\n"));
+        }
+    }
+}

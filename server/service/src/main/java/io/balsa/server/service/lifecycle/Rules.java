@@ -1,0 +1,667 @@
+package io.balsa.server.service.lifecycle;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.joining;
+
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.core.Membership;
+import io.balsa.raft.core.Role;
+import io.balsa.raft.node.RaftState;
+import io.balsa.raft.transport.Identity;
+import io.balsa.server.service.lifecycle.Decision.Ask;
+import io.balsa.server.service.lifecycle.Decision.Discard;
+import io.balsa.server.service.lifecycle.Decision.Force;
+import io.balsa.server.service.lifecycle.Decision.Refuse;
+import io.balsa.server.service.lifecycle.Decision.Repair;
+import io.balsa.server.service.lifecycle.Decision.Restore;
+import io.balsa.server.service.lifecycle.Decision.Resume;
+import io.balsa.server.service.lifecycle.Decision.Start;
+import io.balsa.server.service.lifecycle.Decision.Wait;
+import io.balsa.server.service.lifecycle.Decision.Yield;
+import io.balsa.server.service.lifecycle.Holdings.Damage;
+import io.balsa.server.service.lifecycle.Holdings.Damage.Kind;
+import io.balsa.server.service.lifecycle.Holdings.Empty;
+import io.balsa.server.service.lifecycle.Holdings.Running;
+import io.balsa.server.service.lifecycle.Holdings.Stopped;
+import io.balsa.server.service.lifecycle.Intent.Added;
+import io.balsa.server.service.lifecycle.Intent.Discovery;
+import io.balsa.server.service.lifecycle.Intent.Initial;
+import io.balsa.server.service.lifecycle.Intent.Joining;
+import io.balsa.server.service.lifecycle.Intent.Unusable;
+import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.request.NotAMember;
+import io.balsa.wire.v1.JoinRequest;
+import io.balsa.wire.v1.JoinRequest.Action;
+import io.balsa.wire.v1.JoinResponse;
+import io.balsa.wire.v1.JoinResponse.Newcomer;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Decides the next step in a member's life. A pure function, and the only place that does.
+///
+/// Stored state outranks configuration: the [Intent] says what to do with an empty directory, and
+/// otherwise only whom to ask.
+///
+/// ## Why discovery never founds a second cluster
+///
+/// An address that does not respond may have data, so it prevents a founding. So does every member
+/// of a cluster that this process has ever seen. Two foundings can still overlap, if the member
+/// that bootstraps loses its disk or the processes resolve a name differently. But a process stores
+/// one identity, and a cluster commits nothing without all its initial members. So at most one of
+/// two clusters with a common member forms, and the members of the other discard their data.
+///
+/// A member that founds a cluster alone has no one to ask. If it has lost its disk, its new cluster
+/// has a new id, and yields as soon as the leader of the old one reaches it.
+///
+/// ## When data is given up
+///
+/// - **Damaged files are quarantined** once a member has responded that can send all they held.
+/// - **A removed member's data is deleted** once its cluster has added it again. That took a
+///   quorum, which has everything that it has.
+/// - **A log without entries is deleted** if its cluster will never form.
+record Rules(Intent intent, Survey survey) {
+    /// Long enough for an election, and for tools that start a member just before they add it.
+    private static final long ADDED_NANOS = SECONDS.toNanos(10);
+
+    /// While no member responds. On a busy machine, a new JVM needs several attempts to complete a
+    /// TLS handshake in time.
+    private static final long NO_RESPONSE_NANOS = SECONDS.toNanos(60);
+
+    /// A leader calls a silent member within this time.
+    private static final long LEADER_CALL_NANOS = SECONDS.toNanos(2);
+
+    private static final JoinRequest DESCRIBE = JoinRequest.getDefaultInstance();
+
+    private static final Comparator<Newcomer> BOOTSTRAP_ORDER =
+            Comparator.comparingInt(Newcomer::getPriority)
+                    .reversed()
+                    .thenComparing(Newcomer::getName)
+                    .thenComparing(Newcomer::getPeerAddress);
+
+    private static final String CANNOT_JOIN = "cannot join the cluster: ";
+
+    private static final String ALL_INITIAL_MEMBERS =
+            "A new cluster needs all its initial members, because an empty member cannot tell it"
+                    + " from one whose disks were lost. Start them. If this cluster has never"
+                    + " served, it can do without: stop the others, empty their data directories,"
+                    + " and start them with fewer initial members or a lower --expect. If it has,"
+                    + " start the member that still has its data with cluster.force_new";
+
+    private static final String FORCE =
+            "To go on without the missing writes, start this member with cluster.force_new";
+
+    private static final String SALVAGE =
+            "Keep a copy of the data directory, and restore a backup, or else the file that 'balsa"
+                    + " data salvage' makes of it";
+
+    static Decision decide(Intent intent, Holdings disk, Survey survey) {
+        return switch (disk) {
+            case Empty _ -> new Rules(intent, survey).ofEmpty();
+            case Stopped stopped -> new Rules(intent, survey).ofStopped(stopped);
+            case Running running ->
+                    new Rules(intent, survey.without(running.identity())).ofRunning(running);
+        };
+    }
+
+    private boolean hasAsked() {
+        return survey.action() != null;
+    }
+
+    /// The configured addresses, and those of the other members.
+    private Set<Address> others(Identity self, Membership membership) {
+        var others = new LinkedHashSet<>(intent.contacts());
+        membership
+                .addresses()
+                .forEach((id, address) -> {
+                    if (!id.equals(self.member())) {
+                        others.add(Address.parse(address));
+                    }
+                });
+        others.remove(intent.address());
+        return others;
+    }
+
+    // ---- An empty directory ----
+
+    private Decision ofEmpty() {
+        if (!survey.rejection().isEmpty()) {
+            return new Refuse(CANNOT_JOIN + survey.rejection());
+        }
+        return switch (intent.way()) {
+            case Unusable(var reason) -> new Refuse(reason);
+            case Initial initial -> asInitial(initial);
+            case Joining joining -> asJoining(joining);
+            case Added added -> asAdded(added);
+            case Discovery discovery when discovery.joinsAnyName() -> discover(discovery);
+            case Discovery discovery ->
+                    new Rules(intent, survey.withNameOf(intent)).discover(discovery);
+        };
+    }
+
+    /// A member with a configured id may return empty: Raft does not count it before it has caught
+    /// up. One without is told that it has lost its data, as in etcd.
+    private Decision asInitial(Initial way) {
+        var cluster = way.foundsAlone() ? intent.newCluster() : intent.cluster();
+        var self = new Identity(cluster, way.self());
+        if (intent.id() == null && way.members().size() > 1 && !hasAsked()) {
+            return new Ask(intent.contacts(), DESCRIBE);
+        }
+        for (var response : survey.responses()) {
+            var members = response.getMembersList();
+            if (members.stream().allMatch(member -> member.getName().isEmpty())) {
+                continue;
+            }
+            var own = members.stream().filter(each -> each.getId() == way.self().value()).findAny();
+            if (response.getCluster() != cluster || own.isEmpty()) {
+                return new Refuse(
+                        ("%scluster %x is already running, with members at %s, and this member is"
+                                        + " not one of its initial members. To join it, run"
+                                        + " 'etcdctl member add' unless its address is listed, and"
+                                        + " start with --initial-cluster-state existing")
+                                .formatted(
+                                        CANNOT_JOIN,
+                                        response.getCluster(),
+                                        Survey.addresses(response).toList()));
+            }
+            if (!own.get().getName().isEmpty()) {
+                return hasLostItsData(own.get());
+            }
+        }
+        return way.bootstraps() ? new Start(self, way.members(), "") : new Start(self, "");
+    }
+
+    private static Refuse hasLostItsData(JoinResponse.Member member) {
+        return new Refuse(
+                ("%smember %x has already been bootstrapped: it has run as \"%s\" at %s, but this"
+                                + " data directory is empty. Start it with its data, or remove it"
+                                + " ('etcdctl member remove %2$x') and add it again")
+                        .formatted(
+                                CANNOT_JOIN,
+                                member.getId(),
+                                member.getName(),
+                                member.getPeerAddress()));
+    }
+
+    private static Start join(long cluster, long member) {
+        var identity = new Identity(cluster, MemberId.of(member));
+        return new Start(identity, "joining as " + identity);
+    }
+
+    private Decision asJoining(Joining way) {
+        var id = requireNonNull(intent.id()).value();
+        if (way.knowsCluster()) {
+            return join(intent.cluster(), id);
+        }
+        if (!hasAsked()) {
+            return new Ask(intent.contacts(), DESCRIBE);
+        }
+        var named = survey.withNameOf(intent);
+        var cluster = named.prevailing(intent.name());
+        return Stream.concat(Stream.ofNullable(cluster), named.responses().stream())
+                .filter(response -> !response.hasNewcomer())
+                .<Decision>map(response -> join(response.getCluster(), id))
+                .findFirst()
+                .orElseGet(() -> waitToJoin(named.describeProblems()));
+    }
+
+    private static Wait waitToJoin(String why) {
+        return new Wait("waiting to join a cluster: " + why);
+    }
+
+    /// The id comes from a linearizable read, since a stale member could name a removed member that
+    /// had the same address.
+    private Decision asAdded(Added way) {
+        if (!hasAsked()) {
+            return new Ask(way.peers(), JoinRequest.newBuilder().setAction(Action.LIST).build());
+        }
+        var why =
+                survey.describeProblems()
+                        + ": check that a member is running, and that its cluster has a quorum";
+        for (var response : survey.responses()) {
+            for (var member : response.getMembersList()) {
+                if (way.own().contains(Address.parse(member.getPeerAddress()))) {
+                    return member.getName().isEmpty()
+                            ? join(response.getCluster(), member.getId())
+                            : hasLostItsData(member);
+                }
+            }
+            why =
+                    ("the cluster has no member with this member's peer address, only %s: add it"
+                                    + " with 'etcdctl member add', or correct its advertised"
+                                    + " address")
+                            .formatted(Survey.addresses(response).toList());
+        }
+        var nanosMax = survey.hasReachedAny() ? ADDED_NANOS : NO_RESPONSE_NANOS;
+        return survey.waitedNanos() < nanosMax ? waitToJoin(why) : new Refuse(CANNOT_JOIN + why);
+    }
+
+    private Decision discover(Discovery way) {
+        if (!hasAsked()) {
+            var addresses = new LinkedHashSet<>(intent.contacts());
+            survey.earlier().stream()
+                    .filter(response -> !response.getIsForming())
+                    .flatMap(Survey::addresses)
+                    .forEach(address -> addresses.add(Address.parse(address)));
+            addresses.remove(intent.address());
+            return new Ask(addresses, DESCRIBE);
+        }
+        if (survey.action() == Action.ADD) {
+            return survey.responses().stream()
+                    .<Decision>map(added -> join(added.getCluster(), added.getMemberId()))
+                    .findFirst()
+                    .orElseGet(() -> waitToJoin(survey.describeProblems()));
+        }
+        var cluster = survey.prevailing(intent.name());
+        if (cluster != null) {
+            return enter(cluster, way);
+        } else if (!survey.isComplete()) {
+            var remedy = way.expectedVoters() > 1 ? ALL_INITIAL_MEMBERS : "Start these members";
+            return waitToJoin(survey.describeProblems() + ". " + remedy);
+        } else if (way.expectedVoters() == 0) {
+            return waitToJoin("there is no cluster yet; to found one, set --expect");
+        }
+        return survey.responses().stream().allMatch(JoinResponse::hasNewcomer)
+                ? found(way)
+                : waitToJoin("a member of a cluster responds, but does not know the others yet");
+    }
+
+    /// A cluster that is forming has no quorum that could give this address another id.
+    private Decision enter(JoinResponse cluster, Discovery way) {
+        var id = cluster.getCluster();
+        var own =
+                survey.from(id)
+                        .filter(JoinResponse::getIsForming)
+                        .flatMap(each -> each.getMembersList().stream())
+                        .filter(this::hasOwnAddress)
+                        .findFirst();
+        if (own.isPresent()) {
+            return join(id, own.get().getId());
+        } else if (!survey.leaders(id).isEmpty()) {
+            return askToBeAdded(id, way);
+        }
+        return waitToJoin(
+                cluster.getIsForming()
+                        ? "cluster %x is being founded by other members".formatted(id)
+                        : ("cluster %x has no leader: start a majority of its members with their"
+                                        + " data or, if that is lost, the one with the highest last"
+                                        + " index with cluster.force_new")
+                                .formatted(id));
+    }
+
+    private boolean hasOwnAddress(JoinResponse.Member member) {
+        return member.getPeerAddress().equals(intent.address().toString());
+    }
+
+    private Ask askToBeAdded(long cluster, Discovery way) {
+        return new Ask(
+                survey.leaders(cluster),
+                JoinRequest.newBuilder()
+                        .setAction(Action.ADD)
+                        .setCluster(cluster)
+                        .setName(intent.name())
+                        .setPeerAddress(intent.address().toString())
+                        .setAdminToken(way.adminToken())
+                        .build());
+    }
+
+    /// How a process without data presents itself to those that may found a cluster with it.
+    static Newcomer newcomer(Intent intent, Discovery way) {
+        return Newcomer.newBuilder()
+                .setName(intent.name())
+                .setPriority(way.priority())
+                .setPeerAddress(intent.address().toString())
+                .setExpectedVoters(way.expectedVoters())
+                .build();
+    }
+
+    /// Every address responds, and none has data. The first process picks the initial members.
+    private Decision found(Discovery way) {
+        var self = newcomer(intent, way);
+        var all =
+                Stream.concat(
+                                Stream.of(self),
+                                survey.responses().stream().map(JoinResponse::getNewcomer))
+                        .sorted(BOOTSTRAP_ORDER)
+                        .toList();
+        var expected = all.stream().mapToInt(Newcomer::getExpectedVoters).max().orElse(0);
+        var candidates = distinct(all);
+        if (candidates.size() < expected) {
+            return waitToJoin(
+                    "found %d of %d members, each with a name of its own: %s. %s"
+                            .formatted(
+                                    candidates.size(),
+                                    expected,
+                                    describe(all),
+                                    ALL_INITIAL_MEMBERS));
+        } else if (!candidates.getFirst().equals(self)) {
+            return waitToJoin(describe(candidates.subList(0, 1)) + " founds the cluster");
+        }
+        var identity = new Identity(intent.newCluster(), MemberId.of(1));
+        var members = new TreeMap<MemberId, Address>();
+        for (var each : candidates.subList(0, expected)) {
+            members.put(MemberId.of(members.size() + 1L), Address.parse(each.getPeerAddress()));
+        }
+        var reason =
+                "founding a cluster of %s: all join addresses respond, and none has data"
+                        .formatted(describe(candidates.subList(0, expected)));
+        return way.restores() ? new Restore(identity) : new Start(identity, members, reason);
+    }
+
+    /// The first process with each address and each name.
+    private static List<Newcomer> distinct(List<Newcomer> all) {
+        var addresses = new HashSet<String>();
+        var names = new HashSet<String>();
+        var distinct = new ArrayList<Newcomer>();
+        for (var each : all) {
+            if (addresses.add(each.getPeerAddress())
+                    && (each.getName().isEmpty() || names.add(each.getName()))) {
+                distinct.add(each);
+            }
+        }
+        return distinct;
+    }
+
+    private static String describe(List<Newcomer> processes) {
+        return processes.stream()
+                .map(each -> each.getName() + " at " + each.getPeerAddress())
+                .distinct()
+                .collect(joining(", "));
+    }
+
+    // ---- The data of a stopped member ----
+
+    private Decision ofStopped(Stopped disk) {
+        var self = disk.identity();
+        var damage = disk.damage();
+        var isForced = intent.forcesNew() && !disk.wasForced() && !disk.isBlank();
+        if (damage != null && damage.kind() == Kind.REPLAYABLE && intent.repairs()) {
+            return new Repair();
+        } else if (isForced) {
+            return damage == null || damage.kind() == Kind.SHORT
+                    ? new Force()
+                    : new Refuse(damage.what() + " Force another member. " + SALVAGE);
+        } else if (!disk.superseded().isEmpty()) {
+            return new Refuse(disk.superseded());
+        }
+        var stored = disk.membership().addresses().get(self.member());
+        var hasMoved =
+                stored != null
+                        && intent.address().port() != 0
+                        && !stored.equals(intent.address().toString());
+        if ((hasMoved || damage != null) && !hasAsked()) {
+            var addresses =
+                    damage == null ? new HashSet<Address>() : others(self, disk.membership());
+            if (hasMoved && survey.waitedNanos() == 0) { // Later, it could reach itself there.
+                addresses.add(Address.parse(stored));
+            }
+            return new Ask(addresses, DESCRIBE);
+        }
+        if (survey.responses().stream().anyMatch(each -> Survey.isFrom(each, self))) {
+            return new Refuse(
+                    ("the data directory is a copy of the data of member %s, which is running at"
+                                    + " %s. To add a member, start it with an empty data directory")
+                            .formatted(self.member(), stored));
+        } else if (damage != null) {
+            return ofDamaged(disk, damage);
+        }
+        // It may have stopped between storing its identity and bootstrapping.
+        return disk.isBlank()
+                        && intent.way() instanceof Initial way
+                        && way.bootstraps()
+                        && way.self().equals(self.member())
+                        && (way.foundsAlone()
+                                ? intent.hasNameOf(self.cluster())
+                                : self.cluster() == intent.cluster())
+                ? new Start(self, way.members(), "")
+                : new Start(self, "");
+    }
+
+    private Decision ofDamaged(Stopped disk, Damage damage) {
+        var self = disk.identity();
+        var hasSource =
+                survey.from(self.cluster())
+                        .anyMatch(other ->
+                                (other.getLeaderId() != 0
+                                                && other.getLeaderId() != self.member().value())
+                                        || Survey.id(other.getLast()).compareTo(damage.last())
+                                                >= 0);
+        var remedy = damage.kind() == Kind.SHORT ? FORCE : SALVAGE;
+        if (!intent.repairs()) {
+            return new Refuse(
+                    ("%s Nothing was changed, because raft.repair_data is off. If the cluster has"
+                                    + " other members, turn it on, or replace this member. If not:"
+                                    + " %s")
+                            .formatted(damage.what(), remedy));
+        } else if (hasSource) {
+            return new Repair();
+        }
+        var voters = disk.membership().voters();
+        var isAlone =
+                voters.isEmpty()
+                        ? intent.contacts().isEmpty()
+                        : voters.equals(Set.of(self.member()));
+        if (isAlone && survey.waitedNanos() >= LEADER_CALL_NANOS) {
+            return new Refuse(
+                    "%s Nothing was changed, and no other member has the data. %s"
+                            .formatted(damage.what(), remedy));
+        }
+        return new Wait(
+                ("%s Waiting for another member that has the data; nothing is changed until then."
+                                + " If no majority has it, start a member with intact data with"
+                                + " cluster.force_new. If there is none: %s")
+                        .formatted(damage.what(), remedy));
+    }
+
+    // ---- A running member ----
+
+    private Decision ofRunning(Running member) {
+        var self = member.identity();
+        var state = member.state();
+        var committed = survey.committed(self.cluster());
+        if (survey.action() == Action.ADD) {
+            return survey.responses().stream()
+                    .<Decision>map(added ->
+                            new Discard(
+                                    "it was removed, and has been added again as member "
+                                            + added.getMemberId(),
+                                    true))
+                    .findFirst()
+                    .orElseGet(() ->
+                            new Resume(
+                                    committed,
+                                    "this member was removed, and cannot join again yet: "
+                                            + survey.describeProblems()));
+        }
+        for (var other : survey.responses()) {
+            var reason = isBlank(state) ? "" : supersession(member, other);
+            if (!reason.isEmpty()) {
+                return new Yield(reason);
+            }
+        }
+        if (NotAMember.isRemoved(state) && !rejoins(member)) {
+            return new Resume(committed, "");
+        } else if (!hasAsked()) {
+            var addresses = addressesToAsk(member);
+            var request = JoinRequest.newBuilder().setCaller(member.description()).build();
+            return addresses.isEmpty() ? new Resume(committed, "") : new Ask(addresses, request);
+        }
+        var step = intent.way() instanceof Discovery way ? rejoin(member, way) : null;
+        return step != null ? step : new Resume(committed, problem(member, committed));
+    }
+
+    /// A member that has quarantined a corrupt log is not blank, but repairing.
+    static boolean isBlank(RaftState state) {
+        return state.lastEntry().index() <= 1 && state.logTrust() == LogTrust.UNPROVEN;
+    }
+
+    /// A member that was in contact up to its removal was removed by an operator, and not for being
+    /// unresponsive. It joins again only if it is restarted.
+    private boolean rejoins(Running member) {
+        var retired = member.state().committed().membership().retired();
+        var hasWitnessed = member.wasInContact() && retired.contains(member.identity().member());
+        return intent.way() instanceof Discovery
+                && (intent.autopilot().removesDeadMembers() || !hasWitnessed);
+    }
+
+    private boolean hasLeader(RaftState state) {
+        return state.leaderContactAgeNanos() < intent.electionNanos()
+                && !NotAMember.isRemoved(state);
+    }
+
+    /// A leader calls its silent members, whose addresses another cluster may have taken.
+    private Set<Address> addressesToAsk(Running member) {
+        var state = member.state();
+        if (isBlank(state) && !hasLeader(state) && intent.way() instanceof Discovery) {
+            return new LinkedHashSet<>(intent.contacts()); // These say who still belongs.
+        } else if (!member.hasAsked() || !hasLeader(state)) {
+            return others(member.identity(), state.membership());
+        }
+        var silent = new LinkedHashSet<Address>();
+        state.followers()
+                .forEach((id, follower) -> {
+                    var address = state.membership().addresses().get(id);
+                    if (address != null && follower.contactAgeNanos() > intent.electionNanos()) {
+                        silent.add(Address.parse(address));
+                    }
+                });
+        return silent;
+    }
+
+    /// Why this member must stop serving; empty if `other` shows no reason. Only a cluster that has
+    /// a leader supersedes another, so one survivor of a lost cluster cannot stop its replacement.
+    private String supersession(Running member, JoinResponse other) {
+        var self = member.identity();
+        var own = member.description();
+        var leads = other.getLeaderId() != 0 && other.getLeaderId() == other.getMemberId();
+        var isSuperseded =
+                other.getCluster() == self.cluster()
+                        ? hasOutgrown(other, leads, member.state())
+                        : !own.getPredecessorsList().contains(other.getCluster())
+                                && leads
+                                && other.getMembersList().stream().anyMatch(isListedIn(own));
+        var isSucceeded =
+                other.getLeaderId() != 0 && other.getPredecessorsList().contains(self.cluster());
+        if (!isSuperseded && !isSucceeded) {
+            return "";
+        }
+        return ("this member is superseded: cluster %x, with members at %s, %s. It has stopped"
+                        + " serving, and has kept its data. Save that with 'balsa data salvage' if"
+                        + " you need it. Then empty the data directory, and join that cluster")
+                .formatted(
+                        other.getCluster(),
+                        Survey.addresses(other).toList(),
+                        isSucceeded
+                                ? "was forced or restored from this member's cluster"
+                                : "has a leader and lists this member, whose data has another"
+                                        + " history");
+    }
+
+    /// A sole voter has every membership that its cluster has ever committed.
+    private static boolean hasOutgrown(JoinResponse other, boolean leads, RaftState own) {
+        var membership = own.membership();
+        var isKnown =
+                Stream.concat(membership.members().stream(), membership.retired().stream())
+                        .anyMatch(id -> id.value() == other.getMemberId());
+        return own.role() instanceof Role.Leader
+                && membership.voters().equals(Set.of(own.member()))
+                && (other.getMembershipIndex() > own.effective().index() || (leads && !isKnown));
+    }
+
+    /// An address alone may have been handed on to another machine.
+    private Predicate<JoinResponse.Member> isListedIn(JoinResponse own) {
+        var names =
+                own.getMembersList().stream()
+                        .filter(member -> member.getId() == own.getMemberId())
+                        .map(JoinResponse.Member::getName)
+                        .filter(name -> !name.isEmpty())
+                        .toList();
+        return member -> hasOwnAddress(member) && names.contains(member.getName());
+    }
+
+    /// Null if the member stays what it is.
+    private @Nullable Decision rejoin(Running member, Discovery way) {
+        var cluster = member.identity().cluster();
+        var state = member.state();
+        if (survey.from(cluster).anyMatch(JoinResponse::getIsCallerRemoved)
+                && !survey.leaders(cluster).isEmpty()) {
+            return askToBeAdded(cluster, way);
+        } else if (!isBlank(state) || hasLeader(state)) {
+            return null;
+        }
+        var other = survey.prevailing(intent.name());
+        if (other != null && other.getCluster() != cluster) {
+            var prevails =
+                    !other.getIsForming()
+                            || state.membership().isEmpty()
+                            || other.getCluster() < cluster;
+            var reason = "its cluster has not formed, and cluster %x prevails";
+            return prevails ? new Discard(reason.formatted(other.getCluster()), false) : null;
+        }
+        var isHopeless =
+                state.membership().isEmpty()
+                        ? other == null
+                        : !absent(member, state.membership().addresses()).isEmpty();
+        return isHopeless && survey.isComplete()
+                ? new Discard("its cluster has not formed, and an initial member is gone", false)
+                : null;
+    }
+
+    /// The addresses of the other members for which no process has responded.
+    private List<String> absent(Running member, Map<MemberId, ?> members) {
+        var absent = new TreeMap<MemberId, String>();
+        members.forEach((id, address) -> absent.put(id, address.toString()));
+        absent.remove(member.identity().member());
+        survey.responses()
+                .forEach(each -> absent.values().remove(each.getNewcomer().getPeerAddress()));
+        survey.from(member.identity().cluster())
+                .forEach(each -> absent.keySet().removeIf(id -> id.value() == each.getMemberId()));
+        return List.copyOf(absent.values());
+    }
+
+    /// Why the member has no leader, if the cluster's verdict cannot tell.
+    private String problem(Running member, EntryId committed) {
+        var state = member.state();
+        var cluster = member.identity().cluster();
+        if (hasLeader(state) || !survey.leaders(cluster).isEmpty()) {
+            return "";
+        }
+        var other = survey.prevailing(intent.name());
+        if (other != null && other.getCluster() != cluster && !other.getIsForming()) {
+            return ("the data of this member belongs to cluster %x, but the addresses lead to"
+                            + " cluster %x. To join that one, stop this member and empty its data"
+                            + " directory")
+                    .formatted(cluster, other.getCluster());
+        } else if (isBlank(state)) {
+            var absent =
+                    state.membership().isEmpty() && intent.way() instanceof Initial way
+                            ? absent(member, way.members())
+                            : absent(member, state.membership().addresses());
+            return absent.isEmpty()
+                    ? ""
+                    : "no response from %s. %s".formatted(absent, ALL_INITIAL_MEMBERS);
+        }
+        var isLost =
+                Stream.concat(
+                                Stream.of(state.lastEntry()),
+                                survey.from(cluster).map(each -> Survey.id(each.getLast())))
+                        .allMatch(last -> last.compareTo(committed) < 0);
+        return isLost
+                ? "entry %s is committed, but no voter that responds has it. Start the others. %s"
+                        .formatted(committed, FORCE)
+                : "";
+    }
+}

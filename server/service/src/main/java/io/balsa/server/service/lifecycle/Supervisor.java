@@ -1,0 +1,540 @@
+package io.balsa.server.service.lifecycle;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.balsa.raft.core.Ballot;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.LogTrust;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.repair.LogFiles;
+import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.repair.StateFilesCheck;
+import io.balsa.raft.transport.Identity;
+import io.balsa.raft.transport.PrintableText;
+import io.balsa.server.service.join.JoinRequests;
+import io.balsa.server.service.lifecycle.Decision.Ask;
+import io.balsa.server.service.lifecycle.Decision.Discard;
+import io.balsa.server.service.lifecycle.Decision.Force;
+import io.balsa.server.service.lifecycle.Decision.Refuse;
+import io.balsa.server.service.lifecycle.Decision.Repair;
+import io.balsa.server.service.lifecycle.Decision.Restore;
+import io.balsa.server.service.lifecycle.Decision.Resume;
+import io.balsa.server.service.lifecycle.Decision.Start;
+import io.balsa.server.service.lifecycle.Decision.Wait;
+import io.balsa.server.service.lifecycle.Decision.Yield;
+import io.balsa.server.service.lifecycle.Holdings.Empty;
+import io.balsa.server.service.lifecycle.Holdings.Running;
+import io.balsa.server.service.lifecycle.Holdings.Stopped;
+import io.balsa.server.service.lifecycle.Intent.Discovery;
+import io.balsa.server.service.member.Member;
+import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.request.FailureCategory;
+import io.balsa.server.service.request.NotAMember;
+import io.balsa.server.service.request.RequestFailure;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.wire.v1.JoinRequest;
+import io.balsa.wire.v1.JoinRequest.Action;
+import io.balsa.wire.v1.JoinResponse;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+
+/// Runs a member's life: asks the [Rules] for the next step, takes it on a [Machine], and asks
+/// again, also while the member runs. The command line, an embedded member and the simulator all
+/// start a member through it.
+///
+/// **Threads.** Its steps run one at a time, and block on the disk, so its scheduler must be its
+/// own. [#serve] never blocks.
+///
+/// **Crashes.** It stores nothing about its progress. A step that a crash interrupts is decided
+/// again.
+public final class Supervisor {
+    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+
+    private static final long TICK_NANOS = MILLISECONDS.toNanos(100);
+    private static final long WATCH_NANOS = MILLISECONDS.toNanos(500);
+    private static final long RETRY_NANOS_MIN = MILLISECONDS.toNanos(250);
+    private static final long RETRY_NANOS_MAX = SECONDS.toNanos(1);
+    private static final long SURVEY_NANOS_MAX = SECONDS.toNanos(30);
+
+    /// The reason for waiting may change with every attempt.
+    private static final int ATTEMPTS_PER_LOG_LINE = 4;
+
+    /// After this many looks at a member that has a leader, it counts as having been in contact.
+    private static final int LOOKS_IN_CONTACT = 3;
+
+    /// The peer port may be open to everyone.
+    private static final int DESCRIPTIONS_MAX = 64;
+
+    private final Machine machine;
+    private final Scheduler clock;
+    private final CompletableFuture<Exception> end = new CompletableFuture<>();
+    private final Queue<JoinResponse> callers = new ArrayBlockingQueue<>(DESCRIPTIONS_MAX);
+
+    /// Null between two attempts, and after [#close].
+    private volatile @Nullable Attempt attempt;
+
+    /// What a member runs on. Only the supervisor's steps call it, and they may block.
+    public interface Machine {
+        /// Whom the data directory belongs to; null if it is empty.
+        @Nullable Identity owner() throws Exception;
+
+        /// Parses the configuration.
+        Intent intent(@Nullable Identity owner) throws Exception;
+
+        /// Locks the data directory, and assigns it to `owner` if it is empty.
+        ///
+        /// @throws IOException if it belongs to another
+        Storage open(Identity owner) throws Exception;
+
+        /// Durably assigns the open directory to another cluster.
+        void moveTo(long cluster) throws IOException;
+
+        /// Fills the empty directory from the configured backup.
+        void restore(Identity owner) throws Exception;
+
+        /// Deletes the member's data, and then the directory is empty.
+        void discard() throws IOException;
+
+        PeerNetwork network() throws Exception;
+
+        /// Lets [Supervisor#serve] respond on the peer port until [#start] or [#stop].
+        void listen() throws Exception;
+
+        /// Starts the member with its ports. It owns the log and the snapshots from here on.
+        ///
+        /// @param initialMembers empty unless it bootstraps their cluster
+        Member start(
+                Identity identity, SortedMap<MemberId, Address> initialMembers, MemberStores stores)
+                throws Exception;
+
+        /// Shuts the member down if it runs, and releases the directory and the ports.
+        CompletableFuture<?> stop();
+
+        Instant now();
+    }
+
+    /// The content of an open data directory.
+    ///
+    /// @param recovery for the [RecoveryFiles]
+    public record Storage(LogFiles log, Disk snapshots, StateFilesCheck revisions, Disk recovery) {}
+
+    /// The member must not start, or go on. The message says what to do.
+    public static final class Refusal extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Refusal(String reason) {
+            super(PrintableText.of(reason));
+        }
+    }
+
+    public Supervisor(Machine machine, Scheduler clock) {
+        this.machine = machine;
+        this.clock = clock;
+    }
+
+    /// Takes the steps that need no other process on this thread, and the others on the scheduler.
+    public void start() {
+        step(
+                null,
+                () -> {
+                    var next = new Attempt();
+                    attempt = next;
+                    next.begin();
+                });
+    }
+
+    /// Completes with the cause if the member cannot start, or has been stopped permanently. The
+    /// caller then releases the machine.
+    public CompletableFuture<Exception> end() {
+        return end.copy();
+    }
+
+    /// Takes no further step, after the current one. A running member keeps running.
+    public synchronized void close() {
+        end.cancel(false);
+        var last = attempt;
+        if (last != null) {
+            last.closeStores();
+        }
+    }
+
+    /// Why the member has not started yet; empty if it is not waiting.
+    public String reasonForWaiting() {
+        var current = attempt;
+        return current == null || current.member != null ? "" : current.problem;
+    }
+
+    /// Serves a request on the peer port. Never fails: errors are a part of the response.
+    ///
+    /// @param caller its certificate and address, for the audit log
+    public CompletableFuture<JoinResponse> serve(JoinRequest request, String caller) {
+        if (request.hasCaller() && Survey.problem(request.getCaller()).isEmpty()) {
+            var _ = callers.offer(request.getCaller());
+        }
+        var current = attempt;
+        var response = current == null ? null : current.serve(request, caller);
+        return response != null ? response : completedFuture(error("it is starting"));
+    }
+
+    private static JoinResponse error(String why) {
+        return JoinResponse.newBuilder().setError(why).setIsRetryable(true).build();
+    }
+
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    /// @param of the attempt that the step belongs to; it is skipped if that has ended
+    private synchronized void step(@Nullable Attempt of, Step step) {
+        if (end.isDone() || !Objects.equals(of, attempt)) {
+            return;
+        }
+        try {
+            step.run();
+        } catch (Exception failure) {
+            var last = attempt;
+            if (last != null) {
+                last.closeStores();
+            }
+            end.complete(failure);
+        }
+    }
+
+    /// One pass from the state of the directory to the end of the member that it starts.
+    private final class Attempt {
+        private final @Nullable Identity owner = machine.owner();
+        private final Intent intent = machine.intent(owner);
+        private final Map<List<Long>, JoinResponse> earlier = new LinkedHashMap<>();
+
+        private volatile Holdings holdings = new Empty();
+        private @Nullable Opened opened;
+        private volatile @Nullable Started member;
+        private volatile String problem = "";
+        private volatile boolean mayGrow;
+
+        private String logged = "";
+        private long waits;
+        private long firstWaitNanos;
+        private boolean isListening;
+        private boolean hasAsked;
+        private int looksInContact;
+
+        Attempt() throws Exception {}
+
+        void begin() throws Exception {
+            if (owner != null) {
+                open(intent.expected(owner));
+            } else if (intent.way() instanceof Discovery way && way.expectedVoters() > 0) {
+                listen();
+            }
+            decide(Survey.NONE);
+        }
+
+        private Opened open(Identity identity) throws Exception {
+            var directory = new Opened(machine.open(identity));
+            opened = directory;
+            holdings = directory.read(identity);
+            return directory;
+        }
+
+        void closeStores() {
+            if (opened != null) {
+                opened.close();
+            }
+        }
+
+        private void listen() throws Exception {
+            if (!isListening) {
+                isListening = true;
+                machine.listen();
+            }
+        }
+
+        private void decide(Survey responses) throws Exception {
+            var called = new ArrayList<JoinResponse>();
+            if (responses.action() == Action.DESCRIBE || member != null) {
+                for (var next = callers.poll(); next != null; next = callers.poll()) {
+                    called.add(next);
+                }
+            }
+            var survey =
+                    responses.with(
+                            responses.action() == Action.ADD ? List.of() : called,
+                            List.copyOf(earlier.values()),
+                            waits == 0 ? 0 : clock.nanoTime() - firstWaitNanos);
+            var running = member;
+            take(Rules.decide(intent, running == null ? holdings : look(running, survey), survey));
+            if (responses.action() == Action.DESCRIBE) {
+                responses.responses().forEach(this::remember);
+            }
+        }
+
+        private void remember(JoinResponse response) {
+            if (!response.hasNewcomer() && earlier.size() < DESCRIPTIONS_MAX) {
+                earlier.put(List.of(response.getCluster(), response.getMemberId()), response);
+            }
+        }
+
+        private void take(Decision decision) throws Exception {
+            switch (decision) {
+                case Ask ask -> ask(ask);
+                case Start start -> run(start);
+                case Restore(var identity) -> {
+                    machine.restore(identity);
+                    stopThen(Supervisor.this::start);
+                }
+                case Force _ -> {
+                    var cluster = requireNonNull(opened).force(intent, stopped(), machine);
+                    holdings = requireNonNull(opened).read(cluster);
+                    decide(Survey.NONE);
+                }
+                case Repair _ -> {
+                    requireNonNull(opened).repair(requireNonNull(stopped().damage()));
+                    run(new Start(stopped().identity(), ""));
+                }
+                case Wait(var reason) -> pause(reason);
+                case Refuse(var reason) -> throw new Refusal(reason);
+                case Resume(var committed, var why) -> resume(committed, why);
+                case Discard(var reason, var isReplaced) -> discard(reason, isReplaced);
+                case Yield(var reason) -> {
+                    var refusal = new Refusal(reason);
+                    try {
+                        requireNonNull(opened).files().setSuperseded(refusal.getMessage());
+                    } catch (IOException failure) {
+                        refusal.addSuppressed(failure);
+                    }
+                    throw refusal;
+                }
+            }
+        }
+
+        private Stopped stopped() {
+            return (Stopped) holdings;
+        }
+
+        /// A member that has just started does not vote before it has the responses, so it waits
+        /// for them no longer than it would stick to a leader anyway.
+        private void ask(Ask ask) throws Exception {
+            var nanosMax = member != null && !hasAsked ? intent.electionNanos() : SURVEY_NANOS_MAX;
+            var _ =
+                    Survey.take(machine.network(), ask, clock, nanosMax)
+                            .thenAccept(survey -> step(this, () -> decide(survey)));
+        }
+
+        private void pause(String reason) throws Exception {
+            problem = PrintableText.of(reason);
+            firstWaitNanos = waits == 0 ? clock.nanoTime() : firstWaitNanos;
+            if (waits++ % ATTEMPTS_PER_LOG_LINE == 0) {
+                log(holdings instanceof Empty ? Level.INFO : Level.WARN);
+            }
+            listen();
+            decideAfter(Math.min((1 + waits / 20) * RETRY_NANOS_MIN, RETRY_NANOS_MAX));
+        }
+
+        private void log(Level level) {
+            if (!problem.isEmpty() && !problem.equals(logged)) {
+                LOG.atLevel(level).log("{}", problem);
+            }
+            logged = problem;
+        }
+
+        private void decideAfter(long nanos) {
+            clock.schedule(() -> step(this, () -> decide(Survey.NONE)), nanos);
+        }
+
+        private void run(Start start) throws Exception {
+            if (!start.reason().isEmpty()) {
+                LOG.info("{}", PrintableText.of(start.reason()));
+            }
+            var isNew = holdings instanceof Empty;
+            var identity = start.identity();
+            var directory = opened != null ? opened : open(identity);
+            if (intent.forcesNew()
+                    && stopped().wasForced()
+                    && owner != null
+                    && owner.equals(identity)) {
+                LOG.warn(
+                        "ignoring cluster.force_new (--force-new-cluster), which the last start"
+                                + " also had: remove it. To force a new cluster again, delete"
+                                + " recovery/FORCED in the data directory");
+            }
+            var files = directory.files();
+            files.setForced(intent.forcesNew());
+            var predecessors = files.predecessors();
+            var stores = directory.release();
+            var log = (GuardedLog) stores.log();
+            var running = machine.start(identity, start.initialMembers(), stores);
+            log.follow(running.node()::state);
+            var started =
+                    new Started(
+                            identity,
+                            running,
+                            running.joinRequests(() -> permitGrowth(identity)),
+                            log,
+                            files,
+                            predecessors);
+            member = started;
+            problem = "";
+            if (!isNew && !stopped().isBlank()) {
+                running.node().trigger().requireEntry(Ballot.UNKNOWN);
+            }
+            tick(started);
+            decide(Survey.NONE);
+        }
+
+        private void tick(Started running) {
+            if (equals(attempt)) {
+                running.log.record();
+                clock.schedule(() -> tick(running), TICK_NANOS);
+            }
+        }
+
+        private Running look(Started running, Survey survey) {
+            var state = running.member.node().state();
+            if (survey.action() == null && !NotAMember.isRemoved(state)) {
+                var hasLeader = state.leaderContactAgeNanos() < intent.electionNanos();
+                looksInContact = hasLeader ? looksInContact + 1 : 0;
+            }
+            var isInContact = looksInContact >= LOOKS_IN_CONTACT;
+            return new Running(running.identity, state, running.describe(0), hasAsked, isInContact);
+        }
+
+        private void resume(EntryId committed, String why) {
+            var running = requireNonNull(member);
+            running.member.node().trigger().requireEntry(committed);
+            if (!hasAsked) {
+                running.member.leadIfAlone();
+            } else {
+                problem = PrintableText.of(why);
+                log(Level.WARN);
+            }
+            hasAsked = true;
+            running.member.health().setFindings(problem, running.log.dropped());
+            decideAfter(WATCH_NANOS);
+        }
+
+        private void discard(String reason, boolean isReplaced) {
+            LOG.info("discarding the data of this member, and starting again: {}", reason);
+            var node = requireNonNull(member).member.node();
+            stopThen(() -> {
+                if (isReplaced || Rules.isBlank(node.state())) {
+                    machine.discard();
+                }
+                start();
+            });
+        }
+
+        private void stopThen(Step next) {
+            attempt = null;
+            var _ = machine.stop().thenRunAsync(() -> step(null, next), clock);
+        }
+
+        /// Fails while this sole voter would found a second cluster after the loss of its disk, and
+        /// no operator would be there to stop it.
+        private CompletableFuture<?> permitGrowth(Identity self) {
+            if (mayGrow || !intent.mayFoundAlone()) {
+                return completedFuture(true);
+            }
+            var ask = new Ask(intent.contacts(), JoinRequest.getDefaultInstance());
+            var survey = new CompletableFuture<Survey>();
+            Step take =
+                    () -> {
+                        var _ =
+                                Survey.take(machine.network(), ask, clock, SURVEY_NANOS_MAX)
+                                        .thenAccept(survey::complete);
+                    };
+            clock.execute(() -> step(this, take));
+            return survey.thenCompose(all -> {
+                // Remembered, because a silent address takes longer than the caller waits.
+                mayGrow = !all.isComplete() || !all.without(self).responses().isEmpty();
+                return mayGrow ? completedFuture(true) : failedFuture(wouldFoundAgain());
+            });
+        }
+
+        private RequestFailure wouldFoundAgain() {
+            return RequestFailure.rejected(
+                    FailureCategory.CHANGE_REJECTED,
+                    ("%s at %s would found a second cluster if it lost its disk. Restart it with"
+                                    + " --join that lists the other machines, %s")
+                            .formatted(
+                                    intent.name(),
+                                    intent.address(),
+                                    intent.way() instanceof Discovery
+                                            ? "or with --expect set to the new size"
+                                            : "in place of cluster.bootstrap or the list of"
+                                                    + " initial members"));
+        }
+
+        /// Null if it has nothing to say.
+        @Nullable CompletableFuture<JoinResponse> serve(JoinRequest request, String caller) {
+            var running = member;
+            if (request.getAction() != Action.DESCRIBE) {
+                return running == null ? null : running.joins.serve(request, caller);
+            } else if (running != null) {
+                return completedFuture(running.describe(request.getCaller().getMemberId()));
+            } else if (holdings instanceof Stopped disk && disk.damage() != null) {
+                return completedFuture(error("its data is damaged"));
+            }
+            return holdings instanceof Empty
+                            && intent.way() instanceof Discovery way
+                            && way.expectedVoters() > 0
+                    ? completedFuture(
+                            JoinResponse.newBuilder()
+                                    .setNewcomer(Rules.newcomer(intent, way))
+                                    .build())
+                    : null;
+        }
+    }
+
+    private record Started(
+            Identity identity,
+            Member member,
+            JoinRequests joins,
+            GuardedLog log,
+            RecoveryFiles files,
+            List<Long> predecessors) {
+        /// @param caller the id of a member that wants to know whether it was removed
+        JoinResponse describe(long caller) {
+            var state = member.node().state();
+            var leader = NotAMember.isRemoved(state) ? null : state.leader();
+            var committed = state.committed();
+            var description =
+                    joins.list(state.membership()).toBuilder()
+                            .setMemberId(state.member().value())
+                            .setLeaderId(leader == null ? 0 : leader.value())
+                            .setIsForming(
+                                    state.logTrust() == LogTrust.UNPROVEN
+                                            && state.effective().index() == 1)
+                            .setIsCallerRemoved(
+                                    committed.membership().retired().stream()
+                                            .anyMatch(id -> id.value() == caller))
+                            .setMembershipIndex(committed.index())
+                            .setCommitted(Survey.entry(files.committed()))
+                            .addAllPredecessors(predecessors);
+            if (state.logTrust() == LogTrust.PROVEN && state.membership().isVoter(state.member())) {
+                description.setLast(Survey.entry(state.lastEntry()));
+            }
+            return description.build();
+        }
+    }
+}

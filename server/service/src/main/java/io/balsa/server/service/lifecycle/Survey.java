@@ -1,0 +1,224 @@
+package io.balsa.server.service.lifecycle;
+
+import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.joining;
+
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.MemberId;
+import io.balsa.raft.transport.Identity;
+import io.balsa.server.service.membership.Address;
+import io.balsa.server.service.request.FailureCauses;
+import io.balsa.server.service.runtime.Scheduler;
+import io.balsa.wire.v1.JoinRequest.Action;
+import io.balsa.wire.v1.JoinResponse;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Future;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// What other processes say. Each response may be stale.
+///
+/// @param action what they were asked; null if nothing has been asked for this decision
+/// @param responses also the descriptions of members that have called this process
+/// @param problems why there is no response, by address
+/// @param rejection an error that repeating the request would not change; empty if there is none
+/// @param earlier the latest description of each member that has responded before
+/// @param waitedNanos for how long this process has been deciding how to start
+record Survey(
+        @Nullable Action action,
+        List<JoinResponse> responses,
+        SortedMap<String, String> problems,
+        String rejection,
+        List<JoinResponse> earlier,
+        long waitedNanos) {
+    static final Survey NONE = new Survey(null, List.of(), new TreeMap<>(), "", List.of(), 0);
+
+    private static final String NO_RESPONSE = "no response";
+
+    /// Calls all addresses at once. Completes when all calls have ended or the time is up, and
+    /// never fails.
+    static CompletableFuture<Survey> take(
+            PeerNetwork network, Decision.Ask ask, Scheduler clock, long timeoutNanos) {
+        var calls = new ConcurrentSkipListMap<String, CompletableFuture<JoinResponse>>();
+        var ends = new ArrayList<CompletableFuture<?>>();
+        for (var name : ask.addresses()) {
+            calls.put(name.toString(), new CompletableFuture<>());
+            ends.add(
+                    network.callEach(name, ask.request())
+                            .thenCompose(resolved -> {
+                                calls.remove(name.toString());
+                                calls.putAll(resolved);
+                                return allEnded(resolved.values());
+                            }));
+        }
+        return clock.completeOnTimeout(allEnded(ends), false, timeoutNanos)
+                .thenApplyAsync(_ -> of(ask.request().getAction(), calls), clock);
+    }
+
+    private static CompletableFuture<Boolean> allEnded(
+            Collection<? extends CompletableFuture<?>> calls) {
+        return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+                .handle((_, _) -> true);
+    }
+
+    private static Survey of(Action action, Map<String, CompletableFuture<JoinResponse>> calls) {
+        var responses = new ArrayList<JoinResponse>();
+        var problems = new TreeMap<String, String>();
+        var rejection = "";
+        for (var entry : calls.entrySet()) {
+            var call = entry.getValue();
+            if (call.state() != Future.State.SUCCESS) {
+                var why = call.isDone() ? FailureCauses.of(call.exceptionNow()).getMessage() : null;
+                problems.put(entry.getKey(), NO_RESPONSE + (why == null ? "" : " (" + why + ")"));
+            } else if (problem(call.resultNow()).isEmpty()) {
+                responses.add(call.resultNow());
+            } else {
+                var response = call.resultNow();
+                problems.put(entry.getKey(), problem(response));
+                var isFinal = !response.getIsRetryable() && !response.getError().isEmpty();
+                rejection = isFinal ? response.getError() : rejection;
+            }
+        }
+        return new Survey(action, responses, problems, rejection, List.of(), 0);
+    }
+
+    /// Empty if the response can be used.
+    static String problem(JoinResponse response) {
+        try {
+            addresses(response).forEach(Address::parse);
+            response.getMembersList().forEach(member -> MemberId.of(member.getId()));
+            var _ = List.of(id(response.getLast()), id(response.getCommitted()));
+            return response.getError();
+        } catch (IllegalArgumentException | IllegalStateException malformed) {
+            return "invalid response: " + malformed.getMessage();
+        }
+    }
+
+    static EntryId id(JoinResponse.Entry entry) {
+        return new EntryId(entry.getTerm(), entry.getIndex());
+    }
+
+    static JoinResponse.Entry entry(EntryId id) {
+        return JoinResponse.Entry.newBuilder().setTerm(id.term()).setIndex(id.index()).build();
+    }
+
+    /// The peer addresses in a response.
+    static Stream<String> addresses(JoinResponse response) {
+        return response.hasNewcomer()
+                ? Stream.of(response.getNewcomer().getPeerAddress())
+                : response.getMembersList().stream().map(JoinResponse.Member::getPeerAddress);
+    }
+
+    /// A copy with what the supervisor knows besides.
+    Survey with(List<JoinResponse> callers, List<JoinResponse> earlier, long waitedNanos) {
+        var all = Stream.concat(responses.stream(), callers.stream()).toList();
+        return new Survey(action, all, problems, rejection, earlier, waitedNanos);
+    }
+
+    /// A copy without the responses of one member.
+    Survey without(Identity member) {
+        var others = responses.stream().filter(each -> !isFrom(each, member)).toList();
+        return new Survey(action, others, problems, rejection, earlier, waitedNanos);
+    }
+
+    static boolean isFrom(JoinResponse response, Identity member) {
+        return response.getCluster() == member.cluster()
+                && response.getMemberId() == member.member().value();
+    }
+
+    /// A copy in which a cluster with another name is a problem instead of a response.
+    Survey withNameOf(Intent intent) {
+        Predicate<JoinResponse> fits =
+                each -> each.hasNewcomer() || intent.hasNameOf(each.getCluster());
+        var all = new TreeMap<>(problems);
+        for (var other : responses.stream().filter(fits.negate()).toList()) {
+            all.put(
+                    "cluster %x".formatted(other.getCluster()),
+                    "it has another name: check cluster.name and the addresses");
+        }
+        return new Survey(
+                action,
+                responses.stream().filter(fits).toList(),
+                all,
+                rejection,
+                earlier.stream().filter(fits).toList(),
+                waitedNanos);
+    }
+
+    /// Whether every address has responded.
+    boolean isComplete() {
+        return problems.isEmpty();
+    }
+
+    /// Whether any process has responded, if only with an error.
+    boolean hasReachedAny() {
+        return !responses.isEmpty()
+                || problems.values().stream().anyMatch(why -> !why.startsWith(NO_RESPONSE));
+    }
+
+    String describeProblems() {
+        return problems.entrySet().stream()
+                .map(each -> each.getKey() + ": " + each.getValue())
+                .collect(joining("; "));
+    }
+
+    /// A response from the cluster that prevails for the process with this name. Null if no member
+    /// knows the members of its cluster.
+    ///
+    /// Clusters that have formed come first: one that lists the name, so that an election does not
+    /// send a returning member to another cluster, and then one with a leader. Those that are
+    /// forming rank by id alone, because all their members must agree on which one to dissolve.
+    @Nullable JoinResponse prevailing(String name) {
+        return responses.stream()
+                .filter(response -> response.getMembersCount() > 0)
+                .min(
+                        comparing(JoinResponse::getIsForming)
+                                .thenComparing(each -> each.getIsForming() || !lists(each, name))
+                                .thenComparing(
+                                        each -> each.getIsForming() || each.getLeaderId() == 0)
+                                .thenComparingLong(JoinResponse::getCluster))
+                .orElse(null);
+    }
+
+    private static boolean lists(JoinResponse response, String name) {
+        return !name.isEmpty()
+                && response.getMembersList().stream().anyMatch(each -> each.getName().equals(name));
+    }
+
+    /// The responses of the members of one cluster.
+    Stream<JoinResponse> from(long cluster) {
+        return responses.stream()
+                .filter(each -> !each.hasNewcomer() && each.getCluster() == cluster);
+    }
+
+    /// The latest entry that a member of this cluster has ever shown to be committed.
+    EntryId committed(long cluster) {
+        return Stream.concat(responses.stream(), earlier.stream())
+                .filter(each -> each.getCluster() == cluster)
+                .map(each -> id(each.getCommitted()))
+                .reduce(EntryId.NONE, BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+
+    /// The peer addresses of those that the members of a cluster take for their leader.
+    List<Address> leaders(long cluster) {
+        return from(cluster).flatMap(Survey::leader).distinct().map(Address::parse).toList();
+    }
+
+    private static Stream<String> leader(JoinResponse response) {
+        return response.getMembersList().stream()
+                .filter(member -> member.getId() == response.getLeaderId())
+                .map(JoinResponse.Member::getPeerAddress);
+    }
+}
