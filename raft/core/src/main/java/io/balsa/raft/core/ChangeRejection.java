@@ -35,8 +35,8 @@ public sealed interface ChangeRejection {
     /// The change would leave no voters.
     record EmptyMembership() implements ChangeRejection {}
 
-    /// Only `responsive` of the resulting `voters` are responding and proven. Without a majority,
-    /// neither this change nor anything after it could be committed.
+    /// Only `responsive` of the resulting `voters` are responding, proven and able to append.
+    /// Without a majority, neither this change nor anything after it could be committed.
     record NoMajorityLeft(int responsive, int voters) implements ChangeRejection {}
 
     /// The group has no such member, or the member does not have the role that the change requires.

@@ -230,9 +230,13 @@ final class Followers {
         return follower != null && isRecentlyActive(member) && follower.canWrite();
     }
 
-    /// Whether `member` is responsive and proven, so that a majority can rely on it.
+    /// Whether a majority can rely on `member`: it is responsive and proven, and can append.
     boolean counts(MemberId member) {
-        return isRecentlyActive(member) && !isUnproven(member);
+        var follower = progress.get(member);
+        return follower != null
+                && isHealthy(member)
+                && !follower.isUnproven()
+                && !follower.awaitsSnapshot();
     }
 
     /// Whether `member` has responded to a message sent within the last minimum election timeout.

@@ -94,7 +94,8 @@ public final class RejectionExceptions {
             case ChangeRejection.EmptyMembership() -> "the change would leave no voters";
             case ChangeRejection.NoMajorityLeft(var responsive, var voters) ->
                     ("only %d of the %d resulting voters are reachable and able to vote; start the"
-                                    + " others, or wait until they have caught up")
+                                    + " others, check their disks, or wait until they have"
+                                    + " caught up")
                             .formatted(responsive, voters);
             case ChangeRejection.MemberRelated about -> message(about);
             case ChangeRejection.TransferRelated about -> message(about);
