@@ -67,6 +67,11 @@ public final class Admin {
         return BlockingCalls.change(admin.remove(members));
     }
 
+    /// See [AsyncAdmin#removeWhenSafe].
+    public Membership removeWhenSafe(List<Long> members) {
+        return BlockingCalls.change(admin.removeWhenSafe(members));
+    }
+
     /// See [AsyncAdmin#move].
     public Membership move(List<MemberAddress> members) {
         return BlockingCalls.change(admin.move(members));

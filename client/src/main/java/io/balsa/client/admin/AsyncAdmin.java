@@ -164,9 +164,18 @@ public final class AsyncAdmin {
                 AdminServiceGrpc.getChangeMembershipMethod(), request::setExpected, request::build);
     }
 
-    /// Removes voters or learners. Their ids are never reused.
+    /// Removes voters or learners. Their ids are never reused. Fails at once if the remaining
+    /// voters have no quorum.
     public CompletableFuture<Membership> remove(List<Long> members) {
-        var request = RemoveRequest.newBuilder().addAllMembers(members);
+        return remove(RemoveRequest.newBuilder().addAllMembers(members));
+    }
+
+    /// Like [#remove], but the leader waits up to ten election timeouts for that quorum.
+    public CompletableFuture<Membership> removeWhenSafe(List<Long> members) {
+        return remove(RemoveRequest.newBuilder().addAllMembers(members).setWait(true));
+    }
+
+    private CompletableFuture<Membership> remove(RemoveRequest.Builder request) {
         return change(AdminServiceGrpc.getRemoveMethod(), request::setExpected, request::build);
     }
 

@@ -49,7 +49,7 @@ public sealed interface ChangeRejection {
     /// running, and its votes and acknowledgements must not be attributed to another member.
     record ReusedId(MemberId member) implements MemberRelated {}
 
-    /// The member to be promoted is behind, and either has been unresponsive for too long or the
+    /// A member to be promoted is behind, and either has been unresponsive for too long or the
     /// change was not allowed to wait. It stays a learner. Retry once it has caught up.
     record NotCaughtUp(MemberId member) implements MemberRelated {}
 

@@ -80,10 +80,11 @@ public sealed interface MembershipChange {
     record SetAddress(MemberId member, String address) implements MembershipChange {}
 
     /// Applies `change` only if it need not wait: all new voters have caught up, and a majority of
-    /// the resulting voters is responsive and proven. Otherwise it is rejected
+    /// the resulting voters is responsive, proven and able to append. Otherwise it is rejected
     /// ([ChangeRejection.NotCaughtUp], [ChangeRejection.NoMajorityLeft]).
     ///
-    /// If it adds learners with `autoPromote`, these count as unresponsive voters.
+    /// If it adds learners with `autoPromote`, these count as unresponsive voters. While such
+    /// learners wait, it adds another or removes a working voter only if the voters outnumber them.
     record Immediate(MembershipChange change) implements MembershipChange {}
 
     /// Several changes in this order, applied atomically.

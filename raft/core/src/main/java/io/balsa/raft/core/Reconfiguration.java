@@ -63,6 +63,10 @@ final class Reconfiguration {
         var outcome = what.appliedTo(current);
         if (what instanceof MembershipChange.Immediate
                 && outcome instanceof MembershipChange.Target(var target)) {
+            var awaited = awaitedLearner(current, target);
+            if (awaited != null) {
+                return new MembershipChange.Impossible(new ChangeRejection.NotCaughtUp(awaited));
+            }
             var missing = missing(target, expectedVoters(target));
             var isNew = state.now() - leadsSince < state.timing().electionMinNanos();
             if (missing != null) {
@@ -88,11 +92,30 @@ final class Reconfiguration {
             return new ChangeRejection.NotCaughtUp(lagging.getFirst());
         }
         var ready = target.voters();
-        ready.removeIf(
-                voter -> !voter.equals(state.self()) && !leaderState.followers().counts(voter));
+        ready.removeIf(voter -> !counts(voter));
         return ready.size() > voters / 2
                 ? null
                 : new ChangeRejection.NoMajorityLeft(ready.size(), voters);
+    }
+
+    private boolean counts(MemberId voter) {
+        return voter.equals(state.self()) || leaderState.followers().counts(voter);
+    }
+
+    /// A promotable learner that must catch up first, because the voters would not outnumber those
+    /// learners: etcd's rule of enough started members. Null if there is none. A voter that does
+    /// not count can always be removed, so that learners never keep a lost one from being replaced.
+    private @Nullable MemberId awaitedLearner(Membership current, Membership target) {
+        var isWorse =
+                !current.promotable().containsAll(target.promotable())
+                        || current.voters().stream()
+                                .anyMatch(voter -> !target.isVoter(voter) && counts(voter));
+        return isWorse && target.voters().size() <= target.promotable().size()
+                ? target.promotable().stream()
+                        .filter(current.promotable()::contains)
+                        .findFirst()
+                        .orElse(null)
+                : null;
     }
 
     /// A change that adds a promotable learner is judged as if all of those were voters already,

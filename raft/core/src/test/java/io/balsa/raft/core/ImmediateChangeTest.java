@@ -74,6 +74,16 @@ class ImmediateChangeTest {
     }
 
     @Test
+    void theOnlyVoterWaitsForItsSecondBeforeItAddsAThird() {
+        var leader = leaderOf(SELF);
+        change(leader, new AddLearners(at(FOUR), true));
+
+        change(leader, new Immediate(new AddLearners(at(FIVE), true)));
+
+        assertThat(rejections(leader)).containsExactly(new ChangeRejection.NotCaughtUp(FOUR));
+    }
+
+    @Test
     void theOnlyVoterCanGrow() {
         var leader = leaderOf(SELF);
 

@@ -82,23 +82,6 @@ final class MembershipChangeChecks {
         }
     }
 
-    /// Without a live quorum, neither this removal nor any later change could be committed.
-    static void removal(ClusterStatus clusterStatus, List<Long> ids) {
-        var left =
-                members(clusterStatus).stream()
-                        .filter(Member::isVoter)
-                        .filter(member -> !ids.contains(member.id()))
-                        .toList();
-        var up = left.stream().filter(member -> isUp(clusterStatus, member)).count();
-        if (!left.isEmpty() && up * 2 <= left.size()) {
-            throw CommandLineFailure.failed(
-                            ("of the %d voters that would remain, only %d can be reached: not"
-                                            + " a quorum.")
-                                    .formatted(left.size(), up))
-                    .hint("Restart the others first, or use --force.");
-        }
-    }
-
     static void transfer(ClusterStatus clusterStatus, long id) {
         var target = clusterStatus.member(id);
         if (target.filter(member -> !member.isVoter()).isPresent()) {

@@ -29,7 +29,8 @@ public final class RemoveCommand implements Callable<Integer> {
 
     @Option(
             names = "--force",
-            description = "Remove them even if the remaining reachable voters are not a quorum.")
+            description =
+                    "If the remaining voters have no quorum, wait for one instead of failing.")
     private boolean isForced;
 
     @Mixin private ClientCommandOptions options = new ClientCommandOptions();
@@ -39,11 +40,10 @@ public final class RemoveCommand implements Callable<Integer> {
         var command = spec.commandLine();
         try (var client = options.openClient(command.getErr())) {
             var ids = MemberIds.of(client, members);
-            if (!isForced) {
-                MembershipChangeChecks.removal(
-                        MembershipChangeChecks.poll(client, options.timeout()), ids);
-            }
-            var membership = client.admin("removing", admin -> admin.remove(ids));
+            var membership =
+                    client.admin(
+                            "removing",
+                            admin -> isForced ? admin.removeWhenSafe(ids) : admin.remove(ids));
             command.getOut()
                     .print(
                             MembershipFormatter.membership(

@@ -133,9 +133,8 @@ class ClusterCommandsIT {
                 "no recent contact with member");
         failed(
                 run("cluster remove %d -e %s".formatted(up, endpoints)),
-                "2 voters",
-                "only 1 can be reached",
-                "--force");
+                "only 1 of the 2 resulting voters",
+                "start the others");
     }
 
     /// Whether it is the leader, and has had no contact with `member` for so long that commands

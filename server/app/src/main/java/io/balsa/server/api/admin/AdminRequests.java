@@ -52,7 +52,7 @@ final class AdminRequests {
     }
 
     static Conditional of(RemoveRequest request) {
-        var remove = new ClusterChange.Remove(ids(request.getMembersList()));
+        var remove = new ClusterChange.Remove(ids(request.getMembersList()), request.getWait());
         return expecting(remove, request.hasExpected(), request.getExpected());
     }
 

@@ -54,7 +54,7 @@ public final class EtcdCluster {
     private final boolean isStrict;
 
     /// @param usualPeerUrl the URL of a peer address for which no other has been given
-    /// @param isStrict whether to reject changes that endanger the quorum
+    /// @param isStrict whether the leader rejects an addition or a removal that would have to wait
     public EtcdCluster(
             io.balsa.server.service.member.Member self,
             ResponseHeaders headers,
@@ -95,24 +95,14 @@ public final class EtcdCluster {
     private Request<MemberAddResponse> memberAdd(MemberAddRequest request) throws StatusException {
         var urls = peerUrls(request.getPeerURLsList());
         var address = urls.address().toString();
-        return withUrls(
-                        checked(new ClusterChange.AddNewMember(address, !request.getIsLearner())),
-                        urls)
+        var add = new ClusterChange.AddNewMember(address, !request.getIsLearner());
+        return withUrls(isStrict ? new ClusterChange.Immediate(add) : add, urls)
                 .map(entry ->
                         MemberAddResponse.newBuilder()
                                 .setHeader(header())
                                 .setMember(member(memberAt(urls, entry), entry.membership()))
                                 .addAllMembers(members(entry.membership()))
                                 .build());
-    }
-
-    private ClusterChange checked(ClusterChange change) {
-        if (isStrict) {
-            return new ClusterChange.Strict(change);
-        }
-        return change instanceof ClusterChange.Promote
-                ? new ClusterChange.Immediate(change)
-                : change;
     }
 
     /// The membership holds one address for each member. URLs that say more follow in the store.
@@ -143,7 +133,7 @@ public final class EtcdCluster {
 
     private Request<MemberRemoveResponse> memberRemove(MemberRemoveRequest request)
             throws StatusException {
-        return change(request.getID(), ClusterChange.Remove::new)
+        return change(request.getID(), ids -> new ClusterChange.Remove(ids, !isStrict))
                 .map(entry ->
                         MemberRemoveResponse.newBuilder()
                                 .setHeader(header())
@@ -153,7 +143,9 @@ public final class EtcdCluster {
 
     private Request<MemberPromoteResponse> memberPromote(MemberPromoteRequest request)
             throws StatusException {
-        return change(request.getID(), ClusterChange.Promote::new)
+        return change(
+                        request.getID(),
+                        ids -> new ClusterChange.Immediate(new ClusterChange.Promote(ids)))
                 .map(entry ->
                         MemberPromoteResponse.newBuilder()
                                 .setHeader(header())
@@ -167,16 +159,22 @@ public final class EtcdCluster {
             throws StatusException {
         var id = id(number);
         var wanted = change.apply(new TreeSet<>(Set.of(id)));
-        var request = changes.request(checked(wanted).unconditional());
+        var request = changes.request(wanted.unconditional());
         return request.withAction(call -> {
             var membership = store.state().membership();
             if (!membership.members().contains(id)) {
                 throw EtcdErrors.MEMBER_NOT_FOUND.asException();
             }
-            if (wanted instanceof ClusterChange.Promote && membership.isVoter(id)) {
+            if (wanted instanceof ClusterChange.Remove) {
+                return request.action().execute(call);
+            }
+            if (membership.isVoter(id)) {
                 throw MemberErrors.NOT_A_LEARNER.asException();
             }
-            return request.action().execute(call);
+            return request.action()
+                    .execute(call)
+                    .exceptionallyCompose(
+                            failure -> failedFuture(MemberErrors.ofPromotion(failure)));
         });
     }
 

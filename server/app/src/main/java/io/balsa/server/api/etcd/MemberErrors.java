@@ -30,11 +30,20 @@ final class MemberErrors {
                 : EtcdErrors.exception(failure);
     }
 
+    /// A learner that has not caught up is out of sync for its own promotion, and an unstarted
+    /// member for any other change.
+    static Throwable ofPromotion(Throwable failure) {
+        return FailureCauses.of(failure) instanceof RequestFailure known
+                        && known.rejection() instanceof ChangeRejection.NotCaughtUp
+                ? NOT_IN_SYNC.withCause(known).asException()
+                : failure;
+    }
+
     private static Status of(RequestFailure failure) {
         return switch (failure.rejection()) {
-            case ChangeRejection.NotCaughtUp _ -> NOT_IN_SYNC;
             case ChangeRejection.NoMajorityLeft _ -> UNHEALTHY;
-            case ChangeRejection.EmptyMembership _ -> TOO_FEW_MEMBERS;
+            case ChangeRejection.EmptyMembership _, ChangeRejection.NotCaughtUp _ ->
+                    TOO_FEW_MEMBERS;
             case ChangeRejection.MemberExists _ -> URL_EXISTS;
             case null ->
                     switch (failure.category()) {

@@ -15,7 +15,6 @@ import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
-import io.balsa.server.service.membership.ClusterChange.Immediate;
 import io.balsa.server.service.membership.ClusterChange.Remove;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.FailureCauses;
@@ -217,7 +216,7 @@ public final class Autopilot {
 
     private CompletableFuture<?> remove(MemberId id, String reason, RaftState state) {
         var who = describe(id, state);
-        var removal = new Immediate(new Remove(new TreeSet<>(Set.of(id))));
+        var removal = new Remove(new TreeSet<>(Set.of(id)), false);
         return member.admin
                 .submit(
                         new Conditional(removal, state.effective().id()),

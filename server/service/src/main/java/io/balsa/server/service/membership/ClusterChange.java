@@ -40,7 +40,7 @@ public sealed interface ClusterChange {
         }
     }
 
-    /// Replaces the set of voters.
+    /// Replaces the set of voters. It waits only if there are new ones.
     ///
     /// @param voters the voters with their addresses; an address may be empty for an existing
     ///   member
@@ -53,7 +53,10 @@ public sealed interface ClusterChange {
     }
 
     /// Removes voters and learners. Their ids are never used again.
-    record Remove(SortedSet<MemberId> members) implements ClusterChange {
+    ///
+    /// @param waits whether the leader waits for a majority of the remaining voters, instead of
+    ///   rejecting the request at once. It never removes a member without one
+    record Remove(SortedSet<MemberId> members, boolean waits) implements ClusterChange {
         public Remove {
             members = unmodifiableSortedSet(members);
         }
@@ -75,10 +78,6 @@ public sealed interface ClusterChange {
 
     /// Executes `request`, or rejects it if it would have to wait for a member.
     record Immediate(ClusterChange request) implements ClusterChange {}
-
-    /// Like [Immediate], and also rejects `request` if too few of the resulting voters have ever
-    /// started: etcd's strict reconfiguration check.
-    record Strict(ClusterChange request) implements ClusterChange {}
 
     /// A request, optionally conditional on the current membership.
     ///

@@ -10,7 +10,6 @@ import io.balsa.server.service.membership.ClusterChange.Move;
 import io.balsa.server.service.membership.ClusterChange.Promote;
 import io.balsa.server.service.membership.ClusterChange.Remove;
 import io.balsa.server.service.membership.ClusterChange.ReplaceVoters;
-import io.balsa.server.service.membership.ClusterChange.Strict;
 import io.balsa.server.service.membership.ClusterChange.Transfer;
 import io.balsa.server.service.request.FailureCategory;
 import io.balsa.server.service.request.RequestFailure;
@@ -23,7 +22,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Converts a request into a [MembershipChange], given the current membership.
+/// Converts a request into a [MembershipChange], given the current membership. Whether it is safe
+/// is decided only by the Raft core of the leader.
 final class MembershipChanges {
     private MembershipChanges() {}
 
@@ -35,37 +35,22 @@ final class MembershipChanges {
                     learner(new AddLearner(newId(membership), address, autoPromote, 0), membership);
             case Promote(var learners) -> new MembershipChange.Promote(learners);
             case ReplaceVoters(var voters, var retain) ->
-                    new MembershipChange.ReplaceVoters(reached(voters, membership), retain);
-            case Remove(var members) -> removal(members, membership);
+                    immediateUnless(
+                            !membership.voters().containsAll(voters.keySet()),
+                            new MembershipChange.ReplaceVoters(
+                                    reached(voters, membership), retain));
+            case Remove(var members, var waits) ->
+                    immediateUnless(waits, removal(members, membership));
             case Move(var addresses) -> move(addresses, membership);
             case Immediate(var inner) -> new MembershipChange.Immediate(of(inner, membership));
-            case Strict(var inner) -> strict(of(inner, membership), membership);
             case Transfer _ ->
                     throw new IllegalArgumentException(
                             "a leadership transfer is not a membership change");
         };
     }
 
-    /// A member that was added as a voter is a promotable learner until it has started, so it
-    /// counts as a voter that has not. A single voter may get a second one, or it could never grow.
-    private static MembershipChange strict(MembershipChange change, Membership membership)
-            throws RequestFailure {
-        if (!membership.isJoint()
-                && change.appliedTo(membership) instanceof MembershipChange.Target(var target)) {
-            var started = target.voters().size();
-            var unstarted = target.promotable().size();
-            var isWorse =
-                    started < membership.voters().size()
-                            || unstarted > membership.promotable().size();
-            var isFirstAddition = membership.voters().size() == 1 && unstarted == 1;
-            if (isWorse && started <= unstarted && !isFirstAddition) {
-                throw RequestFailure.rejected(
-                        FailureCategory.CHANGE_REJECTED,
-                        "only %d of %d voters would have started: start or remove the others first"
-                                .formatted(started, started + unstarted));
-            }
-        }
-        return new MembershipChange.Immediate(change);
+    private static MembershipChange immediateUnless(boolean waits, MembershipChange change) {
+        return waits ? change : new MembershipChange.Immediate(change);
     }
 
     /// Ids of removed members are never used again.
