@@ -13,6 +13,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.RaftState;
+import io.balsa.server.service.health.HealthMonitor;
 import io.balsa.server.service.membership.ClusterAdmin;
 import io.balsa.server.service.membership.ClusterChange.Conditional;
 import io.balsa.server.service.membership.ClusterChange.Remove;
@@ -21,6 +22,7 @@ import io.balsa.server.service.request.FailureCauses;
 import io.balsa.server.service.request.RequestFailure;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
+import io.balsa.wire.v1.ClusterHealth.Member.State;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +34,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.ToIntFunction;
 
 /// Does on the leader what an operator would: readmits members that return with an older copy of
 /// their data, removes dead members and the former selves of joining ones, and transfers leadership
@@ -40,7 +41,7 @@ import java.util.function.ToIntFunction;
 ///
 /// ## Invariants
 ///
-/// - A member that responds is never removed.
+/// - A member is removed only while the [HealthMonitor] calls it unreachable.
 /// - One member is removed at a time. A removal is conditional on the committed membership that it
 ///   was decided on, and is rejected unless a majority of the remaining voters responds.
 /// - A readmitted member counts towards no quorum until it has all committed entries.
@@ -50,6 +51,9 @@ import java.util.function.ToIntFunction;
 public final class Autopilot {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(250);
 
+    /// Two polls of the [HealthMonitor], so that one failed connection removes no member.
+    private static final long SUPERSEDED_NANOS = MILLISECONDS.toNanos(500);
+
     /// A transfer that fails has held up writes, so it is not repeated sooner than this.
     private static final long TRANSFER_PAUSE_NANOS = SECONDS.toNanos(5);
 
@@ -58,7 +62,7 @@ public final class Autopilot {
     private final AutopilotSettings settings;
     private final Parts member;
     private final Scheduler clock;
-    private final FollowerHealth health;
+    private final HealthMonitor health;
 
     private Set<MemberId> promotable = Set.of();
     private long transferTerm;
@@ -73,6 +77,7 @@ public final class Autopilot {
             RaftNode<?> node,
             ReplicatedStore store,
             ClusterAdmin admin,
+            HealthMonitor health,
             int priority,
             long electionNanos) {}
 
@@ -80,15 +85,13 @@ public final class Autopilot {
         this.settings = settings;
         this.member = member;
         this.clock = clock;
-        this.health = new FollowerHealth(member.electionNanos);
+        this.health = member.health;
     }
 
     /// Runs until the scheduler shuts down.
-    ///
-    /// @param priorities those of the other members; -1 if one is not known
-    public void start(ToIntFunction<MemberId> priorities) {
+    public void start() {
         if (settings.isEnabled() || member.priority < PRIORITY_MAX) {
-            clock.repeat(() -> poll(priorities), PERIOD_NANOS);
+            clock.repeat(this::poll, PERIOD_NANOS);
         }
     }
 
@@ -101,9 +104,8 @@ public final class Autopilot {
         return member.electionNanos;
     }
 
-    private void poll(ToIntFunction<MemberId> priorities) {
+    private void poll() {
         var state = member.node.state();
-        health.poll(state, PERIOD_NANOS);
         if (settings.isEnabled()) {
             logPromotions(state);
         }
@@ -112,7 +114,7 @@ public final class Autopilot {
         }
         var action = settings.isEnabled() ? repair(state) : null;
         if (action == null) {
-            action = yieldLeadership(state, priorities);
+            action = yieldLeadership(state);
         }
         if (action != null) {
             isBusy = true;
@@ -159,7 +161,7 @@ public final class Autopilot {
         var membership = state.membership();
         var hasSpareVoters = membership.voters().size() > settings.votersMin();
         for (var id : membership.members().reversed()) {
-            if (health.silentNanos(state, id) >= settings.deadNanos()
+            if (health.nanosIn(id, State.UNREACHABLE) >= settings.deadNanos()
                     && (hasSpareVoters || !membership.isVoter(id))) {
                 var seconds = NANOSECONDS.toSeconds(settings.deadNanos());
                 return remove(id, "it has not responded for %d s".formatted(seconds), state);
@@ -183,7 +185,7 @@ public final class Autopilot {
 
     /// Whether a member has responded recently. Call it on the scheduler thread of the leader.
     public boolean responds(MemberId other) {
-        return health.responds(member.node.state(), other);
+        return health.stateOf(other) != State.UNREACHABLE;
     }
 
     /// Removes the first of these members, provided that all of them are gone. Call it on the
@@ -192,14 +194,13 @@ public final class Autopilot {
     /// @param decidedOn the state in which they were found, with a committed membership
     public CompletableFuture<?> removeFirst(
             SortedMap<MemberId, Obstacle> obstacles, RaftState decidedOn) {
-        var state = member.node.state();
         for (var obstacle : obstacles.entrySet()) {
             var id = obstacle.getKey();
             var nanosMin =
                     obstacle.getValue().isSuperseded()
-                            ? PERIOD_NANOS
+                            ? SUPERSEDED_NANOS
                             : Math.max(member.electionNanos, settings.stabilizationNanos());
-            if (health.silentNanos(state, id) < nanosMin) {
+            if (health.nanosIn(id, State.UNREACHABLE) < nanosMin) {
                 return failedFuture(
                         RequestFailure.rejected(
                                 FailureCategory.CHANGE_REJECTED,
@@ -234,12 +235,12 @@ public final class Autopilot {
 
     /// The healthy voter with the highest priority, for a leader that shuts down. Null if all have
     /// the same, so that the longest log decides. Thread-safe.
-    public @Nullable MemberId successor(ToIntFunction<MemberId> priorities) {
+    public @Nullable MemberId successor() {
         var state = member.node.state();
         var healthy = new TreeMap<Integer, MemberId>();
         for (var voter : state.membership().voters()) {
-            var priority = priorities.applyAsInt(voter);
-            if (priority >= 0 && health.isHealthy(state, voter)) {
+            var priority = health.priorityOf(voter);
+            if (priority >= 0 && health.stateOf(voter) == State.UP) {
                 healthy.putIfAbsent(priority, voter);
             }
         }
@@ -248,17 +249,16 @@ public final class Autopilot {
 
     /// A leader with priority 0 was elected only because it had to be, and does not wait for the
     /// stabilization time. Null if there is nothing to do.
-    private @Nullable CompletableFuture<?> yieldLeadership(
-            RaftState state, ToIntFunction<MemberId> priorities) {
+    private @Nullable CompletableFuture<?> yieldLeadership(RaftState state) {
         var isPausing =
                 state.term() == transferTerm
                         && clock.nanoTime() - transferNanos < TRANSFER_PAUSE_NANOS;
         var nanosMin = member.priority == 0 ? 1 : Math.max(1, settings.stabilizationNanos());
         var best =
                 state.membership().voters().stream()
-                        .filter(voter -> health.healthyNanos(voter) >= nanosMin)
-                        .filter(voter -> priorities.applyAsInt(voter) > member.priority)
-                        .max(Comparator.comparingInt(priorities))
+                        .filter(voter -> health.priorityOf(voter) > member.priority)
+                        .filter(voter -> health.nanosIn(voter, State.UP) >= nanosMin)
+                        .max(Comparator.comparingInt(health::priorityOf))
                         .orElse(null);
         if (best == null || isPausing || !isSettled(state)) {
             return null;
@@ -269,7 +269,7 @@ public final class Autopilot {
                 "autopilot: transferring leadership to {}: its priority is {}, and this"
                         + " member's is {}",
                 describe(best, state),
-                priorities.applyAsInt(best),
+                health.priorityOf(best),
                 member.priority);
         return member.node.membership().transferLeadership(best);
     }

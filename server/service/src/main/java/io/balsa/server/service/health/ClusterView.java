@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// What one member knows about all members at one time. The leader judges them by their responses
 /// to Raft's messages, and any other member by their reports.
@@ -26,13 +27,64 @@ import java.util.SortedMap;
 /// @param reports one for each member, including this one
 /// @param overdueIndex a member lags if it has not applied this entry
 /// @param silenceNanosMax how long a follower may take to respond to the leader
+/// @param history the states at the earlier polls
 record ClusterView(
         RaftState state,
         boolean hasLeader,
         SortedMap<MemberId, Known> reports,
         Map<MemberId, MemberAttributes> attributes,
         long overdueIndex,
-        long silenceNanosMax) {
+        long silenceNanosMax,
+        History history) {
+
+    /// For how long a leader has seen each follower in its state. Time is counted in polls, and
+    /// from the start of the term, so neither a pause of this process nor an election is held
+    /// against a follower.
+    record History(long term, Map<MemberId, Streak> streaks) {
+        static final History NONE = new History(0, Map.of());
+    }
+
+    record Streak(State state, long nanos) {}
+
+    /// The history that includes this view, which is `pollNanos` later than the last one.
+    History nextHistory(long pollNanos) {
+        var streaks = new TreeMap<MemberId, Streak>();
+        for (var id : state.followers().keySet()) {
+            var now = stateOf(id);
+            streaks.put(id, new Streak(now, nanosIn(id, now) + pollNanos));
+        }
+        return new History(state.term(), streaks);
+    }
+
+    /// 0 unless the follower is in that state now, and was at the last poll.
+    long nanosIn(MemberId id, State wanted) {
+        var streak = history.term == state.term() ? history.streaks.get(id) : null;
+        return streak != null && streak.state == wanted && stateOf(id) == wanted ? streak.nanos : 0;
+    }
+
+    /// The state of a member. For a leader, a follower is unreachable until it has responded in
+    /// this term, unless it reports why it cannot.
+    State stateOf(MemberId id) {
+        var known = reports.get(id);
+        if (known == null) {
+            return State.UNREACHABLE;
+        }
+        var follower = progressOf(id);
+        if (follower != null) {
+            return followerState(id, follower, known);
+        }
+        var reported = reportedState(id, known);
+        var shouldRespond = reported == State.UP || reported == State.LAGGING;
+        return shouldRespond && state.followers().containsKey(id) ? State.UNREACHABLE : reported;
+    }
+
+    /// An election raises no alert: the verdict shows the reports of a follower until it has had
+    /// time to respond.
+    private State shownState(MemberId id, Known known) {
+        return progressOf(id) == null && nanosIn(id, State.UNREACHABLE) <= silenceNanosMax
+                ? reportedState(id, known)
+                : stateOf(id);
+    }
 
     static boolean isMember(RaftState state) {
         return state.membershipStatus() == MembershipStatus.VOTER
@@ -73,10 +125,7 @@ record ClusterView(
                         .setName(name(id))
                         .setVoter(state.membership().isVoter(id))
                         .setVersion(known.report().getVersion())
-                        .setState(
-                                follower == null
-                                        ? reportedState(known, contactNanos)
-                                        : followerState(id, follower, known));
+                        .setState(shownState(id, known));
         if (contactNanos != Long.MAX_VALUE) {
             member.setLastContactMsAgo(NANOSECONDS.toMillis(contactNanos));
         }
@@ -93,8 +142,7 @@ record ClusterView(
         return member.build();
     }
 
-    /// Null unless this member leads and has heard from that one in its term. Until then, a new
-    /// leader goes by the reports, as the followers do.
+    /// Null unless this member leads and has heard from that one in its term.
     private @Nullable FollowerStatus progressOf(MemberId id) {
         var follower = state.followers().get(id);
         var isUnheard =
@@ -111,8 +159,9 @@ record ClusterView(
                 : known.ageNanos();
     }
 
-    private State reportedState(Known known, long contactNanos) {
-        if (contactNanos > Math.min(PeerReports.FRESH_NANOS, known.disconnectedNanosAgo())) {
+    private State reportedState(MemberId id, Known known) {
+        if (reportAge(id, known)
+                > Math.min(PeerReports.FRESH_NANOS, known.disconnectedNanosAgo())) {
             return State.UNREACHABLE;
         }
         if (known.isFresh() && known.report().getState() != State.UP) {

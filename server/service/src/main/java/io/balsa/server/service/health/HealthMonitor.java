@@ -36,9 +36,9 @@ import java.util.function.Supplier;
 /// other members serve that verdict for as long as they follow that leader. A member without one
 /// assesses the reports that reach it, and names itself as the source.
 ///
-/// Nothing here is persisted, and nothing is decided by the verdict: a wrong one misleads an
-/// operator, but endangers no data. The reports also carry the times of the revisions that wait for
-/// the [ContinuousBackup].
+/// Nothing here is persisted. The leader's autopilot acts on the same [ClusterView], but only the
+/// Raft core decides whether a change is safe, so a wrong view endangers no data. The reports also
+/// carry the times of the revisions that wait for the [ContinuousBackup].
 public final class HealthMonitor {
     private static final long POLL_NANOS = MILLISECONDS.toNanos(250);
     private static final int POLLS_PER_REPORT = 4;
@@ -64,6 +64,8 @@ public final class HealthMonitor {
 
     /// The commit index of [#LAG_NANOS] ago.
     private volatile long overdueIndex;
+
+    private volatile ClusterView.History history = ClusterView.History.NONE;
 
     // Confined to the scheduler thread.
     private final ArrayDeque<Commit> commits = new ArrayDeque<>();
@@ -146,7 +148,18 @@ public final class HealthMonitor {
                 return verdict;
             }
         }
-        return assess(state);
+        return assess(view(state));
+    }
+
+    /// The state of a member now. Only the leader's is reliable.
+    public State stateOf(MemberId member) {
+        return view(parts.store.state()).stateOf(member);
+    }
+
+    /// For how long this leader has seen a follower in that state, at most since the start of its
+    /// term and without its own pauses. 0 if the follower is in another state now.
+    public long nanosIn(MemberId follower, State state) {
+        return view(parts.store.state()).nanosIn(follower, state);
     }
 
     /// The priority of another member as leader; -1 if it has not reported recently.
@@ -170,18 +183,21 @@ public final class HealthMonitor {
         return all;
     }
 
-    private ClusterHealth assess(RaftState state) {
+    private ClusterView view(RaftState state) {
         var known = new TreeMap<MemberId, Known>();
         state.membership().members().forEach(member -> known.put(member, peers.of(member)));
         known.replace(state.member(), Known.ofSelf(report(state).build()));
-        var view =
-                new ClusterView(
-                        state,
-                        parts.leader.hasLeader(),
-                        known,
-                        parts.store.members(),
-                        overdueIndex,
-                        timing.electionMaxNanos());
+        return new ClusterView(
+                state,
+                parts.leader.hasLeader(),
+                known,
+                parts.store.members(),
+                overdueIndex,
+                timing.electionMaxNanos(),
+                history);
+    }
+
+    private ClusterHealth assess(ClusterView view) {
         return new HealthAssessment(view, parts.store, usage, runtime.wallClock().instant())
                 .verdict(whyNoLeader);
     }
@@ -194,7 +210,9 @@ public final class HealthMonitor {
             recordCommit(state.commitIndex());
             measureStore();
         }
-        var verdict = state.member().equals(state.leader()) ? assess(state) : null;
+        var view = state.member().equals(state.leader()) ? view(state) : null;
+        var verdict = view == null ? null : assess(view);
+        history = view == null ? ClusterView.History.NONE : view.nextHistory(POLL_NANOS);
         log.update(verdict, runtime.scheduler().nanoTime());
         var summary = verdict == null ? List.of() : VerdictLog.summary(verdict);
         if ((isDue || !summary.equals(sentSummary)) && ClusterView.isMember(state)) {

@@ -149,7 +149,6 @@ public final class Member implements AutoCloseable {
         this.login = new Login(store, passwords(environment.tuning()), tokens, runtime.random());
         this.pipeline = pipeline(tokens);
         this.membership = membership(electionNanos);
-        this.autopilot = autopilot(raft);
         this.watches = WatchHub.start(replica, events, settings.watches(), runtime);
         this.removal = node.watchGroup(this::checkRemoval);
         this.leaderChanges = node.onLeaderChange(this::resumeRequestsIfLed);
@@ -164,6 +163,7 @@ public final class Member implements AutoCloseable {
         this.compactions = core.compactions;
         this.upkeep = startUpkeep(replica);
         this.health = startHealth(core);
+        this.autopilot = autopilot(raft);
     }
 
     private Leases.Limits leaseLimits(long electionNanos) {
@@ -206,7 +206,7 @@ public final class Member implements AutoCloseable {
             EarlySnapshots.start(member.store, node.trigger(), raft.snapshots().policy(), clock);
             var disk = member.upkeep.space();
             new QuotaReplication(member.store, () -> member.latest.quota(), disk, clock).start();
-            member.autopilot.start(member.health::priorityOf);
+            member.autopilot.start();
             return member;
         } catch (RuntimeException | Error failure) {
             node.close();
@@ -272,6 +272,7 @@ public final class Member implements AutoCloseable {
                         node,
                         store,
                         membership.admin(),
+                        health,
                         raft.options().priority(),
                         raft.timing().electionMinNanos());
         return new Autopilot(settings.autopilot(), parts, scheduler);
@@ -464,7 +465,7 @@ public final class Member implements AutoCloseable {
         if (settings.transferNanos() == 0 || !isNeeded || node.termination().isDone()) {
             return completedFuture(true);
         }
-        var successor = autopilot.successor(health::priorityOf);
+        var successor = autopilot.successor();
         var transfer =
                 successor == null
                         ? node.membership().transferLeadershipIfLeader()
