@@ -12,14 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/// Checks that a membership change is safe before requesting it.
+/// Explains at once why a promotion or a transfer would time out. The leader decides what is safe.
 final class MembershipChangeChecks {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(50);
-
-    /// A member that has not responded for this long, many heartbeat intervals, counts as down.
-    private static final long SILENCE_MILLIS_MAX = 5_000;
 
     private MembershipChangeChecks() {}
 
@@ -69,10 +66,11 @@ final class MembershipChangeChecks {
     }
 
     /// A learner that is down would delay its promotion, and later count as a voter.
-    static void promotion(ClusterStatus clusterStatus, List<Long> learners) {
+    static void promotion(
+            CommandLineClient client, ClusterStatus clusterStatus, List<Long> learners) {
         for (var id : learners) {
             var learner = clusterStatus.member(id).filter(member -> !member.isVoter());
-            if (learner.filter(member -> !isUp(clusterStatus, member)).isPresent()) {
+            if (learner.isPresent() && isUnreachable(client, clusterStatus, id)) {
                 throw CommandLineFailure.failed(
                                 ("the leader has had no recent contact with member %d, so it"
                                                 + " cannot catch up.")
@@ -82,7 +80,7 @@ final class MembershipChangeChecks {
         }
     }
 
-    static void transfer(ClusterStatus clusterStatus, long id) {
+    static void transfer(CommandLineClient client, ClusterStatus clusterStatus, long id) {
         var target = clusterStatus.member(id);
         if (target.filter(member -> !member.isVoter()).isPresent()) {
             throw CommandLineFailure.failed(
@@ -90,7 +88,7 @@ final class MembershipChangeChecks {
                                     .formatted(id))
                     .hint("Promote it with 'balsa cluster promote %d'.".formatted(id));
         }
-        if (target.filter(member -> !isUp(clusterStatus, member)).isPresent()) {
+        if (target.isPresent() && isUnreachable(client, clusterStatus, id)) {
             throw CommandLineFailure.failed(
                             ("the leader has had no recent contact with member %d, so it"
                                             + " cannot become leader.")
@@ -108,11 +106,14 @@ final class MembershipChangeChecks {
                         """);
     }
 
-    private static boolean isUp(ClusterStatus clusterStatus, Member member) {
-        return clusterStatus.isLeader(member.id())
-                || member.follower()
-                        .flatMap(Follower::lastContact)
-                        .filter(ago -> ago.toMillis() < SILENCE_MILLIS_MAX)
-                        .isPresent();
+    /// In the verdict of the leader, which has responded.
+    private static boolean isUnreachable(
+            CommandLineClient client, ClusterStatus clusterStatus, long id) {
+        var leader = clusterStatus.responsiveEndpoints().getFirst();
+        return client
+                .admin("querying the cluster's health", admin -> admin.health(leader))
+                .problems()
+                .stream()
+                .anyMatch(each -> each.member() == id && each.kind().equals("MEMBER_UNREACHABLE"));
     }
 }

@@ -29,7 +29,7 @@ public final class PromoteCommand implements Callable<Integer> {
         try (var client = options.openClient(command.getErr())) {
             var ids = MemberIds.of(client, learners);
             MembershipChangeChecks.promotion(
-                    MembershipChangeChecks.poll(client, options.timeout()), ids);
+                    client, MembershipChangeChecks.poll(client, options.timeout()), ids);
             var membership = client.admin("promoting", admin -> admin.promote(ids));
             command.getOut()
                     .print(

@@ -36,7 +36,7 @@ public final class TransferCommand implements Callable<Integer> {
         try (var client = options.openClient(command.getErr())) {
             var to = member == null ? 0 : MemberIds.of(client, member);
             MembershipChangeChecks.transfer(
-                    MembershipChangeChecks.poll(client, options.timeout()), to);
+                    client, MembershipChangeChecks.poll(client, options.timeout()), to);
             var transfer =
                     client.admin(
                             "transferring leadership",
