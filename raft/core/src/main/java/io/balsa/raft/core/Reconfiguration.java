@@ -110,12 +110,9 @@ final class Reconfiguration {
                 !current.promotable().containsAll(target.promotable())
                         || current.voters().stream()
                                 .anyMatch(voter -> !target.isVoter(voter) && counts(voter));
-        return isWorse && target.voters().size() <= target.promotable().size()
-                ? target.promotable().stream()
-                        .filter(current.promotable()::contains)
-                        .findFirst()
-                        .orElse(null)
-                : null;
+        var awaited = target.promotable().stream().filter(current.promotable()::contains);
+        var areTooMany = target.promotable().size() >= target.voters().size();
+        return isWorse && areTooMany ? awaited.findFirst().orElse(null) : null;
     }
 
     /// A change that adds a promotable learner is judged as if all of those were voters already,

@@ -6,7 +6,6 @@ import io.balsa.cli.member.CommandLineClient;
 import io.balsa.cli.terminal.CommandLineFailure;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.client.admin.Follower;
-import io.balsa.client.admin.Member;
 
 import java.time.Duration;
 import java.util.List;
@@ -51,31 +50,19 @@ final class MembershipChangeChecks {
     }
 
     private static boolean hasContactWithAll(ClusterStatus clusterStatus) {
-        return members(clusterStatus).stream()
+        return clusterStatus.leader().stream()
+                .flatMap(leader -> leader.membership().members().stream())
                 .allMatch(member ->
                         clusterStatus.isLeader(member.id())
                                 || member.follower().flatMap(Follower::lastContact).isPresent());
-    }
-
-    /// The leader's view of the members; empty if it did not respond.
-    private static List<Member> members(ClusterStatus clusterStatus) {
-        return clusterStatus
-                .leader()
-                .map(leader -> leader.membership().members())
-                .orElse(List.of());
     }
 
     /// A learner that is down would delay its promotion, and later count as a voter.
     static void promotion(
             CommandLineClient client, ClusterStatus clusterStatus, List<Long> learners) {
         for (var id : learners) {
-            var learner = clusterStatus.member(id).filter(member -> !member.isVoter());
-            if (learner.isPresent() && isUnreachable(client, clusterStatus, id)) {
-                throw CommandLineFailure.failed(
-                                ("the leader has had no recent contact with member %d, so it"
-                                                + " cannot catch up.")
-                                        .formatted(id))
-                        .hint("Start it, and check that it responds in 'balsa cluster status'.");
+            if (clusterStatus.member(id).filter(member -> !member.isVoter()).isPresent()) {
+                checkReachable(client, clusterStatus, id, "catch up");
             }
         }
     }
@@ -88,12 +75,8 @@ final class MembershipChangeChecks {
                                     .formatted(id))
                     .hint("Promote it with 'balsa cluster promote %d'.".formatted(id));
         }
-        if (target.isPresent() && isUnreachable(client, clusterStatus, id)) {
-            throw CommandLineFailure.failed(
-                            ("the leader has had no recent contact with member %d, so it"
-                                            + " cannot become leader.")
-                                    .formatted(id))
-                    .hint("Check the members with 'balsa cluster status'.");
+        if (target.isPresent()) {
+            checkReachable(client, clusterStatus, id, "become leader");
         }
     }
 
@@ -106,14 +89,19 @@ final class MembershipChangeChecks {
                         """);
     }
 
-    /// In the verdict of the leader, which has responded.
-    private static boolean isUnreachable(
-            CommandLineClient client, ClusterStatus clusterStatus, long id) {
+    /// Goes by the verdict of the leader, which has responded.
+    private static void checkReachable(
+            CommandLineClient client, ClusterStatus clusterStatus, long id, String goal) {
         var leader = clusterStatus.responsiveEndpoints().getFirst();
-        return client
-                .admin("querying the cluster's health", admin -> admin.health(leader))
-                .problems()
-                .stream()
-                .anyMatch(each -> each.member() == id && each.kind().equals("MEMBER_UNREACHABLE"));
+        var health = client.admin("querying the cluster's health", admin -> admin.health(leader));
+        for (var problem : health.problems()) {
+            if (problem.member() == id && problem.kind().equals("MEMBER_UNREACHABLE")) {
+                throw CommandLineFailure.failed(
+                                ("the leader has had no recent contact with member %d, so it"
+                                                + " cannot %s.")
+                                        .formatted(id, goal))
+                        .hint("Start it, and check that it responds in 'balsa cluster status'.");
+            }
+        }
     }
 }

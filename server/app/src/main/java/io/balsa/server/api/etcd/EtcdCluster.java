@@ -165,16 +165,12 @@ public final class EtcdCluster {
             if (!membership.members().contains(id)) {
                 throw EtcdErrors.MEMBER_NOT_FOUND.asException();
             }
-            if (wanted instanceof ClusterChange.Remove) {
-                return request.action().execute(call);
-            }
-            if (membership.isVoter(id)) {
+            var isPromotion = !(wanted instanceof ClusterChange.Remove);
+            if (isPromotion && membership.isVoter(id)) {
                 throw MemberErrors.NOT_A_LEARNER.asException();
             }
-            return request.action()
-                    .execute(call)
-                    .exceptionallyCompose(
-                            failure -> failedFuture(MemberErrors.ofPromotion(failure)));
+            var changed = request.action().execute(call);
+            return isPromotion ? changed.exceptionallyCompose(MemberErrors::ofPromotion) : changed;
         });
     }
 

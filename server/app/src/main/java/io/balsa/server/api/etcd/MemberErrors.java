@@ -6,6 +6,8 @@ import io.balsa.server.service.request.RequestFailure;
 import io.grpc.Status;
 import io.grpc.StatusException;
 
+import java.util.concurrent.CompletableFuture;
+
 /// Converts failures of etcd's membership service. Its clients match on these messages.
 final class MemberErrors {
     static final Status BAD_URLS = etcd(Status.INVALID_ARGUMENT, "given member URLs are invalid");
@@ -32,11 +34,11 @@ final class MemberErrors {
 
     /// A learner that has not caught up is out of sync for its own promotion, and an unstarted
     /// member for any other change.
-    static Throwable ofPromotion(Throwable failure) {
-        return FailureCauses.of(failure) instanceof RequestFailure known
-                        && known.rejection() instanceof ChangeRejection.NotCaughtUp
-                ? NOT_IN_SYNC.withCause(known).asException()
-                : failure;
+    static <T> CompletableFuture<T> ofPromotion(Throwable failure) {
+        var isBehind =
+                FailureCauses.of(failure) instanceof RequestFailure known
+                        && known.rejection() instanceof ChangeRejection.NotCaughtUp;
+        return CompletableFuture.failedFuture(isBehind ? NOT_IN_SYNC.asException() : failure);
     }
 
     private static Status of(RequestFailure failure) {

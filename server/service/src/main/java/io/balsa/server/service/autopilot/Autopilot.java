@@ -51,9 +51,6 @@ import java.util.concurrent.CompletableFuture;
 public final class Autopilot {
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(250);
 
-    /// Two polls of the [HealthMonitor], so that one failed connection removes no member.
-    private static final long SUPERSEDED_NANOS = MILLISECONDS.toNanos(500);
-
     /// A transfer that fails has held up writes, so it is not repeated sooner than this.
     private static final long TRANSFER_PAUSE_NANOS = SECONDS.toNanos(5);
 
@@ -62,7 +59,6 @@ public final class Autopilot {
     private final AutopilotSettings settings;
     private final Parts member;
     private final Scheduler clock;
-    private final HealthMonitor health;
 
     private Set<MemberId> promotable = Set.of();
     private long transferTerm;
@@ -85,7 +81,6 @@ public final class Autopilot {
         this.settings = settings;
         this.member = member;
         this.clock = clock;
-        this.health = member.health;
     }
 
     /// Runs until the scheduler shuts down.
@@ -161,7 +156,7 @@ public final class Autopilot {
         var membership = state.membership();
         var hasSpareVoters = membership.voters().size() > settings.votersMin();
         for (var id : membership.members().reversed()) {
-            if (health.nanosIn(id, State.UNREACHABLE) >= settings.deadNanos()
+            if (member.health.nanosIn(id, State.UNREACHABLE) >= settings.deadNanos()
                     && (hasSpareVoters || !membership.isVoter(id))) {
                 var seconds = NANOSECONDS.toSeconds(settings.deadNanos());
                 return remove(id, "it has not responded for %d s".formatted(seconds), state);
@@ -185,7 +180,7 @@ public final class Autopilot {
 
     /// Whether a member has responded recently. Call it on the scheduler thread of the leader.
     public boolean responds(MemberId other) {
-        return health.stateOf(other) != State.UNREACHABLE;
+        return member.health.stateOf(other) != State.UNREACHABLE;
     }
 
     /// Removes the first of these members, provided that all of them are gone. Call it on the
@@ -198,9 +193,9 @@ public final class Autopilot {
             var id = obstacle.getKey();
             var nanosMin =
                     obstacle.getValue().isSuperseded()
-                            ? SUPERSEDED_NANOS
+                            ? 2 * PERIOD_NANOS // One failed connection removes no member.
                             : Math.max(member.electionNanos, settings.stabilizationNanos());
-            if (health.nanosIn(id, State.UNREACHABLE) < nanosMin) {
+            if (member.health.nanosIn(id, State.UNREACHABLE) < nanosMin) {
                 return failedFuture(
                         RequestFailure.rejected(
                                 FailureCategory.CHANGE_REJECTED,
@@ -239,8 +234,8 @@ public final class Autopilot {
         var state = member.node.state();
         var healthy = new TreeMap<Integer, MemberId>();
         for (var voter : state.membership().voters()) {
-            var priority = health.priorityOf(voter);
-            if (priority >= 0 && health.stateOf(voter) == State.UP) {
+            var priority = member.health.priorityOf(voter);
+            if (priority >= 0 && member.health.stateOf(voter) == State.UP) {
                 healthy.putIfAbsent(priority, voter);
             }
         }
@@ -256,9 +251,9 @@ public final class Autopilot {
         var nanosMin = member.priority == 0 ? 1 : Math.max(1, settings.stabilizationNanos());
         var best =
                 state.membership().voters().stream()
-                        .filter(voter -> health.priorityOf(voter) > member.priority)
-                        .filter(voter -> health.nanosIn(voter, State.UP) >= nanosMin)
-                        .max(Comparator.comparingInt(health::priorityOf))
+                        .filter(voter -> member.health.priorityOf(voter) > member.priority)
+                        .filter(voter -> member.health.nanosIn(voter, State.UP) >= nanosMin)
+                        .max(Comparator.comparingInt(member.health::priorityOf))
                         .orElse(null);
         if (best == null || isPausing || !isSettled(state)) {
             return null;
@@ -269,7 +264,7 @@ public final class Autopilot {
                 "autopilot: transferring leadership to {}: its priority is {}, and this"
                         + " member's is {}",
                 describe(best, state),
-                health.priorityOf(best),
+                member.health.priorityOf(best),
                 member.priority);
         return member.node.membership().transferLeadership(best);
     }

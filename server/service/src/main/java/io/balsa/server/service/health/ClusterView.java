@@ -27,7 +27,7 @@ import java.util.TreeMap;
 /// @param reports one for each member, including this one
 /// @param overdueIndex a member lags if it has not applied this entry
 /// @param silenceNanosMax how long a follower may take to respond to the leader
-/// @param history the states at the earlier polls
+/// @param streaks those of the followers at the last poll
 record ClusterView(
         RaftState state,
         boolean hasLeader,
@@ -35,31 +35,27 @@ record ClusterView(
         Map<MemberId, MemberAttributes> attributes,
         long overdueIndex,
         long silenceNanosMax,
-        History history) {
+        Map<MemberId, Streak> streaks) {
 
-    /// For how long a leader has seen each follower in its state. Time is counted in polls, and
-    /// from the start of the term, so neither a pause of this process nor an election is held
-    /// against a follower.
-    record History(long term, Map<MemberId, Streak> streaks) {
-        static final History NONE = new History(0, Map.of());
-    }
+    /// For how long a leader has seen a follower in a state. Time is counted in polls, and from the
+    /// start of the term, so neither a pause of this process nor an election is held against it.
+    record Streak(long term, State state, long nanos) {}
 
-    record Streak(State state, long nanos) {}
-
-    /// The history that includes this view, which is `pollNanos` later than the last one.
-    History nextHistory(long pollNanos) {
-        var streaks = new TreeMap<MemberId, Streak>();
+    /// The streaks that include this view, which is `pollNanos` later than the last one.
+    Map<MemberId, Streak> nextStreaks(long pollNanos) {
+        var next = new TreeMap<MemberId, Streak>();
         for (var id : state.followers().keySet()) {
             var now = stateOf(id);
-            streaks.put(id, new Streak(now, nanosIn(id, now) + pollNanos));
+            next.put(id, new Streak(state.term(), now, nanosIn(id, now) + pollNanos));
         }
-        return new History(state.term(), streaks);
+        return next;
     }
 
     /// 0 unless the follower is in that state now, and was at the last poll.
     long nanosIn(MemberId id, State wanted) {
-        var streak = history.term == state.term() ? history.streaks.get(id) : null;
-        return streak != null && streak.state == wanted && stateOf(id) == wanted ? streak.nanos : 0;
+        var streak = streaks.getOrDefault(id, new Streak(0, wanted, 0));
+        var isCurrent = streak.term == state.term();
+        return isCurrent && streak.state == wanted && stateOf(id) == wanted ? streak.nanos : 0;
     }
 
     /// The state of a member. For a leader, a follower is unreachable until it has responded in

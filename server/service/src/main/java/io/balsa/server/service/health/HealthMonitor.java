@@ -65,7 +65,7 @@ public final class HealthMonitor {
     /// The commit index of [#LAG_NANOS] ago.
     private volatile long overdueIndex;
 
-    private volatile ClusterView.History history = ClusterView.History.NONE;
+    private volatile Map<MemberId, ClusterView.Streak> streaks = Map.of();
 
     // Confined to the scheduler thread.
     private final ArrayDeque<Commit> commits = new ArrayDeque<>();
@@ -194,7 +194,7 @@ public final class HealthMonitor {
                 parts.store.members(),
                 overdueIndex,
                 timing.electionMaxNanos(),
-                history);
+                streaks);
     }
 
     private ClusterHealth assess(ClusterView view) {
@@ -212,7 +212,7 @@ public final class HealthMonitor {
         }
         var view = state.member().equals(state.leader()) ? view(state) : null;
         var verdict = view == null ? null : assess(view);
-        history = view == null ? ClusterView.History.NONE : view.nextHistory(POLL_NANOS);
+        streaks = view == null ? Map.of() : view.nextStreaks(POLL_NANOS);
         log.update(verdict, runtime.scheduler().nanoTime());
         var summary = verdict == null ? List.of() : VerdictLog.summary(verdict);
         if ((isDue || !summary.equals(sentSummary)) && ClusterView.isMember(state)) {
