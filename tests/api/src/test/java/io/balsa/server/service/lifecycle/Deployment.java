@@ -144,11 +144,11 @@ final class Deployment {
     }
 
     private void found(int size) {
-        var founders = size > 1 || way == Way.DISCOVERY ? all() : List.of(first);
-        founders.forEach(SimulatedServer::start);
+        var initial = size > 1 || way == Way.DISCOVERY ? all() : List.of(first);
+        initial.forEach(SimulatedServer::start);
         if (way == Way.INIT) {
             var voters = new TreeMap<MemberId, String>();
-            founders.forEach(
+            initial.forEach(
                     each -> voters.put(each.id(), each.config().node().advertised().toString()));
             members.await(first.running().member().membership().admin().bootstrap(voters));
         }
