@@ -46,6 +46,7 @@ class LockRecipesTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
     private final SimulatedServer member = members.alone();
     private int calls;
+    private int holders;
     private final ClientOptions options =
             ClientOptions.of(member.address()).withObserver(_ -> calls++);
     private final BalsaClient client = members.client().javaClient(options);
@@ -341,7 +342,8 @@ class LockRecipesTest {
         var turns =
                 Stream.generate(() -> kind.acquisition.apply(recipes, "x"))
                         .limit(count)
-                        .map(turn -> turn.thenCompose(held -> gate.thenCompose(_ -> work(held))))
+                        .map(turn ->
+                                turn.thenCompose(held -> gate.thenCompose(_ -> work(kind, held))))
                         .toList();
         members.await(() -> count("x/") == count);
         members.advance(Duration.ofSeconds(1));
@@ -353,9 +355,10 @@ class LockRecipesTest {
         assertThat(calls).isLessThanOrEqualTo(5 * count);
     }
 
-    private CompletableFuture<Void> work(HeldLock held) {
+    private CompletableFuture<Void> work(Kind kind, HeldLock held) {
+        assertThat(++holders).as("holders").isLessThanOrEqualTo(kind == Kind.PERMIT ? 2 : 1);
         var done = new CompletableFuture<Void>();
         members.client().startAfter(Duration.ofMillis(2).toNanos(), () -> done.complete(null));
-        return done.thenCompose(_ -> held.release());
+        return done.thenRun(() -> holders--).thenCompose(_ -> held.release());
     }
 }
