@@ -38,20 +38,21 @@ class ReloadTest {
     }
 
     @Test
-    void nospaceEndsWhenAllMembersHaveRaisedTheirQuota() throws Exception {
+    void nospaceEndsWhenAMajorityHasRaisedTheirQuota() throws Exception {
         var servers = members.three(Map.of("limits.store_bytes_max", "100000"));
         var client = new StoreClient(members, members.leader(servers));
         for (var i = 0; i < 10; i++) {
             client.put("key", VALUE);
         }
+        members.advance(Duration.ofSeconds(1)); // The voters replicate their quotas.
 
-        for (var server : servers) {
+        for (var server : servers.subList(0, 2)) {
             assertThatThrownBy(() -> client.put("key", VALUE)).hasMessageContaining("space");
             reload(server, Map.of("limits.store_bytes_max", "1000000"));
         }
 
         client.put("key", VALUE);
-        reload(servers.getLast(), Map.of("limits.store_bytes_max", "100000"));
+        reload(servers.getFirst(), Map.of("limits.store_bytes_max", "100000"));
         assertThatThrownBy(() -> client.put("key", VALUE)).hasMessageContaining("space");
     }
 

@@ -313,7 +313,7 @@ public record ServerConfig(
             StoreLimits store,
             NodeLimits member) {}
 
-    /// The storage quotas. The smallest values of all members apply.
+    /// The storage quotas. Puts are rejected once half of the voters have reached theirs.
     ///
     /// @param quota its `bytes` are 0 for as many as fit the disk
     /// @param leasesMax the maximum number of leases

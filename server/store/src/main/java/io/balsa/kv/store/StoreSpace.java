@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /// How much space a store takes, and whether it may take more. Sizes are logical and limits are
-/// replicated, so all members reject the same writes. Each member has a quota of its own, and the
-/// smallest applies, because every member must hold the whole store. Confined to the apply thread,
-/// except where noted.
+/// replicated, so all members reject the same writes. Each voter has a quota of its own. Puts are
+/// rejected once so many are reached that the other voters are no majority: 1 of 2, 2 of 3, 3 of 5.
+/// The store knows the voters only by their [#quotas], which include [Quota#UNKNOWN] ones. Confined
+/// to the apply thread, except where noted.
 public final class StoreSpace {
     /// The memory of a key in the index, beyond its bytes. Part of the format: must never differ
     /// between members.
@@ -23,7 +25,7 @@ public final class StoreSpace {
 
     private final MvccStore store;
     private volatile SortedMap<MemberId, Quota> quotas = Collections.emptySortedMap();
-    private volatile Quota smallest = Quota.NONE;
+    private volatile Quota effective = Quota.NONE;
     private long quotasDigest;
     private boolean rejectsPuts;
     private volatile @Nullable Problem noSpace;
@@ -66,9 +68,10 @@ public final class StoreSpace {
         return quotas;
     }
 
-    /// The limits on [#sizeBytes] and [#indexBytes]: the smallest of all [#quotas]. Thread-safe.
+    /// The limits on [#sizeBytes] and [#indexBytes]: each is the lowest that stops puts by itself.
+    /// Thread-safe.
     public Quota quota() {
-        return smallest;
+        return effective;
     }
 
     /// Whether an operator has raised the `NOSPACE` alarm.
@@ -88,7 +91,7 @@ public final class StoreSpace {
         return noSpace;
     }
 
-    /// A member whose quota is reached, or null. Thread-safe.
+    /// If quotas make the store full, a member whose quota is reached; otherwise null. Thread-safe.
     public @Nullable MemberId fullMember() {
         return fullMember;
     }
@@ -97,6 +100,8 @@ public final class StoreSpace {
         var changed = new TreeMap<>(quotas);
         if (quota.equals(Quota.NONE)) {
             changed.remove(member);
+        } else if (quota.equals(Quota.UNKNOWN)) {
+            changed.putIfAbsent(member, quota);
         } else {
             changed.put(member, quota);
         }
@@ -104,8 +109,13 @@ public final class StoreSpace {
     }
 
     void setQuotas(SortedMap<MemberId, Quota> all) {
-        smallest = all.values().stream().reduce(Quota.NONE, Quota::min);
         quotas = Collections.unmodifiableSortedMap(all);
+        var fullDisks = all.values().stream().filter(Quota::isDiskFull).count();
+        effective =
+                new Quota(
+                        effective(Quota::bytes),
+                        effective(Quota::indexBytes),
+                        fullDisks >= blockingVoters());
         quotasDigest = 0;
         all.forEach((member, quota) -> {
             quotasDigest = StateHash.mix(quotasDigest, member.value());
@@ -116,27 +126,48 @@ public final class StoreSpace {
         });
     }
 
+    /// The fewest voters without which the others are no majority.
+    private int blockingVoters() {
+        return Math.max(1, Math.ceilDiv(quotas.size(), 2));
+    }
+
+    private long effective(ToLongFunction<Quota> limit) {
+        return quotas.values().stream()
+                .filter(quota -> !quota.equals(Quota.UNKNOWN))
+                .mapToLong(limit)
+                .filter(bytes -> bytes > 0)
+                .sorted()
+                .skip(blockingVoters() - 1L)
+                .findFirst()
+                .orElse(0);
+    }
+
     void rejectPuts(boolean isRejecting) {
         rejectsPuts = isRejecting;
     }
 
     /// Called after each change of the sizes or the limits.
     void compareWithQuota() {
-        var problem =
-                rejectsPuts ? Problem.ALARM_RAISED : smallest.problem(sizeBytes(), indexBytes());
-        if (problem != null || noSpace != null) {
-            fullMember = problem == null ? null : firstWith(problem);
-            noSpace = problem;
-        }
-    }
-
-    private @Nullable MemberId firstWith(Problem problem) {
+        var sizeBytes = sizeBytes();
+        var indexBytes = indexBytes();
+        var reached = 0;
+        MemberId member = null;
+        Problem problem = null;
         for (var quota : quotas.entrySet()) {
-            if (quota.getValue().problem(sizeBytes(), indexBytes()) == problem) {
-                return quota.getKey();
+            var own = quota.getValue().problem(sizeBytes, indexBytes);
+            if (own != null && reached++ == 0) {
+                member = quota.getKey();
+                problem = own;
             }
         }
-        return null;
+        if (rejectsPuts || reached < blockingVoters()) {
+            member = null;
+            problem = rejectsPuts ? Problem.ALARM_RAISED : null;
+        }
+        if (problem != null || noSpace != null) {
+            fullMember = member;
+            noSpace = problem;
+        }
     }
 
     /// The digest of the quotas and the alarm.

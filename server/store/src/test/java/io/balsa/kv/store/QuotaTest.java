@@ -24,6 +24,8 @@ import io.balsa.raft.core.MemberId;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -70,7 +72,7 @@ class QuotaTest {
     }
 
     @Test
-    void theSmallestQuotaOfAllMembersAppliesAlsoAfterASnapshot() throws Exception {
+    void theSmallerQuotaOfTwoVotersAppliesAlsoAfterASnapshot() throws Exception {
         store.apply(CommandFormat.encode(new SetQuota(SECOND, new Quota(0, 1))));
         assertThat(store.apply(put("a"))).isEqualTo(full());
         assertThat(store.store.space().fullMember()).isEqualTo(FIRST);
@@ -86,6 +88,35 @@ class QuotaTest {
 
         assertThat(store.store.space().quotas()).containsOnlyKeys(FIRST);
         assertThat(store.apply(put("a"))).isInstanceOf(PutResult.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 1", "3, 2", "4, 2", "5, 3"})
+    void isFullOnceTheOtherVotersAreNoMajority(int voters, int blocking) throws Exception {
+        var reached = List.of(new Quota(1, 0), new Quota(0, 1), new Quota(0, 0, true));
+        setQuota(1, Quota.NONE);
+        for (var id = 1; id <= voters; id++) {
+            setQuota(id, Quota.UNKNOWN);
+        }
+
+        for (var id = 1; id <= blocking; id++) {
+            assertThat(store.store.space().isFull()).isFalse();
+            setQuota(id, reached.get(id - 1));
+        }
+
+        assertThat(store.apply(put("a"))).isEqualTo(full());
+        assertThat(Snapshots.install(store.store, new KvStore()).space().isFull()).isTrue();
+    }
+
+    @Test
+    void aLatePlaceholderDoesNotReplaceAQuota() {
+        setQuota(1, Quota.UNKNOWN);
+
+        assertThat(store.apply(put("a"))).isEqualTo(full());
+    }
+
+    private void setQuota(int member, Quota quota) {
+        store.apply(CommandFormat.encode(new SetQuota(MemberId.of(member), quota)));
     }
 
     @Test

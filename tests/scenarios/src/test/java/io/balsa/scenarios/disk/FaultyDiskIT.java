@@ -145,7 +145,7 @@ class FaultyDiskIT {
         cluster.awaitValue(faulty, "key", "second");
     }
 
-    /// `NOSPACE` stops puts before the log is full, so deletes fill it.
+    /// Deletes fill the log, and need no space in the revision files.
     private void fillTheLeadersDisk() throws Exception {
         var delete = "{\"key\":\"%s\"}".formatted(MemberHttpClient.base64(LARGE_KEY));
         var faulty = cluster.awaitLeader();
@@ -161,7 +161,7 @@ class FaultyDiskIT {
 
         assertFailsOver(faulty, http -> http.post("/v3/kv/deleterange", delete).isOk());
         var leader = cluster.awaitLeader(cluster.without(faulty));
-        awaitNoSpace(leader);
+        cluster.put(leader, "small", "x");
         cluster.awaitLog(faulty, "writes are suspended until disk space is freed");
 
         disk(faulty).free();
@@ -203,7 +203,7 @@ class FaultyDiskIT {
         faulty.resume();
 
         cluster.awaitLog(faulty, "MERGE_UNKNOWN.*disk is full");
-        awaitNoSpace(leader);
+        cluster.put(leader, "small", "x");
 
         disk(faulty).free();
         cluster.put(leader, "key", "sixth");
@@ -224,12 +224,6 @@ class FaultyDiskIT {
         disk(faulty).repair();
         faulty.start();
         assertRecovers(faulty, "seventh");
-    }
-
-    private void awaitNoSpace(MemberProcess member) throws Exception {
-        cluster.await(
-                "it rejects puts",
-                () -> member.http().post("/kv/small", "x").matches(507, "disk is nearly full"));
     }
 
     private interface Write {

@@ -124,8 +124,8 @@ class KeyValueBugsTest {
                         "the quota counts keys instead of bytes",
                         STORE + "StoreSpace.java",
                         new Change(
-                                "smallest.problem(sizeBytes(),",
-                                "smallest.problem(store.latest().size(),")),
+                                "var sizeBytes = sizeBytes();",
+                                "var sizeBytes = store.latest().size();")),
                 NoSpaceIsEnforced.class);
     }
 

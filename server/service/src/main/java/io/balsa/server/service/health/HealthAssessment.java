@@ -4,6 +4,8 @@ import static java.util.Comparator.comparing;
 import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.joining;
 
+import io.balsa.kv.store.model.NoSpaceCause;
+import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.MembershipStatus;
@@ -210,6 +212,24 @@ final class HealthAssessment {
         } else {
             checkLimit("limits.store_bytes_max", usage.sizeBytes(), quota.bytes());
             checkLimit("limits.index_bytes_max", usage.indexBytes(), quota.indexBytes());
+            store.quotas().forEach(this::checkOwnQuota);
+        }
+    }
+
+    /// A member reports a disk that is nearly full by itself.
+    private void checkOwnQuota(MemberId member, Quota quota) {
+        var problem = quota.problem(usage.sizeBytes(), usage.indexBytes());
+        var cause = problem == null ? null : problem.noSpaceCause();
+        if (cause != null && cause != NoSpaceCause.DISK) {
+            add(
+                    Kind.QUOTA_NEARLY_REACHED,
+                    member,
+                    "is over its own quota: " + cause.description(),
+                    cause == NoSpaceCause.INDEX
+                            ? "Restart it with a larger heap or limit before it runs out of"
+                                    + " memory, or delete keys and compact the history."
+                            : "Give it a larger disk or limit, or delete keys and compact the"
+                                    + " history.");
         }
     }
 

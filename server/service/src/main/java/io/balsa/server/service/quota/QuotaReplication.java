@@ -15,13 +15,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.Set;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/// Replicates this member's quota, including whether its disk is nearly full, so that the cluster
-/// rejects puts before any member runs out of heap or disk. The leader also removes the quotas of
-/// removed members. Every member logs when `NOSPACE` begins and ends.
+/// Replicates this voter's quota, including whether its disk is nearly full, so that the cluster
+/// rejects puts before a majority runs out of heap or disk. Every member logs when `NOSPACE` begins
+/// and ends.
+///
+/// The store counts the voters by their quotas. So the leader adds [Quota#UNKNOWN] for each voter
+/// that has none, and removes those of former voters. A voter replicates its own only once all are
+/// counted, because it would otherwise stop the others.
 ///
 /// It compares what is replicated with what should be, so a command that is lost, or applied late,
 /// is corrected by a later check.
@@ -66,17 +72,23 @@ public final class QuotaReplication {
             return;
         }
         var quotas = store.quotas();
-        var removed = removedMember(quotas.keySet(), state);
-        if (removed != null) {
-            track(store.executeInTerm(new SetQuota(removed, Quota.NONE), state.term()));
-        } else {
+        var corrections = corrections(quotas, state);
+        if (!corrections.isEmpty() && state.member().equals(state.leader())) {
+            track(
+                    CompletableFuture.allOf(
+                            corrections.stream()
+                                    .map(command -> store.executeInTerm(command, state.term()))
+                                    .toArray(CompletableFuture<?>[]::new)));
+        } else if (state.membership().isVoter(state.member())
+                && quotas.keySet().containsAll(state.membership().voters())) {
             replicate(state.member(), quotas.getOrDefault(state.member(), Quota.NONE));
         }
     }
 
     private void replicate(MemberId member, Quota current) {
         var configured = settings.get();
-        var bytes = QuotaSizing.bytes(configured, disk.capacityBytes(), current);
+        var previous = current.equals(Quota.UNKNOWN) ? Quota.NONE : current;
+        var bytes = QuotaSizing.bytes(configured, disk.capacityBytes(), previous);
         if (bytes != loggedBytes) {
             loggedBytes = bytes;
             LOG.info("the quota is now {} MiB of data and history", bytes >> 20);
@@ -87,16 +99,18 @@ public final class QuotaReplication {
         }
     }
 
-    /// On the leader, one of `members` whose removal is committed. Otherwise null.
-    private static @Nullable MemberId removedMember(Set<MemberId> members, RaftState state) {
-        if (!state.member().equals(state.leader())) {
-            return null;
-        }
-        return members.stream()
-                .filter(member -> !state.membership().isMember(member))
-                .filter(member -> !state.committed().membership().isMember(member))
-                .findFirst()
-                .orElse(null);
+    /// The commands that make `quotas` list exactly the voters.
+    private static List<SetQuota> corrections(Map<MemberId, Quota> quotas, RaftState state) {
+        var added =
+                state.membership().voters().stream()
+                        .filter(voter -> !quotas.containsKey(voter))
+                        .map(voter -> new SetQuota(voter, Quota.UNKNOWN));
+        var removed =
+                quotas.keySet().stream()
+                        .filter(member -> !state.membership().isVoter(member))
+                        .filter(member -> !state.committed().membership().isVoter(member))
+                        .map(member -> new SetQuota(member, Quota.NONE));
+        return Stream.concat(added, removed).toList();
     }
 
     private void track(CompletableFuture<?> request) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -50,10 +51,12 @@ record PreProposalCheck(
         return isWorthChecking() ? check(Consistency.LOCAL) : completedFuture(null);
     }
 
-    /// The first puts of a new cluster could exceed a small quota before any is replicated.
+    /// The first puts of a new cluster could exceed a small quota before any is replicated. One of
+    /// several voters must wait until the store knows of the others.
     private boolean needsFirstQuota() {
         return store.quotas().isEmpty()
                 && store.hasCaughtUp()
+                && store.state().membership().voters().equals(Set.of(store.state().member()))
                 && command instanceof Command.Execute execute
                 && execute.operation().mayPut();
     }

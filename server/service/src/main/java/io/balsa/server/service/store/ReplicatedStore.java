@@ -476,7 +476,8 @@ public final class ReplicatedStore {
 
     /// The quota that applies to the next writes, as far as this member knows.
     public Quota effectiveQuota() {
-        return quotas().isEmpty() ? options.quota : store.space().quota();
+        var replicated = store.space().quota();
+        return replicated.equals(Quota.NONE) ? options.quota : replicated;
     }
 
     /// The state of the cluster, as this member knows it.

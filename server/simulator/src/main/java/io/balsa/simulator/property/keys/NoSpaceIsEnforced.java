@@ -79,13 +79,18 @@ public final class NoSpaceIsEnforced implements Property {
                     "revision %d puts a key into a full store".formatted(ledger.revision()));
         }
         if (commit.command() instanceof Command.SetQuota(var member, var quota)) {
-            quotas.put(member, quota);
+            if (quota.equals(Quota.NONE)) {
+                quotas.remove(member);
+            } else if (!quota.equals(Quota.UNKNOWN) || !quotas.containsKey(member)) {
+                quotas.put(member, quota);
+            }
         }
         var isRaised =
                 commit.command() instanceof Command.RejectPuts(var rejects)
                         ? rejects
                         : before.isRaised;
-        var after = new State(isRaised, quotas.values().stream().anyMatch(this::isReached));
+        var withSpace = quotas.values().stream().filter(quota -> !isReached(quota)).count();
+        var after = new State(isRaised, !quotas.isEmpty() && 2 * withSpace <= quotas.size());
         if (after.isAtQuota && !before.isAtQuota) {
             world.count("alarms: the store reaches its quota");
         }

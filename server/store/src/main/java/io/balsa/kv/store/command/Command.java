@@ -69,6 +69,7 @@ public sealed interface Command {
     record LeaseCopy(long id, long ttlMillis, long remainingMillis) {}
 
     /// Sets a member's quota, or removes it with [Quota#NONE]; see `StoreSpace.isFull`.
+    /// [Quota#UNKNOWN] never replaces another quota.
     record SetQuota(MemberId member, Quota quota) implements Command {}
 
     /// Changes what the cluster knows about a member. The membership itself belongs to Raft.

@@ -2,7 +2,7 @@ package io.balsa.kv.store.model;
 
 import org.jspecify.annotations.Nullable;
 
-/// One member's limits, beyond which the store rejects puts.
+/// One member's limits, beyond which it has no space for puts.
 ///
 /// @param bytes the limit on `StoreSpace.sizeBytes`; 0 for none
 /// @param indexBytes the limit on `StoreSpace.indexBytes`; 0 for none
@@ -11,20 +11,11 @@ public record Quota(long bytes, long indexBytes, boolean isDiskFull) {
     /// No limits.
     public static final Quota NONE = new Quota(0, 0);
 
+    /// Stands in for a voter that has not replicated its quota yet, and is never reached.
+    public static final Quota UNKNOWN = new Quota(Long.MAX_VALUE, Long.MAX_VALUE);
+
     public Quota(long bytes, long indexBytes) {
         this(bytes, indexBytes, false);
-    }
-
-    /// The quota that is reached as soon as either of the two is.
-    public Quota min(Quota other) {
-        return new Quota(
-                lower(bytes, other.bytes),
-                lower(indexBytes, other.indexBytes),
-                isDiskFull || other.isDiskFull);
-    }
-
-    private static long lower(long limit, long other) {
-        return limit > 0 && other > 0 ? Math.min(limit, other) : Math.max(limit, other);
     }
 
     /// The limit that a store of this size has reached, or null.

@@ -1,8 +1,13 @@
 package io.balsa.server.service.quota;
 
+import static io.balsa.wire.v1.ClusterHealth.Status.DEGRADED;
+import static io.balsa.wire.v1.ClusterHealth.Status.HEALTHY;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.store.model.Quota;
+import io.balsa.raft.core.MembershipChange;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualHttpClient;
 import io.balsa.server.VirtualMembers;
@@ -12,16 +17,20 @@ import io.balsa.wire.etcd.AlarmRequest;
 import io.balsa.wire.etcd.ClusterGrpc;
 import io.balsa.wire.etcd.MaintenanceGrpc;
 import io.balsa.wire.etcd.MemberRemoveRequest;
+import io.balsa.wire.v1.ClusterHealth;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 
-/// `NOSPACE` comes before any member's heap or disk is exhausted, says why, and ends by itself.
+/// `NOSPACE` comes before a majority's heap or disk is exhausted, says why, and ends by itself.
 class SpaceQuotaTest {
     private static final String FULL =
             "RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded";
@@ -97,25 +106,63 @@ class SpaceQuotaTest {
     }
 
     @Test
-    void aFollowerWhoseDiskIsNearlyFullRaisesTheAlarmUntilItHasSpace() {
+    void disksThatAreNearlyFullRaiseTheAlarmWhileTheRestIsNoMajority() {
         var servers = members.three(SMALL_FILES);
         var leader = members.leader(servers);
-        var follower = members.followers(servers).getFirst();
+        var followers = members.followers(servers);
         var client = new StoreClient(members, leader);
 
-        leaveLittleSpace(follower);
+        leaveLittleSpace(followers.getFirst());
         members.advance(Duration.ofSeconds(5));
-
-        assertThatThrownBy(() -> client.put("key", "")).hasMessage(FULL);
-        assertThat(membersWithAlarm(leader)).containsExactly(follower.id().value());
-        follower.disk().limitCapacity(Long.MAX_VALUE);
-        members.await(() -> membersWithAlarm(leader).isEmpty());
         assertThat(client.put("key", "value")).isEqualTo(2);
+        assertThat(health(leader).getStatus()).isEqualTo(DEGRADED);
+
+        leaveLittleSpace(followers.getLast());
+        members.advance(Duration.ofSeconds(5));
+        assertThatThrownBy(() -> client.put("key", "")).hasMessage(FULL);
+        assertThat(membersWithAlarm(leader)).containsExactly(followers.getFirst().id().value());
+
+        followers.getFirst().disk().limitCapacity(Long.MAX_VALUE);
+        members.await(() -> membersWithAlarm(leader).isEmpty());
+        assertThat(client.put("key", "value")).isEqualTo(3);
     }
 
     @Test
-    void theSmallestHeapAppliesUntilItsMemberRestartsWithMore() {
-        var servers = fillTheIndexOfTheLastMember();
+    void oneSmallHeapOfThreeIsTheProblemOfItsMemberUntilItRestartsWithMore() {
+        var servers = startWithSmallHeaps(3);
+        var leader = servers.getFirst();
+
+        put(new StoreClient(members, leader), 200, "");
+
+        assertThat(health(leader).getStatus()).isEqualTo(DEGRADED);
+        var problem = health(leader).getProblems(0);
+        assertThat(problem.getMember()).isEqualTo(3);
+        assertThat(problem.getDescription()).contains("limits.index_bytes_max");
+        assertThat(problem.getRemedy()).contains("larger heap");
+        servers.getLast().configure(VirtualMembers.settings(3, 3, Map.of()));
+        members.restart(servers.getLast());
+        members.await(() -> health(leader).getStatus() == HEALTHY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void theFirstVoterToReplicateItsQuotaDoesNotStopTheOthers(int small) {
+        var settings = VirtualMembers.settingsOfThree(Map.of());
+        settings.get(small - 1).put("limits.store_bytes_max", "1");
+        var servers = members.startAll(settings);
+        var client = new StoreClient(members, servers.get(small - 1));
+
+        for (var i = 0; i < 200; i++) {
+            client.put("key", "");
+            members.advance(Duration.ofMillis(5));
+        }
+
+        assertThat(servers.getFirst().running().member().store().quotas()).hasSize(3);
+    }
+
+    @Test
+    void twoSmallHeapsOfThreeApplyUntilOneRestartsWithMore() {
+        var servers = fillTheIndexOfTwoMembers();
 
         servers.getLast().configure(VirtualMembers.settings(3, 3, Map.of()));
         members.restart(servers.getLast());
@@ -126,23 +173,41 @@ class SpaceQuotaTest {
 
     @Test
     void theLimitsOfAStoppedMemberApplyUntilItIsRemoved() {
-        var servers = fillTheIndexOfTheLastMember();
+        var servers = fillTheIndexOfTwoMembers();
         var leader = servers.getFirst();
         members.stop(servers.getLast());
         members.advance(Duration.ofSeconds(30));
-        assertThat(membersWithAlarm(leader)).containsExactly(3L);
+        assertThat(membersWithAlarm(leader)).containsExactly(2L);
 
-        var _ =
-                ClusterGrpc.newBlockingStub(members.channel(leader))
-                        .memberRemove(MemberRemoveRequest.newBuilder().setID(3).build());
+        remove(leader, 3);
+        members.advance(Duration.ofSeconds(5));
+        assertThat(membersWithAlarm(leader)).as("one of two").containsExactly(2L);
+        remove(leader, 2);
 
         members.await(() -> membersWithAlarm(leader).isEmpty());
         put(new StoreClient(members, leader), 200, "");
     }
 
     @Test
+    void theQuotaOfADemotedMemberIsRemoved() {
+        var servers = members.three();
+        var leader = servers.getFirst().running().member();
+        members.await(() -> leader.store().quotas().size() == 3);
+
+        var voters = new TreeSet<>(List.of(servers.get(0).id(), servers.get(1).id()));
+        var demotion =
+                new MembershipChange.RemoveVoters(
+                        new TreeSet<>(List.of(servers.get(2).id())), true);
+        members.await(leader.node().membership().change(demotion));
+        members.advance(Duration.ofSeconds(5));
+
+        assertThat(leader.store().quotas().keySet()).isEqualTo(voters);
+    }
+
+    @Test
     void theLimitsOfAMemberThatStoppedWhileTheStoreWasEmptyApply() {
         var settings = VirtualMembers.settingsOfThree(Map.of());
+        settings.get(1).put("limits.store_bytes_max", "50000000");
         settings.getLast().put("limits.store_bytes_max", "100000000");
         var servers = members.startAll(settings);
         members.advance(Duration.ofSeconds(1));
@@ -177,7 +242,9 @@ class SpaceQuotaTest {
         members.restart(follower);
         members.advance(Duration.ofSeconds(5));
 
-        assertThat(servers).extracting(this::quotaBytes).containsOnly(16L << 30);
+        assertThat(follower.running().member().store().quotas().values())
+                .extracting(Quota::bytes)
+                .containsOnly(16L << 30);
     }
 
     @Test
@@ -194,11 +261,18 @@ class SpaceQuotaTest {
         assertThatThrownBy(() -> new StoreClient(members, leader).put("key", "")).hasMessage(FULL);
     }
 
-    private List<SimulatedServer> fillTheIndexOfTheLastMember() {
+    private List<SimulatedServer> startWithSmallHeaps(int... ids) {
         var settings = VirtualMembers.settingsOfThree(Map.of());
-        settings.getLast().put("limits.index_bytes_max", "20000");
+        for (var id : ids) {
+            settings.get(id - 1).put("limits.index_bytes_max", "20000");
+        }
         var servers = members.startAll(settings);
         assertThat(members.leader(servers)).isEqualTo(servers.getFirst());
+        return servers;
+    }
+
+    private List<SimulatedServer> fillTheIndexOfTwoMembers() {
+        var servers = startWithSmallHeaps(2, 3);
         var client = new StoreClient(members, servers.getFirst());
         assertThatThrownBy(() -> put(client, 200, "")).hasMessage(FULL);
         return servers;
@@ -211,6 +285,16 @@ class SpaceQuotaTest {
                 .stream()
                 .map(AlarmMember::getMemberID)
                 .toList();
+    }
+
+    private void remove(SimulatedServer leader, long id) {
+        var _ =
+                ClusterGrpc.newBlockingStub(members.channel(leader))
+                        .memberRemove(MemberRemoveRequest.newBuilder().setID(id).build());
+    }
+
+    private static ClusterHealth health(SimulatedServer server) {
+        return server.running().member().health().verdict();
     }
 
     private long quotaBytes(SimulatedServer server) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 
+import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.core.Role;
 import io.balsa.server.StreamReader;
 import io.balsa.server.VirtualHttpClient;
@@ -34,7 +35,9 @@ class ServerMetricsTest {
     @Test
     void tracksASingleMember() {
         var server = members.alone(Map.of("limits.value_bytes_max", "100"));
-        members.await(() -> !server.running().member().store().quotas().isEmpty());
+        members.await(() ->
+                server.running().member().store().quotas().values().stream()
+                        .anyMatch(quota -> !quota.equals(Quota.UNKNOWN)));
         var before = server.state().lastEntry().index();
 
         assertThat(value(server, "raft_current_term", ""))
