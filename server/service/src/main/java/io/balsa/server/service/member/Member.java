@@ -109,6 +109,7 @@ public final class Member implements AutoCloseable {
     private final @Nullable ContinuousBackup backups;
     private final CompactionLog compactions;
     private final UpkeepTask upkeep;
+    private final QuotaReplication quota;
     private final HealthMonitor health;
 
     /// The settings at startup, or those of the last [#reload].
@@ -162,6 +163,7 @@ public final class Member implements AutoCloseable {
         this.backups = startBackup(replica);
         this.compactions = core.compactions;
         this.upkeep = startUpkeep(replica);
+        this.quota = new QuotaReplication(store, () -> latest.quota(), upkeep.space(), scheduler);
         this.health = startHealth(core);
         this.autopilot = autopilot(raft);
     }
@@ -204,8 +206,7 @@ public final class Member implements AutoCloseable {
                     environment.tuning().compactionPeriodNanos(),
                     clock);
             EarlySnapshots.start(member.store, node.trigger(), raft.snapshots().policy(), clock);
-            var disk = member.upkeep.space();
-            new QuotaReplication(member.store, () -> member.latest.quota(), disk, clock).start();
+            member.quota.start();
             member.autopilot.start();
             return member;
         } catch (RuntimeException | Error failure) {
@@ -429,7 +430,8 @@ public final class Member implements AutoCloseable {
     public CompletableFuture<Throwable> failure() {
         return node.failure()
                 .applyToEither(watches.failure(), cause -> cause)
-                .applyToEither(upkeep.failure(), cause -> cause);
+                .applyToEither(upkeep.failure(), cause -> cause)
+                .applyToEither(quota.failure(), cause -> cause);
     }
 
     /// Shuts down gracefully, in this order:

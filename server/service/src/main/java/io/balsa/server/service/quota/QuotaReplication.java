@@ -2,10 +2,12 @@ package io.balsa.server.service.quota;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.balsa.kv.store.StoreSpace;
 import io.balsa.kv.store.command.Command.SetQuota;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.core.MemberId;
+import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
@@ -17,6 +19,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,6 +32,9 @@ import java.util.stream.Stream;
 /// that has none, and removes those of former voters. A voter replicates its own only once all are
 /// counted, because it would otherwise stop the others.
 ///
+/// A learner has no quota that counts. If it cannot hold a store that the voters can, it fails,
+/// rather than become a voter that is short of space from the start.
+///
 /// It compares what is replicated with what should be, so a command that is lost, or applied late,
 /// is corrected by a later check.
 public final class QuotaReplication {
@@ -40,6 +46,7 @@ public final class QuotaReplication {
     private final Supplier<Quota> settings;
     private final DiskSpace disk;
     private final Scheduler clock;
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
     // Confined to the scheduler thread.
     private boolean isBusy;
@@ -61,6 +68,11 @@ public final class QuotaReplication {
         clock.repeat(this::poll, PERIOD_NANOS);
     }
 
+    /// Completes with the cause if this member is a learner that cannot hold the store.
+    public CompletableFuture<Throwable> failure() {
+        return failure;
+    }
+
     private void poll() {
         logChange();
         var state = store.state();
@@ -79,8 +91,16 @@ public final class QuotaReplication {
                             corrections.stream()
                                     .map(command -> store.executeInTerm(command, state.term()))
                                     .toArray(CompletableFuture<?>[]::new)));
-        } else if (state.membership().isVoter(state.member())
-                && quotas.keySet().containsAll(state.membership().voters())) {
+        } else if (!state.membership().isVoter(state.member())) {
+            var awaitsPromotion = state.membership().promotable().contains(state.member());
+            track(
+                    store.queryAsCluster(
+                                    replica -> lacking(replica.space(), awaitsPromotion),
+                                    Consistency.LOCAL)
+                            .thenAccept(reason ->
+                                    reason.map(IllegalStateException::new)
+                                            .ifPresent(failure::complete)));
+        } else if (quotas.keySet().containsAll(state.membership().voters())) {
             replicate(state.member(), quotas.getOrDefault(state.member(), Quota.NONE));
         }
     }
@@ -97,6 +117,27 @@ public final class QuotaReplication {
         if (!wanted.equals(current)) {
             track(store.executeAsCluster(new SetQuota(member, wanted)));
         }
+    }
+
+    /// Why this learner cannot hold the store. One that stays a learner outlasts a full disk.
+    private Optional<String> lacking(StoreSpace space, boolean awaitsPromotion) {
+        var limit = settings.get().indexBytes();
+        if (space.isFull()) {
+            return Optional.empty();
+        }
+        if (limit > 0 && space.indexBytes() >= limit) {
+            return Optional.of(
+                    ("this learner cannot hold the store: the index takes %,d bytes, but its"
+                                    + " limits.index_bytes_max is %,d. Restart it with a larger heap or limit")
+                            .formatted(space.indexBytes(), limit));
+        }
+        if (awaitsPromotion && disk.isFull()) {
+            return Optional.of(
+                    ("this learner cannot hold the store: only %d MiB of disk space are free."
+                                    + " Restart it with a larger disk, or free disk space")
+                            .formatted(disk.freeBytes() >> 20));
+        }
+        return Optional.empty();
     }
 
     /// The commands that make `quotas` list exactly the voters.

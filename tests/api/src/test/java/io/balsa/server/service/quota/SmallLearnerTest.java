@@ -1,0 +1,97 @@
+package io.balsa.server.service.quota;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.raft.core.MembershipChange.AddLearners;
+import io.balsa.server.StoreClient;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedServer;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// A learner that cannot hold the store stops before it becomes a voter, and says what to raise.
+class SmallLearnerTest {
+    private static final Map<String, String> SETTINGS =
+            Map.of("storage.file_bytes", "65536", "autopilot.enabled", "true");
+
+    /// Not an extension, which would fail a test in which a member stops.
+    private final VirtualMembers members = new VirtualMembers();
+
+    @AfterEach
+    void close() {
+        members.cluster().world().close();
+    }
+
+    @Test
+    void stopsIfItsHeapIsTooSmall() {
+        var leader = members.alone(SETTINGS);
+        fill(leader);
+
+        var learner = add(leader, Map.of("limits.index_bytes_max", "20000"));
+
+        assertStops(learner, leader, "limits.index_bytes_max");
+    }
+
+    @Test
+    void stopsIfItsDiskIsTooSmall() {
+        var leader = members.alone(SETTINGS);
+        fill(leader);
+        var learner = add(leader, Map.of());
+
+        learner.disk().limitCapacity(learner.disk().usedBytes() + 200_000);
+
+        assertStops(learner, leader, "larger disk");
+    }
+
+    /// Otherwise no member of a full cluster could be replaced.
+    @Test
+    void isPromotedIfTheVotersHaveNoMoreSpace() {
+        var limit = Map.of("limits.index_bytes_max", "20000");
+        var leader = members.alone(with(limit));
+        assertThatThrownBy(() -> fill(leader)).hasMessageContaining("space exceeded");
+
+        var learner = add(leader, limit);
+
+        members.await(() -> leader.state().membership().isVoter(learner.id()));
+        assertThat(members.cluster().world().violation()).isNull();
+    }
+
+    private void assertStops(SimulatedServer learner, SimulatedServer leader, String remedy) {
+        var failure = learner.running().member().failure();
+        assertThatThrownBy(() -> members.advance(Duration.ofSeconds(30)));
+        assertThat(failure.getNow(null)).hasMessageContaining(remedy);
+        assertThat(leader.state().membership().isVoter(learner.id())).isFalse();
+    }
+
+    private void fill(SimulatedServer leader) {
+        var client = new StoreClient(members, leader);
+        for (var key = 0; key < 200; key++) {
+            client.put("key-" + key, "");
+        }
+    }
+
+    private SimulatedServer add(SimulatedServer leader, Map<String, String> more) {
+        var settings = VirtualMembers.joining(2, List.of(leader));
+        settings.putAll(with(more));
+        var learner = members.start(settings);
+        var address = new TreeMap<>(Map.of(learner.id(), SimulatedCluster.peerAddress(2)));
+        var membership = leader.running().member().node().membership();
+        members.await(membership.change(new AddLearners(address, true)));
+        return learner;
+    }
+
+    private static Map<String, String> with(Map<String, String> more) {
+        var settings = new HashMap<>(SETTINGS);
+        settings.putAll(more);
+        return settings;
+    }
+}
