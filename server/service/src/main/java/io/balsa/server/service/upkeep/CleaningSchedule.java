@@ -78,6 +78,13 @@ final class CleaningSchedule {
         return true;
     }
 
+    /// Whether a compaction waits for its checkpoint or for cleaning.
+    boolean hasWork(Statistics statistics) {
+        return statistics.deadBytes() > 0
+                || compactions.totals().revision()
+                        > Math.max(0, statistics.checkpoint().compactedRevision());
+    }
+
     private long extraBytes(Statistics statistics) {
         var liveBytes = statistics.bytes() - statistics.deadBytes();
         var written = Math.max(0, liveBytes - lastLiveBytes);

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
+import io.balsa.raft.core.DiskState;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.node.Trigger;
 import io.balsa.raft.node.metrics.Histogram;
@@ -99,9 +100,10 @@ public final class UpkeepTask implements AutoCloseable {
             deleteQuarantinedOnceRecovered();
             var statistics = files.statistics();
             space.measure(statistics);
+            var isBusy = adjustReserve(statistics);
             trimming.advance(statistics);
             sync(statistics, now);
-            var isBusy = statistics.bytes() != lastBytes;
+            isBusy |= statistics.bytes() != lastBytes;
             isBusy |= repair.advance(statistics, now);
             isBusy |= cleaning.advance(statistics, now);
             scrubbing.advance(statistics, now);
@@ -111,6 +113,11 @@ public final class UpkeepTask implements AutoCloseable {
         } catch (RuntimeException | Error bug) {
             failure.complete(bug);
         }
+    }
+
+    private boolean adjustReserve(Statistics statistics) {
+        return space.adjustReserve(
+                statistics, store.state().disk() == DiskState.FULL, cleaning.hasWork(statistics));
     }
 
     /// Until a leader has sent the member all that is committed, they may be the last copy.

@@ -86,6 +86,11 @@ public final class Upkeep implements Closeable {
         return files.disk.freeBytes();
     }
 
+    /// The file that holds space on the same disk.
+    public Reserve reserve() {
+        return new Reserve(files.disk);
+    }
+
     /// The files, for transfers between members.
     public StateFiles transfers() {
         return transfer;
