@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -104,6 +105,51 @@ class ReceivedFilesTest {
 
         replica.restoreSnapshotOf(leader);
 
+        assertThat(replica.content()).isEqualTo(leader.content());
+    }
+
+    /// Ten large values, which are written four times. The last entry compacts.
+    private static Replica rewriting(int index) throws IOException {
+        var log = new ArrayList<Command>();
+        for (var i = 0; i < 40; i++) {
+            var put =
+                    new Operation.Put(Bytes.of("k" + i % 10), Bytes.of("v".repeat(700) + i), false);
+            log.add(new Command.Execute(put, null, WorkLimits.NONE));
+        }
+        log.add(new Command.Compact(41));
+        var replica = new Replica(log, 0);
+        replica.applyThrough(index);
+        replica.checkpoint();
+        replica.cleanAll();
+        return replica;
+    }
+
+    @Test
+    void obsoleteFilesMakeRoomForThoseOfASnapshot() throws Exception {
+        var leader = rewriting(41);
+        var replica = rewriting(30);
+        replica.disk.limitCapacity(replica.disk.usedBytes() + 3_000);
+
+        replica.install(leader);
+        replica.restart();
+
+        assertThat(replica.content()).isEqualTo(leader.content());
+    }
+
+    @Test
+    void filesThatMadeRoomAreRepairedIfTheLogFollowsInsteadOfTheSnapshot() throws Exception {
+        var leader = rewriting(41);
+        var replica = rewriting(30);
+        replica.disk.limitCapacity(replica.disk.usedBytes() + 3_000);
+        replica.receiveFiles(leader);
+        assertThat(replica.store.upkeep().recheck()).isNotEmpty();
+
+        replica.applyThrough(41);
+        replica.checkpoint();
+        replica.store.upkeep().repair();
+
+        assertThat(replica.store.upkeep().recheck()).isEmpty();
+        replica.restart();
         assertThat(replica.content()).isEqualTo(leader.content());
     }
 

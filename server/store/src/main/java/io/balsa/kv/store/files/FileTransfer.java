@@ -29,11 +29,20 @@ import java.util.Set;
 /// A member lacks the files that have revisions beyond its own, and those that overlap a damaged
 /// file. Received files may be cleaned further than this member's checkpoint allows, so they wait
 /// under another name until a restore or [#repair] can use them.
+///
+/// A member that is far behind may have no space for those while it keeps its own, although most of
+/// their values are dead by now. It then also fetches the further cleaned files that overlap its
+/// own, which come first, and *discards* each own file once durable ones cover it. A discarded file
+/// stays in the list as a damaged one, so it is repaired like any other if no snapshot follows.
 final class FileTransfer implements StateFiles {
     private static final long UNSYNCED_BYTES_MAX = 4 << 20;
 
     /// Files beyond the latest checkpoint, which only repairs need, that were ended early.
     private static final int SHORT_FILES_MAX = 8;
+
+    /// A transfer should leave space for this many files: the reserve of the disk, and the log
+    /// entries that follow the snapshot.
+    private static final int SPARE_FILES = 8;
 
     private final RevisionFiles files;
     private final Disk disk;
@@ -98,18 +107,25 @@ final class FileTransfer implements StateFiles {
 
     @Override
     public Incoming receive(List<File> offered) throws IOException {
+        var names = new LinkedHashMap<File, FileName>();
+        for (var file : offered) {
+            var name = FileName.parse(file.name(), FINISHED);
+            if (name == null) {
+                throw new IOException("another member offered a file that is not a revision file");
+            }
+            names.put(file, name);
+        }
         var lacking = new LinkedHashMap<File, FileName>();
+        boolean discards;
         synchronized (files.directoryLock) {
             var damaged = damaged().stream().map(RevisionFile::name).toList();
+            discards = isShortOfSpace(names);
             for (var file : offered) {
-                var name = FileName.parse(file.name(), FINISHED);
-                if (name == null) {
-                    throw new IOException(
-                            "another member offered a file that is not a revision file");
-                }
+                var name = requireNonNull(names.get(file));
                 var isNeeded =
                         name.last() > files.lastRevision()
-                                || damaged.stream().anyMatch(name::overlaps);
+                                || damaged.stream().anyMatch(name::overlaps)
+                                || (discards && !files.checkpoint().canUse(name));
                 if (isNeeded && !disk.exists(name.with(RECEIVED))) {
                     lacking.put(file, name);
                 }
@@ -120,17 +136,63 @@ final class FileTransfer implements StateFiles {
                 disk.delete(name.with(RECEIVING));
             }
         }
-        return new Receiver(lacking);
+        return new Receiver(lacking, discards ? List.copyOf(names.values()) : List.of());
+    }
+
+    /// Whether this member is far behind, which a mere repair is not, and what it lacks does not
+    /// fit. Files whose cleaning has not advanced would free nothing.
+    private boolean isShortOfSpace(Map<File, FileName> offered) throws IOException {
+        var behindBytes = 0L;
+        var lackingBytes = 0L;
+        for (var file : offered.entrySet()) {
+            var name = file.getValue();
+            if (name.last() > files.lastRevision()) {
+                behindBytes += file.getKey().bytes();
+                var isStarted =
+                        disk.exists(name.with(RECEIVING)) || disk.exists(name.with(RECEIVED));
+                lackingBytes += isStarted ? 0 : file.getKey().bytes();
+            }
+        }
+        return behindBytes > files.fileBytes
+                && lackingBytes + SPARE_FILES * files.fileBytes > disk.freeBytes()
+                && offered.values().stream()
+                        .anyMatch(name ->
+                                name.cleanedAt()
+                                        > Math.max(0, files.checkpoint().compactedRevision()));
+    }
+
+    /// Deletes the files that the received ones of `offered` cover: this member's own, and those of
+    /// earlier offers. Requires the directory lock.
+    private void discardCovered(List<FileName> offered) throws IOException {
+        var all = FileName.list(disk, RECEIVED);
+        var received = all.stream().filter(offered::contains).toList();
+        for (var name : all) {
+            if (!received.contains(name) && name.isCoveredBy(received)) {
+                disk.delete(name.with(RECEIVED));
+            }
+        }
+        for (var file : files.list()) {
+            if (file.isFinished() && file.name().isCoveredBy(received)) {
+                file.markDamaged();
+                file.close(); // Its readers fail, because an open file would keep its space.
+                disk.delete(file.name().toString());
+            }
+        }
     }
 
     private final class Receiver implements Incoming {
         private final Map<File, FileName> lacking;
+
+        /// The whole offer if it replaces this member's files as it arrives; otherwise empty.
+        private final List<FileName> replacing;
+
         private final Set<File> verified = new HashSet<>();
         private @Nullable GrowingFile current;
         private long unsyncedBytes;
 
-        Receiver(Map<File, FileName> lacking) {
+        Receiver(Map<File, FileName> lacking, List<FileName> replacing) {
             this.lacking = lacking;
+            this.replacing = replacing;
         }
 
         @Override
@@ -188,11 +250,19 @@ final class FileTransfer implements StateFiles {
                 close();
                 whole.close();
             }
+            synchronized (files.directoryLock) {
+                if (!replacing.isEmpty() && name.first() <= files.lastRevision()) {
+                    disk.rename(name.with(RECEIVING), name.with(RECEIVED));
+                    lacking.remove(file);
+                    hasReceived = true;
+                    discardCovered(replacing);
+                }
+            }
         }
 
         @Override
         public void finish() throws IOException {
-            for (var file : lacking.keySet()) {
+            for (var file : List.copyOf(lacking.keySet())) {
                 if (received(file) < file.bytes()) {
                     throw new IOException(file.name() + " is incomplete");
                 }

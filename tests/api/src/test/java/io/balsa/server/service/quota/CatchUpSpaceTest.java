@@ -1,0 +1,78 @@
+package io.balsa.server.service.quota;
+
+import static io.balsa.wire.v1.ClusterHealth.Status.HEALTHY;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.server.StoreClient;
+import io.balsa.server.VirtualMembers;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.time.Duration;
+import java.util.Map;
+
+/// Catching up needs no more disk space than keeping up.
+class CatchUpSpaceTest {
+    /// They take more than half of a disk.
+    private static final int KEYS = 230;
+
+    private static final long DISK_BYTES = 4 << 20;
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    @Test
+    void aFollowerThatWasPausedWhileAllDataWasRewrittenCatchesUp() {
+        var servers =
+                members.three(
+                        Map.of(
+                                "storage.file_bytes",
+                                "65536",
+                                "snapshot.bytes_max",
+                                "262144",
+                                "limits.in_flight_messages_max",
+                                "4",
+                                "raft.log_retention_bytes",
+                                "65536"));
+        servers.forEach(each -> each.disk().limitCapacity(DISK_BYTES));
+        var leader = members.leader(servers);
+        var follower = members.followers(servers).getFirst();
+        var client = new StoreClient(members, leader);
+        client.put("cold", "a");
+        writeAll(client, "a");
+        var process = requireNonNull(follower.process());
+        process.pause();
+        writeAll(client, "b");
+        members.advance(Duration.ofMinutes(2)); // The leader gives up offers of older snapshots.
+
+        process.resume();
+
+        for (var i = 0; i < 300; i++) {
+            client.put("small", ""); // Fails during NOSPACE.
+            members.advance(Duration.ofMillis(100));
+            assertThat(follower.running().member().upkeep().space().isFull()).isFalse();
+        }
+        assertThat(follower.state().appliedIndex()).isEqualTo(leader.state().appliedIndex());
+        assertThat(leader.running().member().health().verdict().getStatus()).isEqualTo(HEALTHY);
+        members.restart(follower);
+        members.awaitLeader(follower);
+        var reader = new StoreClient(members, follower);
+        assertThat(reader.get("cold", 0)).isEqualTo("a");
+        for (var key = 0; key < KEYS; key++) {
+            assertThat(reader.get("key-" + key, 0)).startsWith("b");
+        }
+    }
+
+    private void writeAll(StoreClient client, String letter) {
+        for (var key = 0; key < KEYS; key++) {
+            var revision = client.put("key-" + key, letter.repeat(10_000));
+            if (key % 10 == 9) {
+                client.compact(revision);
+            }
+            members.advance(Duration.ofMillis(200));
+        }
+    }
+}
