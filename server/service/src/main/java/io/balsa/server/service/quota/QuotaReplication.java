@@ -128,7 +128,8 @@ public final class QuotaReplication {
         if (limit > 0 && space.indexBytes() >= limit) {
             return Optional.of(
                     ("this learner cannot hold the store: the index takes %,d bytes, but its"
-                                    + " limits.index_bytes_max is %,d. Restart it with a larger heap or limit")
+                                    + " limits.index_bytes_max is %,d. Restart it with a larger"
+                                    + " heap or limit")
                             .formatted(space.indexBytes(), limit));
         }
         if (awaitsPromotion && disk.isFull()) {

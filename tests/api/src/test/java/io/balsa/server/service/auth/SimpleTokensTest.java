@@ -38,6 +38,7 @@ class SimpleTokensTest {
                 members.three(Map.of("auth.token_ttl_secs", "" + TTL, "snapshot.entries_max", "3"));
         issuer = servers.getFirst();
         other = servers.getLast();
+        members.advance(ofSeconds(1)); // The entries with the quotas must not count as writes.
         root.enable(issuer);
         token = root.logIn(issuer);
     }
