@@ -66,20 +66,23 @@ public final class AsyncKeys {
     /// @param lease the lease id, 0 for none. Fails with [FailureReason#NOT_FOUND] if the lease
     ///   does not exist
     public CompletableFuture<KvResponse.Put> put(Bytes key, Bytes value, long lease) {
-        return put(
-                PutRequest.newBuilder()
-                        .setKey(key.toProto())
-                        .setValue(value.toProto())
-                        .setLease(lease));
+        return put(putRequest(key, value).setLease(lease));
+    }
+
+    /// Like [#put(Bytes, Bytes, long)], but without reading the previous value. So it also works if
+    /// that is lost.
+    public CompletableFuture<KvResponse.Origin> overwrite(Bytes key, Bytes value, long lease) {
+        return write(KVGrpc.getPutMethod(), putRequest(key, value).setLease(lease).build())
+                .thenApply(response -> KvResponse.Origin.of(response.getHeader()));
+    }
+
+    private static PutRequest.Builder putRequest(Bytes key, Bytes value) {
+        return PutRequest.newBuilder().setKey(key.toProto()).setValue(value.toProto());
     }
 
     /// Updates an existing key and keeps its lease.
     public CompletableFuture<KvResponse.Put> putKeepingLease(Bytes key, Bytes value) {
-        return put(
-                PutRequest.newBuilder()
-                        .setKey(key.toProto())
-                        .setValue(value.toProto())
-                        .setIgnoreLease(true));
+        return put(putRequest(key, value).setIgnoreLease(true));
     }
 
     private CompletableFuture<KvResponse.Put> put(PutRequest.Builder put) {

@@ -42,6 +42,11 @@ public final class Keys {
         return BlockingCalls.change(keys.put(key, value, lease));
     }
 
+    /// See [AsyncKeys#overwrite].
+    public KvResponse.Origin overwrite(Bytes key, Bytes value, long lease) {
+        return BlockingCalls.change(keys.overwrite(key, value, lease));
+    }
+
     /// See [AsyncKeys#putKeepingLease].
     public KvResponse.Put putKeepingLease(Bytes key, Bytes value) {
         return BlockingCalls.change(keys.putKeepingLease(key, value));

@@ -79,9 +79,8 @@ class EveryCommandIT {
             snapshot status $D/saved
             snapshot restore $D/saved --data-dir $D/data --set cluster.name=new
             data verify $D/data
-            data repair $D/data
             data log $D/data
-            data snapshot $D/data $D/again
+            data salvage $D/data $D/again
             ! migrate --from 127.0.0.1:1 --from-cert x $C
             user add root --no-password $C
             user add ann:a $C

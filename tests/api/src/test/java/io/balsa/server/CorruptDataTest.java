@@ -31,13 +31,14 @@ class CorruptDataTest {
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
     @ParameterizedTest
-    @ValueSource(strings = {".log", ".snapshot", ".tail"})
+    @ValueSource(strings = {".log", ".snapshot"})
     void peersRepairCorruptData(String suffix) throws IOException {
         var corrupt = stoppedFollowerWithASnapshot();
         flipABit(corrupt, suffix, 0);
 
         corrupt.start();
 
+        members.await(corrupt::isUp);
         assertThat(corrupt.disk().list()).anyMatch(name -> name.endsWith(".damaged"));
         assertRecovers(corrupt);
     }
@@ -52,47 +53,6 @@ class CorruptDataTest {
         assertThat(corrupt.running().repairs()).isEmpty();
         members.await(() -> corrupt.running().member().upkeep().progress().repairedFiles() == 1);
         assertThat(corrupt.disk().filesWithFlippedBits()).isEmpty();
-        assertRecovers(corrupt);
-    }
-
-    @Test
-    void aSoleMemberStartsWithADamagedValueInTheTailAndServesTheOthers() throws IOException {
-        var server = members.alone();
-        put(server, "key");
-        members.await(server.running().member().node().trigger().snapshot());
-        members.stop(server);
-        flipABitOfTheFirstValue(server);
-
-        server.start();
-
-        members.awaitLeader(server);
-        var client = new StoreClient(members, server);
-        assertThat(client.get("key1", 0)).isEqualTo(VALUE.toStringUtf8());
-        assertThatThrownBy(() -> client.get("key0", 0)).hasMessageContaining("UNAVAILABLE");
-    }
-
-    @Test
-    void aRepairOfRevisionFilesSurvivesACrashAtEveryStep() throws IOException {
-        var corrupt = stoppedFollowerWithASnapshot();
-        flipABit(corrupt, ".tail", 0);
-        var disk = corrupt.disk();
-
-        var crashes = 0;
-        for (var isRepaired = false; !isRepaired; ) {
-            disk.powerOn();
-            disk.losePowerAfter(crashes / 2);
-            try (var _ = corrupt.openStores()) {
-                disk.cancelPowerFailure();
-                isRepaired = true;
-            } catch (IOException crash) {
-                assertThat(disk.hasPower()).as("%s", crash).isFalse();
-                crashes++;
-            }
-        }
-
-        assertThat(crashes).isGreaterThan(2);
-        assertThat(corrupt.storeDisk().list()).containsExactly("000000000002.tail.damaged");
-        corrupt.start();
         assertRecovers(corrupt);
     }
 
@@ -222,7 +182,6 @@ class CorruptDataTest {
         var position =
                 switch (suffix) {
                     case ".snapshot" -> 4_200L;
-                    case ".tail" -> 10;
                     default -> VALUE.size() / 2;
                 };
         disk.flipBit(file, Byte.SIZE * position);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Message;
-import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.testkit.network.Mailbox;
 import io.balsa.simulator.cluster.SimulatedServer;
@@ -37,7 +36,7 @@ class RejectedVotesTest {
                         .peers()
                         .transport(CANDIDATE, members.client().process().control());
         transport
-                .join(GroupId.FIRST, new Mailbox())
+                .join(server.group(), new Mailbox())
                 .send(server.id(), new PeerMessage.Protocol(request, List.of()));
         members.advance(Duration.ofSeconds(1));
 

@@ -3,6 +3,7 @@ package io.balsa.raft.core;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -106,11 +107,12 @@ final class Reconfiguration {
     /// learners: etcd's rule of enough started members. Null if there is none. A voter that does
     /// not count can always be removed, so that learners never keep a lost one from being replaced.
     private @Nullable MemberId awaitedLearner(Membership current, Membership target) {
+        Set<MemberId> waiting = current.promotable();
         var isWorse =
-                !current.promotable().containsAll(target.promotable())
+                !waiting.containsAll(target.promotable())
                         || current.voters().stream()
                                 .anyMatch(voter -> !target.isVoter(voter) && counts(voter));
-        var awaited = target.promotable().stream().filter(current.promotable()::contains);
+        var awaited = target.promotable().stream().filter(waiting::contains);
         var areTooMany = target.promotable().size() >= target.voters().size();
         return isWorse && areTooMany ? awaited.findFirst().orElse(null) : null;
     }

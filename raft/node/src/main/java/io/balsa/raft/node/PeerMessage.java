@@ -36,6 +36,7 @@ public sealed interface PeerMessage {
                     NodeLimits.ENTRY_BYTES * proposal.count() + proposal.commandBytes();
             case SnapshotChunk chunk -> chunk.contentBytes();
             case FileChunk chunk -> chunk.content.remaining();
+            case Block block -> block.content == null ? 0 : block.content.remaining();
             case Application message -> message.content.remaining();
             case Routed routed -> routed.message.bytes();
             case ProposalAccepted _,
@@ -44,8 +45,8 @@ public sealed interface PeerMessage {
                     ChangeResponse _,
                     SnapshotAck _,
                     FileAck _,
-                    FileRequest _,
-                    FilesUnavailable _,
+                    BlockRequest _,
+                    SnapshotRequest _,
                     Activity _,
                     AppliedDigest _ ->
                     0;
@@ -293,13 +294,12 @@ public sealed interface PeerMessage {
     /// Identifies files that a member offers ([StateFiles]). They are sent as one stream: their
     /// list, then the content of each.
     ///
-    /// @param term the term of the leader that sends `snapshot`; 0 for a repair
-    /// @param snapshot the snapshot that needs the files; null for a repair
+    /// @param term the term of the leader that sends `snapshot`
+    /// @param snapshot the snapshot that needs the files
     /// @param listBytes the size of the list
     /// @param bytes the size of the stream
     /// @param listChecksum the CRC32C of the list
-    record FileOffer(
-            long term, @Nullable SnapshotId snapshot, int listBytes, long bytes, int listChecksum) {
+    record FileOffer(long term, SnapshotId snapshot, int listBytes, long bytes, int listChecksum) {
         /// The receiver holds the list in memory. This is enough for 100,000 of the longest names.
         public static final int LIST_BYTES_MAX = 32 << 20;
 
@@ -367,11 +367,37 @@ public sealed interface PeerMessage {
         }
     }
 
-    /// Requests an offer of files, for a repair. Repeated whenever no chunk arrives for a while.
-    record FileRequest() implements Transfer {}
+    /// Requests a part of a state file from any member ([StateFiles#read]).
+    record BlockRequest(String file, long position, int length) implements Transfer {
+        public BlockRequest {
+            if (position < 0 || length < 0 || length > StateFiles.BLOCK_BYTES_MAX) {
+                throw new IllegalArgumentException(
+                        "invalid block: %,d bytes at offset %,d".formatted(length, position));
+            }
+        }
+    }
 
-    /// The sender cannot serve a [FileRequest], or cannot continue to.
-    record FilesUnavailable() implements Transfer {}
+    /// The response to a [BlockRequest].
+    ///
+    /// @param content shorter than requested at the end of the file; null if it cannot be read.
+    ///   Must not be modified afterwards
+    record Block(BlockRequest request, @Nullable ByteBuffer content) implements Transfer {
+        public Block {
+            if (content != null && content.remaining() > request.length) {
+                throw new IllegalArgumentException("more bytes than in " + request);
+            }
+            content = content == null ? null : content.slice().asReadOnlyBuffer();
+        }
+
+        /// An independent read-only view.
+        @Override
+        public @Nullable ByteBuffer content() {
+            return content == null ? null : content.duplicate();
+        }
+    }
+
+    /// Requests the latest snapshot from the leader of `term` ([Trigger#fetchSnapshot]).
+    record SnapshotRequest(long term) implements Transfer {}
 
     private static int crc32c(ByteBuffer content) {
         var sum = new CRC32C();

@@ -23,7 +23,7 @@ import java.time.Duration;
 ///   not a limit for the whole transfer
 /// @param attemptsMax the number of consecutive timeouts after which the transfer is aborted
 /// @param transfersMax the maximum number of concurrent transfers, not counting those to
-///   unresponsive members. As many repairs ([Trigger#fetchFiles]) are served in addition
+///   unresponsive members
 public record SnapshotTransferLimits(
         int chunkBytes,
         int windowBytes,

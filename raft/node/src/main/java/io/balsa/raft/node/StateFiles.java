@@ -13,6 +13,9 @@ import java.util.List;
 ///
 /// Implementations must be thread-safe: transfers run concurrently with commands and snapshots.
 public interface StateFiles {
+    /// The most that one [#read] returns.
+    int BLOCK_BYTES_MAX = 64 << 10;
+
     /// An immutable file. On all members of a group, the same name means the same content.
     ///
     /// @param name at most 255 bytes of UTF-8. It comes from another member, so validate it before
@@ -24,16 +27,21 @@ public interface StateFiles {
     /// result is closed. They may also hold later state. Several results may be open at once.
     ///
     /// The state machine has reached that snapshot: it has stored or restored it or, if it was
-    /// received while the log still had its entries, applied those. This is also called before the
-    /// first snapshot, if another member is repairing its files ([Trigger#fetchFiles]).
+    /// received while the log still had its entries, applied those.
     Outgoing open() throws IOException;
+
+    /// Serves another member's [Trigger#readFile]: fills `target` from `position` on, until it is
+    /// full or the file ends. The other member verifies the content.
+    ///
+    /// @param file comes from another member, so validate it before using it as a path
+    /// @throws IOException if there is no such file, or it cannot be read
+    void read(String file, long position, ByteBuffer target) throws IOException;
 
     /// Starts or resumes receiving the files that another member has offered. Only one transfer is
     /// open at a time, so partial files of any other can be deleted. An abandoned transfer stays
     /// open until the next one begins or the member stops.
     ///
-    /// The offer belongs to a snapshot that is newer than this member's latest one, or to a repair.
-    /// For a repair no snapshot follows, and the sender may be behind or ahead of this member.
+    /// The offer belongs to a snapshot that is newer than this member's latest one.
     ///
     /// @throws IOException if the offer is invalid or the disk fails
     Incoming receive(List<File> offered) throws IOException;

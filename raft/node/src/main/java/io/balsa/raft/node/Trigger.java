@@ -6,6 +6,7 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.loop.OperatorRequest;
 import io.balsa.raft.node.loop.RunningMember;
 
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -77,18 +78,23 @@ public final class Trigger {
         return runningMember.takeSnapshot();
     }
 
-    /// Repairs the state machine's files: gets an offer from another member and receives what
-    /// [StateFiles.Incoming#received] reports as lacking. Works on any member, and needs no leader.
-    /// A call during a repair joins it.
+    /// Reads a part of another member's state file ([StateFiles#read]), to repair this member's.
+    /// Works between any two members, and needs no leader.
     ///
-    /// Completes with the member that sent the files, once [StateFiles.Incoming#finish] has
-    /// succeeded. That member may not have had every file, so check, and call again: each repair
-    /// begins with the next member.
+    /// Completes with the bytes, which are fewer at the end of the file. Fails with an
+    /// [java.io.IOException] if that member cannot read them or does not respond. Callbacks must
+    /// not block.
     ///
-    /// Fails with an [java.io.IOException] if no member could send its files, or if this member is
-    /// installing a snapshot, which takes precedence. Callbacks must not block.
-    public CompletableFuture<MemberId> fetchFiles() {
-        return runningMember.fetchFiles();
+    /// @param bytes at most [StateFiles#BLOCK_BYTES_MAX]
+    public CompletableFuture<ByteBuffer> readFile(
+            MemberId from, String file, long position, int bytes) {
+        return runningMember.readFile(from, new PeerMessage.BlockRequest(file, position, bytes));
+    }
+
+    /// Makes a follower request its leader's latest snapshot, although it has the log. It restores
+    /// that snapshot if it is stuck at an earlier entry ([StateUnavailableException]).
+    public void fetchSnapshot() {
+        runningMember.fetchSnapshot();
     }
 
     /// Purges the log up to `through`, inclusive, as far as a durable snapshot covers it. Ignores

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.log.disk.FileDisk;
@@ -168,7 +167,6 @@ public final class ProcessMachine implements Supervisor.Machine {
                 LogDirectories.configured(locked, configured)
                         .migratedTo(configured.storage().log()),
                 locked.disk(Subdirectories.SNAPSHOTS),
-                RevisionFilesCheck.atStartup(store),
                 locked.disk(Subdirectories.RECOVERY));
     }
 

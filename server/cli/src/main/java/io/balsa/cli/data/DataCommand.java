@@ -8,10 +8,10 @@ import io.balsa.cli.terminal.Json;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.cli.terminal.Table;
-import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.kv.store.codec.CommandReader;
 import io.balsa.kv.store.codec.MalformedCommandException;
 import io.balsa.kv.store.files.RevisionFileReport;
+import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.LogStore;
@@ -21,7 +21,6 @@ import io.balsa.raft.log.disk.FileDisk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.repair.SegmentFiles;
-import io.balsa.raft.log.repair.StateFilesCheck;
 import io.balsa.raft.log.segment.SegmentReport;
 import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
@@ -50,8 +49,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 @Command(
         name = "data",
         aliases = "log",
-        description = "Verifies, repairs and inspects the data directory of a stopped member.",
-        subcommands = DataSnapshotCommand.class)
+        description = "Verifies, inspects and salvages the data directory of a stopped member.",
+        subcommands = SalvageCommand.class)
 public final class DataCommand {
     private static final int ENTRIES_AT_ONCE = 1_000;
     private static final int BYTES_AT_ONCE = 8 << 20;
@@ -76,18 +75,8 @@ public final class DataCommand {
                     directory.disk(Subdirectories.REVISIONS));
         }
 
-        MemberStores stores() throws IOException {
-            return MemberStores.open(logs.files(kind()), snapshots, false);
-        }
-
         MemberStores stores(ReadProgress read) throws IOException {
             return MemberStores.open(log(read), read.counting(snapshots), false);
-        }
-
-        /// Also verifies the snapshot, and the revision files that it needs.
-        MemberStores verifiedStores(StateFilesCheck files, boolean isRepairing, ReadProgress read)
-                throws IOException {
-            return MemberStores.open(log(read), read.counting(snapshots), files, isRepairing);
         }
 
         /// RocksDB reads its own files, so with a RocksDB log only snapshot reads count as
@@ -138,7 +127,7 @@ public final class DataCommand {
             throw CommandLineFailure.failed(
                     "corrupt: %s If the cluster has other members, start this one: it recovers"
                                     .formatted(verdict.corruption)
-                            + " the data from them. Otherwise restore a backup.");
+                            + " the data from them. Otherwise see 'balsa data salvage'.");
         } catch (IOException failure) {
             throw cannot("read", directory, failure);
         }
@@ -261,11 +250,18 @@ public final class DataCommand {
         }
     }
 
-    /// @param isDamaged whether a revision file has a corrupt block. The snapshot may not need it
+    /// @param isDamaged whether a finished revision file has a corrupt block
     private static Verdict verdict(Disks disks, boolean isDamaged, ReadProgress read)
             throws IOException {
-        var files = new RevisionFilesCheck(disks.revisions, isDamaged ? Long.MAX_VALUE : 0);
-        try (var stores = disks.verifiedStores(files, false, read)) {
+        try (var stores = disks.stores(read)) {
+            stores.verify();
+            var lacking = lackingRevisions(disks, stores);
+            if (isDamaged || !lacking.isEmpty()) {
+                return Verdict.corrupt(
+                        lacking.isEmpty()
+                                ? "a revision file is damaged."
+                                : String.join(", and ", lacking) + ".");
+            }
             var latest = stores.snapshots().latest();
             return new Verdict(
                     latest == null ? "no snapshot" : "snapshot up to entry " + latest.last(),
@@ -278,38 +274,14 @@ public final class DataCommand {
         }
     }
 
-    @Command(
-            description = {
-                "Quarantines corrupt files, as a member does at start-up.",
-                "Then start the member: it recovers the data from its peers.",
-                "If it has no peers, restore a backup instead."
-            })
-    int repair(
-            @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
-            @Mixin OutputOption output) {
-        try (var disks = Disks.open(directory);
-                var stores = repaired(disks)) {
-            var repairs = stores.repairs();
-            var json = Json.object();
-            repairs.forEach(json.putArray("repairs")::add);
-            output.print(
-                    json,
-                    repairs.isEmpty()
-                            ? "The data is intact. Nothing was changed.\n"
-                            : String.join("\n", repairs) + "\n");
-            return ExitCode.OK;
-        } catch (IOException failure) {
-            throw cannot("repair", directory, failure);
+    private static List<String> lackingRevisions(Disks disks, MemberStores stores)
+            throws IOException {
+        try (var latest = stores.snapshots().open()) {
+            return latest == null
+                    ? List.of()
+                    : RevisionFileReport.lacking(
+                            disks.revisions, StateRestoration.checkpointOf(latest.stream()));
         }
-    }
-
-    private MemberStores repaired(Disks disks) throws IOException {
-        var read = new ReadProgress();
-        var files = new RevisionFilesCheck(read.counting(disks.revisions), Long.MAX_VALUE);
-        return progress()
-                .during(
-                        () -> read.step("checking and repairing"),
-                        () -> disks.verifiedStores(files, true, read));
     }
 
     private MemberStores open(Disks disks) throws IOException {

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
-import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
@@ -95,23 +94,16 @@ class DataCommandIT {
                 .singleElement()
                 .asString()
                 .startsWith("2\t");
-        assertThat(CliRunner.run("data", "repair", data).out()).contains("Nothing was changed");
     }
 
     @Test
-    void locatesAndQuarantinesCorruption() throws IOException {
+    void locatesCorruption() throws IOException {
         flipABit();
 
         var verified = CliRunner.run("data", "verify", data);
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(verified.out()).contains("corrupt: 0000000001.log, offset 512: ");
         assertThat(verified.err()).contains("it recovers the data from them");
-
-        assertThat(CliRunner.run("data", "repair", data).out()).contains("Quarantined");
-        assertThat(Path.of(data, "log", "0000000001.log.damaged")).exists();
-        var repaired = CliRunner.run("data", "verify", data);
-        assertThat(repaired.exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(repaired.out()).contains("intact but incomplete");
     }
 
     @Test
@@ -156,16 +148,6 @@ class DataCommandIT {
     }
 
     @Test
-    void tracksTheProgressOfARepair() throws IOException {
-        var read = new ReadProgress();
-        assertThat(read.step("repairing").part()).isEmpty();
-        try (var disks = DataCommand.Disks.open(Path.of(data))) {
-            disks.verifiedStores(new RevisionFilesCheck(disks.revisions(), 0), true, read).close();
-        }
-        assertThat(read.step("repairing").part().orElseThrow()).isGreaterThan(0.9);
-    }
-
-    @Test
     void inspectsALogInRocksDb() throws Exception {
         start("rocksdb").close();
 
@@ -178,15 +160,13 @@ class DataCommandIT {
         var verified = CliRunner.run("data", "verify", data);
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(verified.err()).contains("corrupt: the RocksDB log: CURRENT");
-        assertThat(CliRunner.run("data", "repair", data).out()).contains("Quarantined");
-        assertThat(CliRunner.run("data", "verify", data).exitCode()).isEqualTo(ExitCode.OK);
     }
 
     /// There was no snapshot yet, so every key is in the log alone.
     @Test
     void savesWhatIsInTheLog() throws IOException {
         var file = directory.resolve("saved.db");
-        var saved = CliRunner.run("data", "snapshot", data, file.toString());
+        var saved = CliRunner.run("data", "salvage", data, file.toString());
 
         assertThat(saved.exitCode()).as(saved.err()).isEqualTo(ExitCode.OK);
         assertThat(saved.out()).contains("1 key");
@@ -210,7 +190,7 @@ class DataCommandIT {
         var before = revisionFiles();
         var file = directory.resolve("saved.db");
 
-        var saved = CliRunner.run("data", "snapshot", data, file.toString());
+        var saved = CliRunner.run("data", "salvage", data, file.toString());
 
         assertThat(saved.out()).as(saved.err()).contains("3 keys");
         assertThat(Files.readString(file, ISO_8859_1)).contains("blue", large);
@@ -231,7 +211,7 @@ class DataCommandIT {
     /// Replaces the data with a restored copy, which has one finished revision file.
     private Path restore() throws IOException {
         var file = directory.resolve("saved.db").toString();
-        assertThat(CliRunner.run("data", "snapshot", data, file).exitCode()).isZero();
+        assertThat(CliRunner.run("data", "salvage", data, file).exitCode()).isZero();
         data = directory.resolve("restored").toString();
         var restored =
                 CliRunner.run(
@@ -256,11 +236,67 @@ class DataCommandIT {
 
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(verified.out()).contains("corrupt: " + file.getFileName(), "(offset 0)");
-        var saved = CliRunner.run("data", "snapshot", data, directory.resolve("b.db").toString());
-        assertThat(saved.err()).contains("is damaged");
-        assertThat(directory.resolve("b.db")).doesNotExist();
-        assertThat(CliRunner.run("data", "repair", data).out()).contains("Quarantined");
-        assertThat(Path.of(file + ".damaged")).exists();
+    }
+
+    @Test
+    void salvagesAValueThatIsLostAsLost() throws Exception {
+        flipABit(restore(), 10);
+        var file = directory.resolve("b.db").toString();
+
+        var saved = CliRunner.run("data", "salvage", data, file);
+
+        assertThat(saved.err()).contains("missing: the value of key \"color\"");
+        data = directory.resolve("salvaged").toString();
+        assertThat(CliRunner.run("snapshot", "restore", file, "--data-dir=" + data).exitCode())
+                .isZero();
+        var server = start("segmented");
+        var address = TestCluster.endpoint(server);
+        TestCluster.await(() -> TestCluster.leads(server));
+        assertThat(CliRunner.run("get", "color", "-e", address).err())
+                .contains("value is lost", "color");
+        assertThat(CliRunner.run("put", "color", "red", "-e", address).exitCode()).isZero();
+        assertThat(CliRunner.run("get", "color", "-e", address).out()).contains("red");
+    }
+
+    @Test
+    void salvagesEachValueFromTheDirectoryThatHasIt() throws IOException {
+        var damaged = restore();
+        var copy = copyOfData();
+        flipABit(damaged, 10);
+
+        var saved =
+                CliRunner.run("data", "salvage", data, copy, directory.resolve("b.db").toString());
+
+        assertThat(saved.err()).doesNotContain("missing");
+        assertThat(Files.readString(directory.resolve("b.db"), ISO_8859_1)).contains("blue");
+    }
+
+    @Test
+    void salvagesEachEntryFromTheLogThatHasIt() throws IOException {
+        var copy = copyOfData();
+        var log = Path.of("log", "0000000001.log");
+        flipABit(
+                Path.of(data).resolve(log),
+                Files.readString(Path.of(data).resolve(log), ISO_8859_1).indexOf("blue"));
+        flipABit(Path.of(copy).resolve(log), 600);
+
+        var alone = CliRunner.run("data", "salvage", copy, directory.resolve("a.db").toString());
+        var both =
+                CliRunner.run("data", "salvage", data, copy, directory.resolve("b.db").toString());
+
+        assertThat(alone.err()).contains("missing: log entries 1 to ");
+        assertThat(both.err()).doesNotContain("log entries");
+        assertThat(Files.readString(directory.resolve("b.db"), ISO_8859_1)).contains("blue");
+    }
+
+    private String copyOfData() throws IOException {
+        var copy = directory.resolve("copy");
+        try (var files = Files.walk(Path.of(data))) {
+            for (var file : files.toList()) {
+                Files.copy(file, copy.resolve(Path.of(data).relativize(file)));
+            }
+        }
+        return copy.toString();
     }
 
     @Test
@@ -270,7 +306,7 @@ class DataCommandIT {
         var verified = CliRunner.run("data", "verify", data);
 
         assertThat(verified.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(verified.err()).contains("revision 2 is in no intact file");
+        assertThat(verified.err()).contains("revisions 2 to 2 are in no file");
     }
 
     @Test
@@ -279,22 +315,7 @@ class DataCommandIT {
         FileDisk.deleteDirectory(Path.of(data, "snapshots"));
         var file = directory.resolve("saved.db").toString();
 
-        assertThat(CliRunner.run("data", "snapshot", data, file).err())
-                .contains("may lack committed writes");
-        assertThat(CliRunner.run("data", "snapshot", data, file, "--allow-incomplete").err())
-                .contains("has no data");
-        assertThat(directory.toFile().list()).containsExactly("data");
-    }
-
-    @Test
-    void savesNothingOfAMemberThatWasRepairedAndHasNotCaughtUp() throws IOException {
-        flipABit();
-        assertThat(CliRunner.run("data", "repair", data).exitCode()).isZero();
-
-        var saved =
-                CliRunner.run("data", "snapshot", data, directory.resolve("saved.db").toString());
-
-        assertThat(saved.err()).contains("may lack committed writes");
+        assertThat(CliRunner.run("data", "salvage", data, file).err()).contains("there is no data");
         assertThat(directory.toFile().list()).containsExactly("data");
     }
 

@@ -29,10 +29,13 @@ public final class Redundancy {
                                         && !member.config().cluster().peers().isEmpty());
     }
 
-    /// A member with bit rot looks healthy, but loses its data if it restarts before the repair.
+    /// A member with bit rot or a missing file looks healthy, but needs the others.
     private boolean hasBitRot() {
         return cluster.members().stream()
-                .anyMatch(member -> !member.disk().filesWithFlippedBits().isEmpty());
+                .anyMatch(member ->
+                        !member.disk().filesWithFlippedBits().isEmpty()
+                                || (member.isUp()
+                                        && member.running().replica().upkeep().isDamaged()));
     }
 
     /// A member has lost its disk, or a part of it.

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.RevisionFilesCheck;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.core.LogTrust;
@@ -256,7 +255,7 @@ public final class SimulatedServer implements FaultTarget {
             }
             identity = owner;
             replica = newStore();
-            return storage(replica);
+            return storage();
         }
 
         @Override
@@ -332,18 +331,17 @@ public final class SimulatedServer implements FaultTarget {
         }
     }
 
-    private Storage storage(KvStore replica) {
+    private Storage storage() {
         return new Storage(
                 new SegmentFiles(disk(), cluster.hardware().segmentBytes()),
                 disk(),
-                RevisionFilesCheck.atStartup(replica),
                 recoveryDisk());
     }
 
     /// Opens the log and the snapshots, and quarantines what is corrupt. The disk must have power.
     public MemberStores openStores() throws IOException {
-        var storage = storage(newStore());
-        return MemberStores.open(storage.log(), storage.snapshots(), storage.revisions(), true);
+        var storage = storage();
+        return MemberStores.open(storage.log(), storage.snapshots(), true);
     }
 
     /// Fills its empty disk, as `balsa snapshot restore` does.
@@ -453,10 +451,15 @@ public final class SimulatedServer implements FaultTarget {
         return member;
     }
 
-    /// Members of different clusters do not hear each other.
+    /// Members of different clusters do not hear each other. Stands for its cluster id on the peer
+    /// network, which keeps different clusters apart.
+    public GroupId group() {
+        return new GroupId(1 + (requireNonNull(identity).cluster() >>> 2));
+    }
+
     private Transport transport(SimulatedProcess process) {
         var transport = cluster.peers().transport(id(), process.control());
-        var ofCluster = new GroupId(1 + (requireNonNull(identity).cluster() >>> 2));
+        var ofCluster = group();
         return new Transport() {
             @Override
             public Link join(GroupId group, Receiver receiver) {

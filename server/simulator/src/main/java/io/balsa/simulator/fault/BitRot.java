@@ -2,6 +2,7 @@ package io.balsa.simulator.fault;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.balsa.kv.store.files.VersionFormat;
 import io.balsa.simulator.cluster.Ledger;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.world.Choice;
@@ -13,10 +14,14 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /// Flips one bit in the revision files of a member.
 record BitRot(SimulatedServer member, Ledger ledger, SplittableRandom random) {
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
+    private static final int RECORD_BYTES_MIN = 40;
+
     /// Returns the name of the file, or null if no file has any content.
     @Nullable String inflict() {
         try {
@@ -31,6 +36,38 @@ record BitRot(SimulatedServer member, Ledger ledger, SplittableRandom random) {
                 }
             }
             return null;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /// Flips a bit of a record whose revision is not `spared` yet, and adds that revision.
+    void inflictOnAnother(Set<Long> spared) {
+        try {
+            for (var name : revisionFiles(member).reversed()) {
+                var records = ByteBuffer.wrap(content(name).getBytes(ISO_8859_1));
+                while (records.remaining() > RECORD_BYTES_MIN
+                        && records.getInt(records.position()) > 0) {
+                    var start = records.position();
+                    var metadataBytes = records.getInt();
+                    var revision =
+                            VersionFormat.readNumber(records.position(start + HEADER_BYTES + 1));
+                    VersionFormat.readNumber(records);
+                    var end =
+                            start
+                                    + HEADER_BYTES
+                                    + metadataBytes
+                                    + VersionFormat.readNumber(records);
+                    if (end <= start || end > records.limit()) {
+                        break;
+                    } else if (random.nextInt(3) == 0 && spared.add(revision)) {
+                        member.flipBit(
+                                name, random.nextLong((long) Byte.SIZE * start, Byte.SIZE * end));
+                        return;
+                    }
+                    records.position((int) end);
+                }
+            }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

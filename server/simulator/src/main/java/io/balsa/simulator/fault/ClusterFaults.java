@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -318,7 +319,28 @@ public final class ClusterFaults {
         return member::start;
     }
 
+    /// Each member loses another record, so all of them need each other.
+    private Runnable rotEverywhere(SplittableRandom random) {
+        world.narrate(() -> "a bit flips on every member");
+        world.count("storage: all members are damaged");
+        var revisions = new HashSet<Long>();
+        var members = cluster.activeMembers();
+        for (var member : members) {
+            member.failReads(0);
+            new BitRot(member, cluster.ledger(), random).inflictOnAnother(revisions);
+        }
+        if (random.nextBoolean()) {
+            members.forEach(bitRotListener);
+            return FaultInjector.all(List.of());
+        }
+        members.forEach(SimulatedServer::crash);
+        return () -> members.forEach(SimulatedServer::start);
+    }
+
     private @Nullable Runnable rot(SimulatedServer member, SplittableRandom random) {
+        if (random.nextInt(3) == 0) {
+            return rotEverywhere(random);
+        }
         member.failReads(0);
         var file = new BitRot(member, cluster.ledger(), random).inflict();
         if (file == null) {

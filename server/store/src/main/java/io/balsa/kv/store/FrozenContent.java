@@ -14,7 +14,14 @@ import java.util.function.Consumer;
 
 /// A point-in-time view of a live store. Readable on any thread, while a pin that is older than the
 /// view is held.
-record FrozenContent(ReadView view, RevisionFiles files, List<Lease> leases, AuthState auth)
+///
+/// @param lastLostRevision the history up to it is incomplete, so it counts as compacted
+record FrozenContent(
+        ReadView view,
+        RevisionFiles files,
+        long lastLostRevision,
+        List<Lease> leases,
+        AuthState auth)
         implements StoreContent {
     /// The index is in key order, and packs old versions. Unpacking all of them to sort them would
     /// take more memory than the index itself, so it is scanned once for each slice.
@@ -29,7 +36,7 @@ record FrozenContent(ReadView view, RevisionFiles files, List<Lease> leases, Aut
 
     @Override
     public long compactedRevision() {
-        return view.compactedRevision();
+        return Math.max(view.compactedRevision(), lastLostRevision);
     }
 
     @Override

@@ -53,8 +53,8 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.StoreCounters;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueLoading;
-import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.KeyChangeLog;
 import io.balsa.kv.store.mvcc.MvccStore;
@@ -77,6 +77,7 @@ import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.StateDigest;
 import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.node.StateUnavailableException;
 import io.balsa.raft.node.StateView;
 
 import org.jspecify.annotations.Nullable;
@@ -122,7 +123,8 @@ import java.util.stream.Stream;
 /// Values are on disk. A result is returned directly only if all its values are cached; otherwise
 /// it is deferred. The apply thread reads the disk only for a command whose outcome depends on a
 /// value that is not cached: a value compare, a put that keeps the value, or a response that a
-/// session stores.
+/// session stores. If it cannot read one, [#apply] throws [StateUnavailableException] before any
+/// change, unless the log has declared that value lost: then every member rejects the command.
 ///
 /// ## Crashes
 ///
@@ -130,7 +132,7 @@ import java.util.stream.Stream;
 /// After a restart the node calls [#restore] with the latest snapshot (a base and its deltas),
 /// which cuts the files back to it, and replays the log from there. A view becomes the base of the
 /// next delta only once the node reports it as stored, so a failed snapshot loses no changes. If
-/// [#restore] or [#apply] throws, the state is undefined and the member must stop.
+/// [#restore] or [#apply] throws anything else, the state is undefined and the member must stop.
 public final class KvStore implements StateMachine<LazyResult>, Closeable {
     /// The highest cluster version that this build supports. Increment it for any change to
     /// commands or snapshots that older builds could not apply identically, and use the change only
@@ -169,6 +171,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
     private long authDigest;
     private int version = FIRST_VERSION;
     private long timeline;
+    private volatile boolean isWaitingForValue;
     private CompactionListener compactionListener = (_, _) -> {};
     private volatile CommandListener commandListener = CommandListener.NONE;
 
@@ -201,10 +204,6 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         this.leaseCommands =
                 new LeaseCommands(
                         store.leases(), store, store.counters(), options.limits().revokeKeysMax());
-    }
-
-    RevisionFiles revisionFiles() {
-        return files;
     }
 
     /// Applies a command encoded by [CommandFormat]. A malformed command is rejected and changes
@@ -246,6 +245,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                     case RejectPuts(var isRejecting) -> rejectPuts(isRejecting);
                     case RaiseVersion(var raised) -> raiseVersion(raised);
                     case StartTimeline(var started) -> startTimeline(started);
+                    case Command.DeclareLost(var ranges) -> declareLost(ranges);
                     case GrantLease(var lease, var ttlMillis) ->
                             leaseCommands.grant(lease, ttlMillis, id.index());
                     case RevokeLease(var lease) -> leaseCommands.revoke(lease);
@@ -258,6 +258,9 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 };
 
         space.compareWithQuota();
+        if (isWaitingForValue) {
+            isWaitingForValue = false;
+        }
         return outcome;
     }
 
@@ -279,6 +282,10 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
             case ChangeAuth(var change) -> new AuthEdit(auth).apply(change);
             case OnBehalfOf _ -> Problem.MALFORMED_COMMAND;
+            case Command.DeclareLost(var ranges) ->
+                    ranges.stream().anyMatch(range -> range.lastRevision() > revision())
+                            ? Problem.FUTURE_REVISION
+                            : null;
             case Compact _,
                     BumpRevision _,
                     StartTimeline _,
@@ -323,12 +330,17 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
 
     private LazyResult execute(String owner, Execute command) {
         try {
-            return ValueLoading.of(
-                    sessions.applyOnce(owner, command, revision(), () -> executeNew(command)));
-        } catch (ValueUnavailableException damage) {
-            files.markSuspect(damage);
-            throw damage;
+            var result = sessions.applyOnce(owner, command, revision(), () -> executeNew(command));
+            return ValueLoading.of(result);
+        } catch (StateUnavailableException unavailable) {
+            isWaitingForValue = true;
+            throw unavailable;
         }
+    }
+
+    /// Whether the next command needs a value that this member cannot read. Thread-safe.
+    public boolean isWaitingForValue() {
+        return isWaitingForValue;
     }
 
     /// Sessions are scoped by user name. All anonymous clients share one owner.
@@ -373,6 +385,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         store.skipTo(Math.max(revision, revision() + 1));
         timeline = 0;
         return new CompactResult(revision());
+    }
+
+    private KvResult declareLost(List<ValueAddress.Range> ranges) {
+        store.declareLost(ranges);
+        return new SettingResult(revision());
     }
 
     private KvResult startTimeline(long id) {
@@ -472,7 +489,8 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
                 members.all(),
                 sessions.freeze(),
                 store.leases().all(),
-                auth);
+                auth,
+                files.lost());
     }
 
     @Override
@@ -496,14 +514,19 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         members.restore(header.members());
         space.rejectPuts(header.rejectsPuts());
         sessions.restore(header.sessions());
-        upkeep.onCheckpoint(header.revisions().checkpoint(), store.freeze()::forEachAtCompaction);
+        isWaitingForValue = false;
+        upkeep.onCheckpoint(
+                header.revisions().checkpoint(),
+                header.lost(),
+                store.freeze()::forEachAtCompaction);
         space.compareWithQuota();
     }
 
     /// A point-in-time view of everything except sessions. Cheap, and readable on any thread while
     /// an earlier [#pin] is held.
     public StoreContent content() {
-        return new FrozenContent(store.freeze(), files, store.leases().all(), auth);
+        return new FrozenContent(
+                store.freeze(), files, files.lost().lastRevision(), store.leases().all(), auth);
     }
 
     /// Fills an empty store with `content`.
@@ -533,7 +556,11 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         written = StateHash.mix(written, store.compactedRevision());
         written = StateHash.mix(written, space.digest());
         written = StateHash.mix(written, store.leases().digest()) + authDigest;
-        written = StateHash.mix(written, version) + members.digest() + timeline;
+        written =
+                StateHash.mix(written, version)
+                        + members.digest()
+                        + timeline
+                        + files.lost().digest();
         return new StateDigest(DIGEST_FORMAT, StateHash.mix(written, sessions.digest()));
     }
 

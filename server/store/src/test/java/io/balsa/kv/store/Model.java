@@ -120,6 +120,7 @@ final class Model {
                     Command.ChangeMember _,
                     RejectPuts _,
                     RaiseVersion _,
+                    Command.DeclareLost _,
                     Command.StartTimeline _ ->
                     new SettingResult(revision);
             case GrantLease(var id, _) when leases.containsKey(id) ->

@@ -39,7 +39,7 @@ class StorageBugsTest {
                         new Change(
                                 "store.compact(revision);",
                                 "store.compact(revision); upkeep.onCheckpoint("
-                                        + "store.revisions().checkpoint(),"
+                                        + "store.revisions().checkpoint(), files.lost(),"
                                         + " store.freeze()::forEachAtCompaction);")),
                 FilesSurviveCrashes.class);
     }
@@ -123,6 +123,16 @@ class StorageBugsTest {
                         "a file that was unreadable is never read again",
                         "upkeep/Repair",
                         new Change("files.recheck()", "statistics.damaged()")),
+                DamageIsRepaired.class);
+    }
+
+    @Test
+    void findsARepairThatGivesUpWhatAnotherMemberHas() throws Exception {
+        BUGS.assertFound(
+                inStore(
+                        "a record counts as lost although a member could not be asked",
+                        "files/Rebuild",
+                        new Change("&& problems.isEmpty()", "")),
                 DamageIsRepaired.class);
     }
 

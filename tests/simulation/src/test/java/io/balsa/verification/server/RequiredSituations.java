@@ -68,6 +68,7 @@ final class RequiredSituations {
             storage: a damaged file is replaced
             storage: a slow reader holds cleaned files
             storage: a start finds a damaged file
+            storage: all members are damaged
             storage: files are cleaned
             storage: the retention compacts
             watches: compacted

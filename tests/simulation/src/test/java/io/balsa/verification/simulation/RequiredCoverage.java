@@ -59,11 +59,7 @@ final class RequiredCoverage {
                     "requests: rejected: Overloaded");
 
     static final List<String> OF_STATE_FILES =
-            List.of(
-                    "chunks of files for a snapshot",
-                    "chunks of files for a repair",
-                    "members: fetches files",
-                    "members: cannot fetch files");
+            List.of("chunks of files for a snapshot", "members: requests a snapshot");
 
     private RequiredCoverage() {}
 

@@ -34,8 +34,7 @@ class BitRotTest {
 
             assertServesOnly(content, replica);
             assertThatThrownBy(() -> scrub(replica)).hasMessageContaining(file);
-            replica.receiveFiles(healthy);
-            assertThat(replica.store.upkeep().repair() + replica.store.upkeep().repair()).isOne();
+            assertThat(replica.repair(healthy)).isEmpty();
 
             scrub(replica);
             assertThat(replica.content()).isEqualTo(content);

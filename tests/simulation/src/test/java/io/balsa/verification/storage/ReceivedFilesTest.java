@@ -58,8 +58,7 @@ class ReceivedFilesTest {
     private static void repair(Replica replica, String file, Replica sender) throws IOException {
         replica.disk.flipBit(file, 0);
         assertThatIOException().isThrownBy(() -> replica.store.upkeep().scrub(1 << 20));
-        replica.receiveFiles(sender);
-        assertThat(replica.store.upkeep().repair()).isOne();
+        assertThat(replica.repair(sender)).isEmpty();
     }
 
     private static void compact(Replica replica) throws IOException {
@@ -146,7 +145,7 @@ class ReceivedFilesTest {
 
         replica.applyThrough(41);
         replica.checkpoint();
-        replica.store.upkeep().repair();
+        replica.repair(leader);
 
         assertThat(replica.store.upkeep().recheck()).isEmpty();
         replica.restart();
@@ -160,11 +159,11 @@ class ReceivedFilesTest {
                 var incoming = replica.store.files().receive(outgoing.files())) {
             incoming.write(outgoing.files().getFirst(), ByteBuffer.allocate(10));
         }
-        replica.store.upkeep().repair();
+        replica.cleanAll();
         assertThat(replica.disk.list()).anyMatch(name -> name.endsWith(".receiving"));
 
         compact(replica);
-        replica.store.upkeep().repair();
+        replica.cleanAll();
 
         assertThat(replica.disk.list()).noneMatch(name -> name.endsWith(".receiving"));
     }

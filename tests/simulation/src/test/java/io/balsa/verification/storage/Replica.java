@@ -1,15 +1,19 @@
 package io.balsa.verification.storage;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.files.OtherFiles;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.CompactedRevisionException;
 import io.balsa.raft.core.EntryId;
@@ -19,9 +23,13 @@ import io.balsa.raft.testkit.world.SimulatedDisk;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /// A store on a simulated disk, with what a Raft node would keep for it: a log, and the latest
 /// snapshot. It has no cache and tiny files, so everything goes through the disk.
@@ -126,6 +134,49 @@ final class Replica {
     /// Receives the files that it lacks, and returns their bytes.
     long receiveFiles(Replica sender) throws IOException {
         return DirectTransfer.send(sender.store.files(), store.files());
+    }
+
+    /// Tries once to repair each damaged file. Returns what is still unreadable.
+    List<ValueAddress.Range> repair(Replica... others) throws IOException {
+        var unreadable = new ArrayList<ValueAddress.Range>();
+        var tried = new HashSet<String>();
+        for (var names = store.upkeep().recheck();
+                !tried.containsAll(names);
+                names = store.upkeep().recheck()) {
+            var name = names.stream().filter(tried::add).findFirst().orElseThrow();
+            try (var rebuild =
+                    requireNonNull(
+                            store.upkeep()
+                                    .rebuild(
+                                            name,
+                                            Stream.of(others).map(Replica::files).toList()))) {
+                unreadable.addAll(requireNonNull(rebuild.advance(Integer.MAX_VALUE)).unreadable());
+            }
+        }
+        return unreadable;
+    }
+
+    private OtherFiles files() {
+        return new OtherFiles((file, position, bytes) -> {
+            try {
+                var content = ByteBuffer.allocate(bytes);
+                store.files().read(file, position, content);
+                return CompletableFuture.completedFuture(content.flip());
+            } catch (IOException failure) {
+                return CompletableFuture.failedFuture(failure);
+            }
+        });
+    }
+
+    /// Marks all files that are damaged.
+    void scrub() {
+        for (var isMore = true; isMore; ) {
+            try {
+                isMore = store.upkeep().scrub(1_000);
+            } catch (IOException _) {
+                // The next call goes on with the next file.
+            }
+        }
     }
 
     /// Installs the latest snapshot of `leader`, unless it has that much already.

@@ -310,7 +310,7 @@ public final class Replicas<R> {
         corrupt.remove(group);
         var snapshots = setup.environment().disk().directory(snapshotDirectory(group));
         try {
-            return MemberStores.openIntact(log.files(group.value()), snapshots, null);
+            return MemberStores.openIntact(log.files(group.value()), snapshots);
         } catch (CorruptLogException | CorruptSnapshotException e) {
             corrupt.add(group);
             throw e;

@@ -51,17 +51,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     ///   then
     public static MemberStores open(LogFiles log, Disk snapshots, boolean isRepairing)
             throws IOException {
-        return isRepairing ? openAndRepair(log, snapshots, null) : openUnchanged(log, snapshots);
-    }
-
-    /// Like [#open(LogFiles, Disk, boolean)], for a state machine that keeps its own files. If they
-    /// are missing or damaged, the snapshot counts as corrupt. A repair quarantines them with it.
-    public static MemberStores open(
-            LogFiles log, Disk snapshots, StateFilesCheck files, boolean isRepairing)
-            throws IOException {
-        return isRepairing
-                ? openAndRepair(log, snapshots, files)
-                : openVerified(log, snapshots, files);
+        return isRepairing ? openAndRepair(log, snapshots) : openUnchanged(log, snapshots);
     }
 
     /// Opens and [verifies][#verify] both, and repairs them if the stored membership has another
@@ -72,12 +62,12 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     public static MemberStores openOrRepair(LogFiles log, Disk snapshots, MemberId self)
             throws IOException {
         try {
-            return openIntact(log, snapshots, null);
+            return openIntact(log, snapshots);
         } catch (CorruptLogException | CorruptSnapshotException corruption) {
             if (Set.of(self).containsAll(remains(log, snapshots).membership.voters())) {
                 throw corruption;
             }
-            return openAndRepair(log, snapshots, null);
+            return openAndRepair(log, snapshots);
         }
     }
 
@@ -140,13 +130,19 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
 
     /// Opens and [verifies][#verify] both, and repairs nothing. Deletes what an earlier repair has
     /// quarantined, once the member has recovered.
-    ///
-    /// @param files of a state machine that keeps its own; null for none
-    public static MemberStores openIntact(
-            LogFiles log, Disk snapshots, @Nullable StateFilesCheck files) throws IOException {
-        var stores = openVerified(log, snapshots, files);
-        stores.deleteQuarantinedIfRecovered(log, snapshots);
-        return stores;
+    public static MemberStores openIntact(LogFiles log, Disk snapshots) throws IOException {
+        var stores = openUnchanged(log, snapshots);
+        try {
+            stores.verify();
+            if (!stores.log.recovery().ballot().unproven()) {
+                log.deleteQuarantined();
+                QuarantinedFiles.delete(snapshots);
+            }
+            return stores;
+        } catch (IOException | RuntimeException failure) {
+            stores.close();
+            throw failure;
+        }
     }
 
     private static MemberStores openUnchanged(LogFiles log, Disk snapshots) throws IOException {
@@ -160,12 +156,11 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
     }
 
     /// A crash in between is harmless: the next call resumes.
-    private static MemberStores openAndRepair(
-            LogFiles log, Disk snapshots, @Nullable StateFilesCheck files) throws IOException {
+    private static MemberStores openAndRepair(LogFiles log, Disk snapshots) throws IOException {
         var repairs = new ArrayList<String>();
         while (true) {
             try {
-                var stores = openIntact(log, snapshots, files);
+                var stores = openIntact(log, snapshots);
                 if (Ballot.UNKNOWN.equals(stores.log.recovery().ballot().lost())
                         && !repairs.isEmpty()) {
                     repairs.set(repairs.size() - 1, repairs.getLast() + NO_VOTES);
@@ -174,9 +169,6 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                 return new MemberStores(stores.log, stores.snapshots, List.copyOf(repairs));
             } catch (CorruptSnapshotException corruption) {
                 checkIsFirst(repairs, corruption);
-                if (files != null) {
-                    files.quarantine();
-                }
                 DiskSnapshots.quarantine(snapshots);
                 repairs.add(corruption.corruption() + QUARANTINED);
             } catch (CorruptLogException corruption) {
@@ -194,57 +186,24 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
         }
     }
 
-    private static MemberStores openVerified(
-            LogFiles log, Disk snapshots, @Nullable StateFilesCheck files) throws IOException {
-        var stores = openUnchanged(log, snapshots);
-        try {
-            stores.verify(files);
-            return stores;
-        } catch (IOException | RuntimeException failure) {
-            stores.close();
-            throw failure;
-        }
-    }
-
-    private void deleteQuarantinedIfRecovered(LogFiles logFiles, Disk snapshotDisk)
-            throws IOException {
-        try {
-            if (!log.recovery().ballot().unproven()) {
-                logFiles.deleteQuarantined();
-                QuarantinedFiles.delete(snapshotDisk);
-            }
-        } catch (IOException | RuntimeException failure) {
-            close();
-            throw failure;
-        }
-    }
-
     /// Reads the latest snapshot, and checks that the log does not begin after it. The log was read
     /// when it was opened.
     ///
     /// @throws CorruptLogException when the log needs a snapshot that is missing
     /// @throws CorruptSnapshotException when the snapshot is corrupt
     public void verify() throws IOException {
-        verify(null);
-    }
-
-    private void verify(@Nullable StateFilesCheck files) throws IOException {
         var covered = 0L;
         try (var latest = snapshots.open()) {
             if (latest != null) {
                 covered = latest.metadata().last().index();
-                var content = latest.stream();
-                if (files != null) {
-                    files.verify(content);
-                }
-                content.transferTo(OutputStream.nullOutputStream());
+                latest.stream().transferTo(OutputStream.nullOutputStream());
             }
         }
         var base = log.recovery().log().previous();
         if (base.index() > covered) {
             throw new CorruptLogException(
                     ("the log begins after entry %s, but the snapshot that covers it"
-                                    + " is missing")
+                                    + " is missing.")
                             .formatted(base));
         }
     }

@@ -12,6 +12,7 @@ import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.StateMachine;
+import io.balsa.raft.node.StateUnavailableException;
 import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
@@ -101,31 +102,38 @@ final class AppliedState<R> {
     void apply(Entry entry, BiConsumer<EntryId, R> onResult) {
         var id = entry.id();
         check(id.index() == index + 1, "entries are applied in order, each once");
-        term = id.term();
-        entries.add(entry);
         switch (entry.kind()) {
             case COMMAND -> {
                 observer.onApply(id);
                 var result = apply(id, entry.payload());
-                index = id.index();
+                add(entry);
                 observer.onApplied(entry);
                 onResult.accept(id, result);
             }
             case MEMBERSHIP -> {
                 membership = new MembershipEntry(id, MembershipFormat.decode(entry.payload()));
+                add(entry);
                 if (id.index() == 1 && !digestsFirstEntry) {
                     entries.beginAt(2);
                 }
-                index = id.index();
             }
-            case BLANK -> index = id.index();
+            case BLANK -> add(entry);
         }
+    }
+
+    private void add(Entry entry) {
+        term = entry.id().term();
+        entries.add(entry);
+        index = entry.id().index();
     }
 
     private R apply(EntryId id, ByteBuffer command) {
         try {
             return machine.apply(id, command);
-        } catch (ContractViolation | OutOfMemoryError | UncheckedIOException e) {
+        } catch (ContractViolation
+                | OutOfMemoryError
+                | UncheckedIOException
+                | StateUnavailableException e) {
             throw e; // Not caused by the command.
         } catch (RuntimeException | Error e) {
             throw new IllegalStateException(

@@ -15,6 +15,7 @@ import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftSetup;
+import io.balsa.raft.node.StateUnavailableException;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.runtime.Lane;
@@ -84,6 +85,9 @@ public final class Applier<R> {
     /// While entries are fast, the clock is read only once in this many.
     private static final int ENTRIES_PER_SLICE_CHECK = 16;
 
+    /// The pause before a command is applied again whose state was unavailable.
+    private static final long RETRY_NANOS = 100_000_000;
+
     /// Work for the apply lane.
     sealed interface Work<R> {
         /// The entries from `first` on are these callers' commands.
@@ -137,6 +141,12 @@ public final class Applier<R> {
 
     /// The rest of the work at which the last slice ended. It precedes the queue.
     private volatile @Nullable Work<R> interrupted;
+
+    /// How far to apply once the state is available again; 0 unless the lane waits for that.
+    private long blockedThrough;
+
+    private long retryAt;
+    private long listenerWakeAt = Long.MAX_VALUE;
 
     private long sliceEnd;
     private long checkedAt;
@@ -265,7 +275,8 @@ public final class Applier<R> {
 
     /// Schedules a run at this time at the latest, even without work. Only call this on the lane.
     public void wakeAt(long nanos) {
-        lane.wakeAt(nanos);
+        listenerWakeAt = nanos;
+        lane.wakeAt(blockedThrough == 0 ? nanos : Math.min(nanos, retryAt));
     }
 
     /// The work in progress, or the next; null if there is none. Can be called on any thread.
@@ -351,6 +362,9 @@ public final class Applier<R> {
             readNanos = 0;
         }
         try {
+            if (blockedThrough > 0 && !isClosed) {
+                retry();
+            }
             for (var done = 0; !isClosed && !mustAbandon(); done++) {
                 var mustYield =
                         done == ITEMS_PER_RUN_MAX
@@ -411,7 +425,40 @@ public final class Applier<R> {
         var _ = Thread.interrupted();
     }
 
+    /// A snapshot that was received meanwhile skips the command.
+    private void retry() throws IOException {
+        var now = runtime.now();
+        if (now >= retryAt) {
+            var index = blockedThrough;
+            blockedThrough = 0;
+            var latest = snapshotStore == null ? null : snapshotStore.latest();
+            if (latest != null) {
+                onRestore(latest);
+            }
+            reads.expire(now);
+            onApply(index, null);
+            completedIndex = state.index();
+        }
+        wakeAt(listenerWakeAt > now ? listenerWakeAt : Long.MAX_VALUE);
+    }
+
     private void onApply(long index, @Nullable List<Entry> entries) throws IOException {
+        try {
+            if (blockedThrough > 0) {
+                blockedThrough = Math.max(blockedThrough, index);
+            } else {
+                applyThrough(index, entries);
+            }
+        } catch (StateUnavailableException _) {
+            blockedThrough = index;
+            retryAt = runtime.now() + RETRY_NANOS;
+            wakeAt(listenerWakeAt);
+        }
+        reads.runThrough(state.index(), readRunner);
+        considerNow();
+    }
+
+    private void applyThrough(long index, @Nullable List<Entry> entries) throws IOException {
         if (entries != null && isNext(entries)) {
             applyAll(index, entries);
         }
@@ -422,8 +469,6 @@ public final class Applier<R> {
             }
             applyAll(index, more);
         }
-        reads.runThrough(state.index(), readRunner);
-        considerNow();
     }
 
     private void applyAll(long index, List<Entry> entries) {

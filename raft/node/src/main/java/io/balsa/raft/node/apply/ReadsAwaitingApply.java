@@ -43,6 +43,14 @@ final class ReadsAwaitingApply {
         }
     }
 
+    /// Fails the reads that have expired at `now`.
+    void expire(long now) {
+        waiting.removeIf(reads -> {
+            PendingRequest.Read.expireDue(reads.queries(), now);
+            return reads.queries().stream().allMatch(PendingRequest.Read::isDone);
+        });
+    }
+
     /// Fails all reads.
     void failAll(RaftException reason) {
         waiting.forEach(reads -> reads.queries().forEach(query -> query.fail(reason)));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.SortedSet;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /// The lanes that work for the event loop, and their shutdown.
@@ -45,12 +45,17 @@ record Lanes<R>(
                 : snapshots.take();
     }
 
-    /// Fetches the files that the state machine lacks from one of `others`.
-    CompletableFuture<MemberId> fetchFiles(SortedSet<MemberId> others) {
+    CompletableFuture<ByteBuffer> readFile(MemberId from, PeerMessage.BlockRequest request) {
         return snapshots == null
                 ? CompletableFuture.failedFuture(
                         new IllegalStateException("this member has no snapshot store"))
-                : snapshots.traffic().fetchFiles(others);
+                : snapshots.traffic().read(from, request);
+    }
+
+    void fetchSnapshot(MemberId leader, long term) {
+        if (snapshots != null) {
+            snapshots.traffic().fetch(leader, term);
+        }
     }
 
     void sendSnapshot(MemberId to, long term) {

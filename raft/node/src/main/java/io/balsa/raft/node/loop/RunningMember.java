@@ -35,10 +35,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -163,10 +163,16 @@ public final class RunningMember<R> {
         return lanes.takeSnapshot();
     }
 
-    public CompletableFuture<MemberId> fetchFiles() {
-        var others = new TreeSet<>(state().membership().members());
-        others.remove(setup.member());
-        return lanes.fetchFiles(others);
+    public CompletableFuture<ByteBuffer> readFile(MemberId from, PeerMessage.BlockRequest request) {
+        return lanes.readFile(from, request);
+    }
+
+    public void fetchSnapshot() {
+        var state = state();
+        var leader = state.leader();
+        if (leader != null && !leader.equals(setup.member())) {
+            lanes.fetchSnapshot(leader, state.term());
+        }
     }
 
     /// Completes `future` with the first state that meets `condition`, or fails it on timeout.
@@ -384,8 +390,11 @@ public final class RunningMember<R> {
         private boolean isSnapshotOfOtherLeader(MemberId from, PeerMessage message) {
             return switch (message) {
                 case PeerMessage.SnapshotChunk chunk -> !isLeader(from, chunk.term());
-                case PeerMessage.FileChunk(var offer, _, _, _) ->
-                        offer.snapshot() != null && !isLeader(from, offer.term());
+                case PeerMessage.FileChunk(var offer, _, _, _) -> !isLeader(from, offer.term());
+                case PeerMessage.SnapshotRequest(var term) ->
+                        !isLeader(setup.member(), term)
+                                || !state().followers().containsKey(from)
+                                || term != state().term();
                 default -> false;
             };
         }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 
-/// The single transfer into the state machine's files, which snapshots and repairs share. A chunk
-/// of another offer replaces it. Runs on the transfer lane only.
+/// The single transfer into the state machine's files. A chunk of another offer replaces it. Runs
+/// on the transfer lane only.
 final class FileReceiver {
     private final @Nullable StateFiles files;
     private @Nullable IncomingFiles incoming;

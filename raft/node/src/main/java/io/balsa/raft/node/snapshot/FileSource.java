@@ -38,22 +38,6 @@ record FileSource(
         return opened;
     }
 
-    /// The files for a member that repairs its own.
-    OutgoingFiles openForRepair() throws IOException {
-        if (files == null) {
-            throw new IOException("the state machine has no files");
-        }
-        if (isChanging()) {
-            throw new SnapshotChangingException();
-        }
-        return OutgoingFiles.open(files, 0, null, limits);
-    }
-
-    /// Whether the state machine has yet to learn of the latest snapshot.
-    boolean isChanging() {
-        return !hasReached.test(latestIndex());
-    }
-
     private long latestIndex() {
         var latest = store.latest();
         return latest == null ? 0 : latest.last().index();

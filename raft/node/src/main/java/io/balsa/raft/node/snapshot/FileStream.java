@@ -6,8 +6,6 @@ import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.node.PeerMessage.FileOffer;
 import io.balsa.raft.node.StateFiles;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -84,7 +82,7 @@ final class FileStream {
         return stream;
     }
 
-    FileOffer offer(long term, @Nullable SnapshotId snapshot) {
+    FileOffer offer(long term, SnapshotId snapshot) {
         var sum = new CRC32C();
         sum.update(list.duplicate());
         var bytes = starts[files.size()];

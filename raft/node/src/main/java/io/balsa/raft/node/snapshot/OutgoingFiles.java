@@ -8,8 +8,6 @@ import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
 import io.balsa.raft.node.SnapshotTransferLimits;
 import io.balsa.raft.node.StateFiles;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -29,13 +27,8 @@ final class OutgoingFiles implements AutoCloseable {
         this.window = window;
     }
 
-    /// @param term 0 for a repair
-    /// @param snapshot null for a repair
     static OutgoingFiles open(
-            StateFiles files,
-            long term,
-            @Nullable SnapshotId snapshot,
-            SnapshotTransferLimits limits)
+            StateFiles files, long term, SnapshotId snapshot, SnapshotTransferLimits limits)
             throws IOException {
         var source = files.open();
         try {

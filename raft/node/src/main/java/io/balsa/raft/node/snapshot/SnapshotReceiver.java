@@ -3,7 +3,6 @@ package io.balsa.raft.node.snapshot;
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.snapshot.IncomingSnapshot;
-import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.node.PeerMessage.FileAck;
 import io.balsa.raft.node.PeerMessage.FileChunk;
@@ -88,8 +87,9 @@ final class SnapshotReceiver {
     }
 
     /// A chunk of the files that `snapshot` refers to.
-    void onChunk(MemberId from, SnapshotId snapshot, FileChunk chunk) {
+    void onChunk(MemberId from, FileChunk chunk) {
         var offer = chunk.offer();
+        var snapshot = offer.snapshot();
         if (offer.term() < term) {
             return;
         }

@@ -4,12 +4,13 @@ import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
+import io.balsa.raft.node.PeerMessage.Block;
+import io.balsa.raft.node.PeerMessage.BlockRequest;
 import io.balsa.raft.node.PeerMessage.FileAck;
 import io.balsa.raft.node.PeerMessage.FileChunk;
-import io.balsa.raft.node.PeerMessage.FileRequest;
-import io.balsa.raft.node.PeerMessage.FilesUnavailable;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
 import io.balsa.raft.node.PeerMessage.SnapshotChunk;
+import io.balsa.raft.node.PeerMessage.SnapshotRequest;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftSetup;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
@@ -20,8 +21,8 @@ import io.balsa.raft.node.runtime.NodeRuntime;
 
 import org.jspecify.annotations.Nullable;
 
+import java.nio.ByteBuffer;
 import java.util.Queue;
-import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -35,11 +36,9 @@ public final class SnapshotTransferLane {
 
     private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
     private final AtomicLong waitingBytes = new AtomicLong();
-    private final Queue<RepairCall> repairCalls = new ConcurrentLinkedQueue<>();
-    private final FileSource source;
+    private final Transport.Link link;
     private final FileReceiver files;
-    private final RepairSender repairSender;
-    private final FileRepair repair;
+    private final BlockReads blocks;
     private final SnapshotSender sender;
     private final SnapshotReceiver receiver;
     private final Lane lane;
@@ -47,8 +46,6 @@ public final class SnapshotTransferLane {
     private final long waitingBytesMax;
     private boolean hasFailed;
     private volatile boolean isClosed;
-
-    private record RepairCall(SortedSet<MemberId> others, CompletableFuture<MemberId> future) {}
 
     SnapshotTransferLane(
             FileSource source,
@@ -59,7 +56,7 @@ public final class SnapshotTransferLane {
         lane = runtime.lane("transfer", this::run);
         var observer = environment.observer();
         var host = environment.hosting();
-        this.source = source;
+        this.link = link;
         var limits = source.limits();
         var rateLimiter =
                 host == null
@@ -69,10 +66,9 @@ public final class SnapshotTransferLane {
         if (host != null) {
             sender.share(host.transfers().permit(lane::wake));
         }
-        repairSender = new RepairSender(source, link, rateLimiter);
+        blocks = new BlockReads(source.files(), link, rateLimiter, limits.chunkTimeoutNanos());
         files = new FileReceiver(source.files());
         receiver = new SnapshotReceiver(source.store(), files, link, report, observer);
-        repair = new FileRepair(files, link, source::isChanging, limits.chunkTimeoutNanos());
         var chunks = 1 + limits.windowBytes() / limits.chunkBytes();
         waitingBytesMax = WINDOWS_MAX * (limits.windowBytes() + chunks * NodeLimits.ENTRY_BYTES);
     }
@@ -90,47 +86,29 @@ public final class SnapshotTransferLane {
         add(() -> sender.onPurged(index));
     }
 
-    /// Fetches the files that the state machine lacks from one of `others`.
-    public CompletableFuture<MemberId> fetchFiles(SortedSet<MemberId> others) {
-        if (source.files() == null) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException("the state machine has no files"));
-        }
-        var future = new CompletableFuture<MemberId>();
-        repairCalls.add(new RepairCall(others, future));
+    public void fetch(MemberId leader, long term) {
+        add(() -> link.send(leader, new SnapshotRequest(term)));
+    }
+
+    public CompletableFuture<ByteBuffer> read(MemberId from, BlockRequest request) {
+        var content = blocks.read(from, request);
         lane.wake();
         if (isClosed) {
-            failRepairCalls();
+            failReads();
         }
-        return future;
+        return content;
     }
 
     /// Called on transport threads.
     public void receive(MemberId from, PeerMessage.Transfer message) {
         switch (message) {
-            case SnapshotChunk chunk -> addChunk(chunk, () -> onChunk(from, chunk));
-            case FileChunk chunk -> addChunk(chunk, () -> onChunk(from, chunk));
+            case SnapshotChunk chunk -> addChunk(chunk, () -> receiver.onChunk(from, chunk));
+            case FileChunk chunk -> addChunk(chunk, () -> receiver.onChunk(from, chunk));
             case SnapshotAck ack -> add(() -> sender.onAck(from, ack, runtime.now()));
-            case FileAck ack when ack.offer().snapshot() != null ->
-                    add(() -> sender.onAck(from, ack, runtime.now()));
-            case FileAck ack -> add(() -> repairSender.onAck(from, ack, runtime.now()));
-            case FileRequest _ -> add(() -> repairSender.onRequest(from));
-            case FilesUnavailable _ -> add(() -> repair.onUnavailable(from, runtime.now()));
-        }
-    }
-
-    private void onChunk(MemberId from, SnapshotChunk chunk) {
-        repair.yieldToSnapshot(runtime.now());
-        receiver.onChunk(from, chunk);
-    }
-
-    private void onChunk(MemberId from, FileChunk chunk) {
-        var snapshot = chunk.offer().snapshot();
-        if (snapshot == null) {
-            repair.onChunk(from, chunk, runtime.now());
-        } else {
-            repair.yieldToSnapshot(runtime.now());
-            receiver.onChunk(from, snapshot, chunk);
+            case FileAck ack -> add(() -> sender.onAck(from, ack, runtime.now()));
+            case SnapshotRequest(var term) -> send(from, term);
+            case BlockRequest request -> addChunk(request, () -> blocks.serve(from, request));
+            case Block block -> add(() -> blocks.onBlock(from, block));
         }
     }
 
@@ -175,32 +153,19 @@ public final class SnapshotTransferLane {
 
     /// Sends what is due. Returns the time of the next run.
     private long sendDue(long now) {
-        for (var call = repairCalls.poll(); call != null; call = repairCalls.poll()) {
-            repair.begin(call.others(), call.future(), now);
-        }
-        var next = sender.run(now);
-        next = Math.min(next, repairSender.run(now));
-        return Math.min(next, repair.run(now));
+        return Math.min(sender.run(now), blocks.run(now));
     }
 
-    private void failRepairCalls() {
-        for (var call = repairCalls.poll(); call != null; call = repairCalls.poll()) {
-            call.future().completeExceptionally(stopped());
-        }
-    }
-
-    private static RaftException.Stopped stopped() {
-        return new RaftException.Stopped("the member has stopped", false);
+    private void failReads() {
+        blocks.failAll(new RaftException.Stopped("the member has stopped", false));
     }
 
     public void close() {
         lane.close();
         sender.close();
         receiver.close();
-        repairSender.close();
         files.close();
         isClosed = true;
-        repair.fail(stopped());
-        failRepairCalls();
+        failReads();
     }
 }

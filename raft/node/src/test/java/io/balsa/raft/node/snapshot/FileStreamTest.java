@@ -106,8 +106,10 @@ class FileStreamTest {
 
         assertThat(receiver.hasFilesOf(TERM + 1, snapshot)).isFalse();
         assertThat(receiver.hasFilesOf(TERM, new SnapshotId(snapshot.last(), 1, 1))).isFalse();
-        var repair = new FileOffer(0, null, offer.listBytes(), offer.bytes(), offer.listChecksum());
-        receiver.write(FileChunk.of(repair, 0, ByteBuffer.allocate(0)));
+        var later =
+                new FileOffer(
+                        TERM + 1, snapshot, offer.listBytes(), offer.bytes(), offer.listChecksum());
+        receiver.write(FileChunk.of(later, 0, ByteBuffer.allocate(0)));
         assertThat(receiver.hasFilesOf(TERM, snapshot)).isFalse();
     }
 
@@ -147,7 +149,6 @@ class FileStreamTest {
 
         assertThatThrownBy(() -> behind.openFor(TERM, snapshot))
                 .isInstanceOf(SnapshotChangingException.class);
-        assertThatThrownBy(behind::openForRepair).isInstanceOf(SnapshotChangingException.class);
     }
 
     @Test

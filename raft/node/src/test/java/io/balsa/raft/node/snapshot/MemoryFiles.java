@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.node.StateFiles;
 
+import java.io.File;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +30,11 @@ final class MemoryFiles implements StateFiles {
 
     private ByteBuffer bufferOf(File file) {
         return requireNonNull(contents.get(file));
+    }
+
+    @Override
+    public void read(String file, long position, ByteBuffer target) throws IOException {
+        throw new IOException("no such file");
     }
 
     @Override

@@ -158,15 +158,18 @@ public final class ExampleMessages {
 
     private static List<PeerMessage> ofFiles() {
         var ofSnapshot = new PeerMessage.FileOffer(6, snapshot(), 300, 1L << 41, 0xcafebabe);
-        var ofRepair = new PeerMessage.FileOffer(0, null, 0, 0, 0);
+        var block = new PeerMessage.BlockRequest("a file", 1L << 40, 100);
         return List.of(
                 new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.FILES_MISSING, 70),
                 PeerMessage.FileChunk.of(ofSnapshot, 1L << 40, bytes("a chunk of a file")),
-                PeerMessage.FileChunk.of(ofRepair, 0, bytes("")),
+                PeerMessage.FileChunk.of(ofSnapshot, 0, bytes("")),
                 new PeerMessage.FileAck(ofSnapshot, 1L << 39, Outcome.MISSING, 1L << 40),
-                PeerMessage.FileAck.rejecting(ofRepair),
-                new PeerMessage.FileRequest(),
-                new PeerMessage.FilesUnavailable());
+                PeerMessage.FileAck.rejecting(ofSnapshot),
+                block,
+                new PeerMessage.Block(block, bytes("its end")),
+                new PeerMessage.Block(block, bytes("")),
+                new PeerMessage.Block(block, null),
+                new PeerMessage.SnapshotRequest(6));
     }
 
     private static SnapshotId snapshot() {

@@ -6,6 +6,7 @@ import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
 import io.balsa.raft.node.StateFiles;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -117,6 +118,17 @@ final class BlockFiles implements StateFiles {
             } catch (IOException _) {
                 // Nothing was written.
             }
+        }
+    }
+
+    @Override
+    public synchronized void read(String name, long position, ByteBuffer target)
+            throws IOException {
+        if (!names(BLOCK).contains(name)) {
+            throw new IOException("no such file");
+        }
+        try (var file = disk.open(name)) {
+            file.read(position, target);
         }
     }
 

@@ -218,8 +218,7 @@ final class SimulatedGroup<R> implements FaultTarget.Cluster<SimulatedMember<R>>
         } else if (message instanceof PeerMessage.AppliedDigest) {
             coverage().count("digests of what was applied");
         } else if (message instanceof PeerMessage.FileChunk chunk && chunk.bytes() > 0) {
-            var purpose = chunk.offer().snapshot() == null ? "repair" : "snapshot";
-            coverage().count("chunks of files for a " + purpose);
+            coverage().count("chunks of files for a snapshot");
         }
     }
 

@@ -361,19 +361,12 @@ final class SimulatedMember<R> implements FaultTarget {
         machine.disk().setReadFaults(new ReadFaults(share, 0));
     }
 
-    /// Lets a state machine with files fetch what it lacks, as if it had found a damaged file.
-    void fetchFiles() {
+    /// Lets a state machine with files request a snapshot, as if it could not repair a file.
+    void fetchSnapshot() {
         if (incarnation != null && incarnation.keepsFiles()) {
             reach((_, present) -> {
-                var _ =
-                        present.node()
-                                .trigger()
-                                .fetchFiles()
-                                .whenComplete((_, failure) ->
-                                        narrate(
-                                                failure == null
-                                                        ? "fetches files"
-                                                        : "cannot fetch files"));
+                narrate("requests a snapshot");
+                present.node().trigger().fetchSnapshot();
             });
         }
     }

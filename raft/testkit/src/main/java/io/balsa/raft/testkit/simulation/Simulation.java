@@ -15,8 +15,8 @@ public final class Simulation<R> {
     /// Roughly how often per run a file is corrupted, if the group can tolerate it at that time.
     private static final long CORRUPTIONS = 12;
 
-    /// Roughly how often per run a member fetches files, if its state machine has any.
-    private static final long FILE_REPAIRS = 6;
+    /// Roughly how often per run a member requests a snapshot, if its state machine has any.
+    private static final long SNAPSHOT_REQUESTS = 6;
 
     private final long seed;
     private final boolean corruptsFiles;
@@ -91,13 +91,13 @@ public final class Simulation<R> {
         faults.begin();
         operator.begin();
         var corruption = new SplittableRandom(Long.reverse(seed));
-        var repairs = new SplittableRandom(~seed);
+        var requests = new SplittableRandom(~seed);
         while (time.now() < scenario.faultyNanos()) {
             time.runUntil(time.now() + scenario.timing().heartbeatNanos());
             if (corruptsFiles) {
                 maybeCorruptAFile(corruption);
             }
-            maybeFetchFiles(repairs);
+            maybeFetchSnapshot(requests);
             group.checker().stopAtViolation();
         }
         trace.note(0, () -> "the faults stop");
@@ -129,10 +129,10 @@ public final class Simulation<R> {
         }
     }
 
-    private void maybeFetchFiles(SplittableRandom repairs) {
-        if (repairs.nextLong(scenario.faultyNanos())
-                < FILE_REPAIRS * scenario.timing().heartbeatNanos()) {
-            group.members().get(repairs.nextInt(group.members().size())).fetchFiles();
+    private void maybeFetchSnapshot(SplittableRandom requests) {
+        if (requests.nextLong(scenario.faultyNanos())
+                < SNAPSHOT_REQUESTS * scenario.timing().heartbeatNanos()) {
+            group.members().get(requests.nextInt(group.members().size())).fetchSnapshot();
         }
     }
 }

@@ -59,8 +59,9 @@ public final class Fingerprint {
                     PeerMessage.ChangeResponse _,
                     PeerMessage.SnapshotChunk _,
                     PeerMessage.FileChunk _,
-                    PeerMessage.FileRequest _,
-                    PeerMessage.FilesUnavailable _,
+                    PeerMessage.BlockRequest _,
+                    PeerMessage.Block _,
+                    PeerMessage.SnapshotRequest _,
                     PeerMessage.Application _,
                     PeerMessage.Activity _,
                     PeerMessage.AppliedDigest _ ->

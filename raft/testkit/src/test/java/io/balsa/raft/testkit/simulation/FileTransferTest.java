@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
 
 /// Snapshots that refer to files, and repairs of such files.
 class FileTransferTest {
@@ -152,88 +152,47 @@ class FileTransferTest {
         assertThat(group.takeSentFileBytes()).isZero();
     }
 
+    private CompletableFuture<ByteBuffer> read(String file, long position) {
+        return leader.node.trigger().readFile(follower.id, file, position, 100);
+    }
+
     @Test
-    void fetchesOnlyTheLostFilesEvenOnTheLeader() throws IOException {
-        var all = leader.files();
-        var lost = List.of(all.get(2), all.get(7));
-        var bytes = bytes(lost);
-        for (var name : lost) {
-            leader.disk().delete(name);
+    void readsBlocksOfAnotherMemberEvenOnTheLeader() throws IOException {
+        var name = leader.files().getLast();
+        var content = ByteBuffer.allocate((int) bytes(List.of(name)));
+        try (var file = leader.disk().open(name)) {
+            file.read(0, content);
         }
+        var end = content.capacity();
 
-        group.await(leader.node.trigger().fetchFiles());
-
-        assertThat(leader.files()).isEqualTo(all);
-        assertThat(group.takeSentFileBytes()).isEqualTo(bytes);
+        assertThat(group.await(read(name, 7))).isEqualTo(content.slice(7, 100));
+        assertThat(group.await(read(name, end - 3))).isEqualTo(content.slice(end - 3, 3));
     }
 
     @Test
-    void beginsEachRepairWithTheNextMember() {
-        var sources = Stream.generate(() -> group.await(leader.node.trigger().fetchFiles()));
-
-        assertThat(sources.limit(3)).containsExactly(follower.id, other.id, follower.id);
+    void failsToReadAFileThatTheOtherMemberLacks() {
+        assertThatThrownBy(() -> group.await(read("../ballot", 0)))
+                .hasMessageContaining("cannot read");
     }
 
     @Test
-    void fetchesFromAnotherMemberIfOneIsDown() {
+    void failsToReadFromAMemberThatIsDown() {
         follower.crash();
 
-        assertThat(group.await(leader.node.trigger().fetchFiles())).isEqualTo(other.id);
-    }
-
-    @Test
-    void fetchesFromAnotherMemberIfOneSendsACorruptFile() throws IOException {
-        var all = leader.files();
-        leader.disk().delete(all.get(2));
-        try (var file = follower.disk().open(all.get(2))) {
-            file.write(100, ByteBuffer.allocate(1));
-        }
-
-        assertThat(group.await(leader.node.trigger().fetchFiles())).isEqualTo(other.id);
-        assertThat(leader.files()).isEqualTo(all);
-    }
-
-    @Test
-    void failsARepairIfNoMemberResponds() {
-        follower.crash();
-        other.crash();
-
-        assertThatThrownBy(() -> group.await(leader.node.trigger().fetchFiles()))
+        assertThatThrownBy(() -> group.await(read("any", 0)))
                 .hasCauseInstanceOf(IOException.class)
                 .hasMessageContaining("is not responding");
     }
 
     @Test
-    void failsARepairWhenTheMemberStops() {
-        var repair = leader.node.trigger().fetchFiles();
+    void failsReadsWhenTheMemberStops() {
+        var pending = read("any", 0);
 
         leader.node.close();
 
-        for (var failed : List.of(repair, leader.node.trigger().fetchFiles())) {
+        for (var failed : List.of(pending, read("any", 0))) {
             assertThatThrownBy(() -> failed.getNow(null))
                     .hasCauseInstanceOf(RaftException.Stopped.class);
         }
-    }
-
-    @Test
-    void rejectsARepairDuringASnapshotTransfer() throws IOException {
-        var lacking = leaveFollowerBehind();
-        group.pass(SECOND);
-
-        assertThatThrownBy(() -> group.await(follower.node.trigger().fetchFiles()))
-                .hasMessageContaining("installing a snapshot");
-
-        awaitCatchUp();
-        assertThat(group.takeSentFileBytes()).isEqualTo(lacking);
-    }
-
-    @Test
-    void abortsARepairForASnapshot() throws IOException {
-        leaveFollowerBehind();
-
-        var repair = follower.node.trigger().fetchFiles();
-
-        assertThatThrownBy(() -> group.await(repair)).hasMessageContaining("installing a snapshot");
-        awaitCatchUp();
     }
 }

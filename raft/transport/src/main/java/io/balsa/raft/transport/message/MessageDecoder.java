@@ -89,8 +89,10 @@ public final class MessageDecoder {
             case SNAPSHOT_ACK -> snapshotAck(envelope.getSnapshotAck());
             case FILE_CHUNK -> fileChunk(envelope.getFileChunk());
             case FILE_ACK -> fileAck(envelope.getFileAck());
-            case FILE_REQUEST -> new PeerMessage.FileRequest();
-            case FILES_UNAVAILABLE -> new PeerMessage.FilesUnavailable();
+            case BLOCK_REQUEST -> blockRequest(envelope.getBlockRequest());
+            case BLOCK -> block(envelope.getBlock());
+            case SNAPSHOT_REQUEST ->
+                    new PeerMessage.SnapshotRequest(term(envelope.getSnapshotRequest().getTerm()));
             case APPLIED_DIGEST -> digest(envelope.getAppliedDigest());
             case QUIESCE ->
                     new PeerMessage.Quiesce(
@@ -336,10 +338,21 @@ public final class MessageDecoder {
     private static PeerMessage.FileOffer offer(Wire.FileOffer offer) throws MalformedFrame {
         return new PeerMessage.FileOffer(
                 term(offer.getTerm()),
-                offer.hasSnapshot() ? snapshotId(offer.getSnapshot()) : null,
+                snapshotId(offer.getSnapshot()),
                 offer.getListBytes(),
                 nonNegative(offer.getBytes(), "bytes"),
                 offer.getListChecksum());
+    }
+
+    private static PeerMessage.BlockRequest blockRequest(Wire.BlockRequest request) {
+        return new PeerMessage.BlockRequest(
+                request.getFile(), request.getPosition(), request.getLength());
+    }
+
+    private PeerMessage block(Wire.Block block) throws MalformedFrame {
+        return new PeerMessage.Block(
+                blockRequest(block.getRequest()),
+                block.hasContentBytes() ? payloads.take(block.getContentBytes()) : null);
     }
 
     private static SnapshotId snapshotId(Wire.SnapshotId id) throws MalformedFrame {

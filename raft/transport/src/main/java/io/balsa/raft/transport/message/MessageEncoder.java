@@ -89,10 +89,16 @@ public final class MessageEncoder {
                 payloads.add(chunk.content());
             }
             case PeerMessage.FileAck ack -> envelope.setFileAck(wire(ack));
-            case PeerMessage.FileRequest _ ->
-                    envelope.setFileRequest(Wire.FileRequest.getDefaultInstance());
-            case PeerMessage.FilesUnavailable _ ->
-                    envelope.setFilesUnavailable(Wire.FilesUnavailable.getDefaultInstance());
+            case PeerMessage.BlockRequest request -> envelope.setBlockRequest(wire(request));
+            case PeerMessage.Block(var request, var content) -> {
+                var block = envelope.getBlockBuilder().setRequest(wire(request));
+                if (content != null) {
+                    block.setContentBytes(content.remaining());
+                    payloads.add(content);
+                }
+            }
+            case PeerMessage.SnapshotRequest(var term) ->
+                    envelope.setSnapshotRequest(Wire.SnapshotRequest.newBuilder().setTerm(term));
         }
     }
 
@@ -315,14 +321,19 @@ public final class MessageEncoder {
     }
 
     private static Wire.FileOffer.Builder wire(PeerMessage.FileOffer offer) {
-        var wire =
-                Wire.FileOffer.newBuilder()
-                        .setTerm(offer.term())
-                        .setListBytes(offer.listBytes())
-                        .setBytes(offer.bytes())
-                        .setListChecksum(offer.listChecksum());
-        var snapshot = offer.snapshot();
-        return snapshot == null ? wire : wire.setSnapshot(wire(snapshot));
+        return Wire.FileOffer.newBuilder()
+                .setTerm(offer.term())
+                .setSnapshot(wire(offer.snapshot()))
+                .setListBytes(offer.listBytes())
+                .setBytes(offer.bytes())
+                .setListChecksum(offer.listChecksum());
+    }
+
+    private static Wire.BlockRequest.Builder wire(PeerMessage.BlockRequest request) {
+        return Wire.BlockRequest.newBuilder()
+                .setFile(request.file())
+                .setPosition(request.position())
+                .setLength(request.length());
     }
 
     private static Wire.SnapshotId.Builder wire(SnapshotId id) {

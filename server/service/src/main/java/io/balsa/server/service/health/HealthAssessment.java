@@ -416,12 +416,22 @@ final class HealthAssessment {
                     "Review them in recovery/%s in its data directory, then delete that file."
                             .formatted(file));
         }
-        if (report.getDamagedFiles() > 0) {
+        if (report.getLostKeys() > 0 && member.equals(view.state().member())) {
+            add(
+                    Kind.VALUES_LOST,
+                    member,
+                    "has %d keys whose value no member can read".formatted(report.getLostKeys()),
+                    "Its log lists them. Overwrite or delete them.");
+        }
+        if (report.getDamagedFiles() > 0 || report.getWaitsForValue()) {
             add(
                     Kind.FILES_DAMAGED,
                     member,
-                    "has damaged revision files",
-                    "It repairs them from another member. If it cannot, check its log and disk.");
+                    report.getWaitsForValue()
+                            ? "applies no entries, because it cannot read a value"
+                            : "has damaged or missing revision files",
+                    "It repairs them from the other members, so start all of them. If that is not"
+                            + " enough, put missing files back, or restore what 'balsa data salvage' saves.");
         }
         if (report.hasDiskFreeBytes()) {
             add(

@@ -272,6 +272,8 @@ public final class HealthMonitor {
                         .setPriority(parts.priority)
                         .putAllSamples(samples)
                         .addAllDroppedEntries(droppedEntries)
+                        .setWaitsForValue(parts.store.isWaitingForValue())
+                        .setLostKeys(parts.upkeep.lostKeys())
                         .setDamagedFiles(damagedFiles);
         parts.store.divergedFrom().forEach(other -> report.addDivergedFrom(other.value()));
         if (parts.upkeep.space().isNearlyFull()) {

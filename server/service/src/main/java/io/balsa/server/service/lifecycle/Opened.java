@@ -52,9 +52,7 @@ final class Opened {
                     identity, hasSnapshots() ? Kind.SHORT : Kind.CORRUPT, "The log is missing.");
         }
         try {
-            var intact =
-                    MemberStores.openIntact(
-                            storage.log(), storage.snapshots(), storage.revisions());
+            var intact = MemberStores.openIntact(storage.log(), storage.snapshots());
             stores = intact;
             intact.repairs().forEach(LOG::warn);
             var last = intact.lastEntry();
@@ -127,9 +125,7 @@ final class Opened {
     }
 
     private MemberStores open(boolean isRepairing) throws IOException {
-        stores =
-                MemberStores.open(
-                        storage.log(), storage.snapshots(), storage.revisions(), isRepairing);
+        stores = MemberStores.open(storage.log(), storage.snapshots(), isRepairing);
         return stores;
     }
 

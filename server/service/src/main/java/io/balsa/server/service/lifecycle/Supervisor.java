@@ -13,7 +13,6 @@ import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
-import io.balsa.raft.log.repair.StateFilesCheck;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.service.join.JoinRequests;
@@ -136,7 +135,7 @@ public final class Supervisor {
     /// The content of an open data directory.
     ///
     /// @param recovery for the [RecoveryFiles]
-    public record Storage(LogFiles log, Disk snapshots, StateFilesCheck revisions, Disk recovery) {}
+    public record Storage(LogFiles log, Disk snapshots, Disk recovery) {}
 
     /// The member must not start, or go on. The message says what to do.
     public static final class Refusal extends IOException {

@@ -322,7 +322,7 @@ public final class Member implements AutoCloseable {
 
     private UpkeepTask startUpkeep(KvStore replica) {
         return UpkeepTask.start(
-                new UpkeepTask.Parts(replica.upkeep(), store, node.trigger(), compactions),
+                new UpkeepTask.Parts(replica.upkeep(), store, node, compactions),
                 settings.scrubIntervalNanos(),
                 environment.runtime());
     }

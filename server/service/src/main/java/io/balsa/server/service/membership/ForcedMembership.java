@@ -56,7 +56,7 @@ public final class ForcedMembership {
             throw new IOException(
                     "cannot force a new cluster: this member has discarded corrupt data, and has"
                             + " not caught up since. Use another member or a backup. If there is"
-                            + " none, 'balsa data snapshot --allow-incomplete' saves what is left");
+                            + " none, 'balsa data salvage' saves what is left");
         }
         var entries = log.recovery().log();
         var snapshot = snapshots.latest();

@@ -72,6 +72,12 @@ public final class RequestFailure extends Exception {
 
     /// The failure of a request that needs a value from a damaged block.
     public static RequestFailure of(ValueUnavailableException failure) {
+        if (failure.isLost()) {
+            var problem = Problem.VALUE_LOST;
+            var message = "%s (%s)".formatted(problem.message(), failure.getMessage());
+            return new RequestFailure(
+                    FailureCategory.of(problem), message, Outcome.REJECTED, problem);
+        }
         return dropped(
                 FailureCategory.VALUE_UNAVAILABLE,
                 "this member cannot read a value (%s): use another member"

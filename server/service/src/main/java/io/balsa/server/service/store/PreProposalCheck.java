@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Rejects commands that the store would reject, before they are proposed.
 ///
@@ -119,9 +121,23 @@ record PreProposalCheck(
 
     /// The check costs a thread hop, so most writes skip it.
     private boolean isWorthChecking() {
-        return !(command instanceof Command.Execute(var operation, _, _))
+        return !(command instanceof Command.Execute(var operation, var serial, _))
                 || store.isFull()
-                || !isAlwaysPossible(operation);
+                || !isAlwaysPossible(operation)
+                || (needsValues(operation, serial != null) && store.mayLackValues());
+    }
+
+    /// If no member could read such a value, none could apply the command, or any after it.
+    private static boolean needsValues(Operation operation, boolean isStored) {
+        return switch (operation) {
+            case Operation.Put put -> isStored && put.previous();
+            case Operation.DeleteRange delete -> isStored && delete.previous();
+            case RangeQuery _ -> isStored;
+            case Operation.Txn(var compares, var success, var failure) ->
+                    compares.stream().anyMatch(Compare.OfValue.class::isInstance)
+                            || Stream.concat(success.stream(), failure.stream())
+                                    .anyMatch(each -> needsValues(each, isStored));
+        };
     }
 
     private static boolean isAlwaysPossible(Operation operation) {

@@ -12,6 +12,7 @@ import io.balsa.kv.store.command.Command.Execute;
 import io.balsa.kv.store.command.Command.OnBehalfOf;
 import io.balsa.kv.store.command.Command.RenewLeases;
 import io.balsa.kv.store.command.CommandListener;
+import io.balsa.kv.store.files.Pin;
 import io.balsa.kv.store.index.OrderedKeyValues;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyRange;
@@ -472,6 +473,16 @@ public final class ReplicatedStore {
     /// The quota that fitted this member at startup.
     public Quota initialQuota() {
         return options.quota;
+    }
+
+    /// See [KvStore#isWaitingForValue].
+    public boolean isWaitingForValue() {
+        return store.isWaitingForValue();
+    }
+
+    /// Whether this member's copy of a value may be the last: it is alone, or has seen damage.
+    boolean mayLackValues() {
+        return state().membership().voters().size() == 1 || store.upkeep().isDamaged();
     }
 
     /// The quota that applies to the next writes, as far as this member knows.

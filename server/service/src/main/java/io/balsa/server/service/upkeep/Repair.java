@@ -1,122 +1,203 @@
 package io.balsa.server.service.upkeep;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.kv.store.KvStore;
-import io.balsa.kv.store.command.Command.RaiseVersion;
-import io.balsa.kv.store.files.Checkpoint;
+import io.balsa.kv.store.command.Command.DeclareLost;
+import io.balsa.kv.store.files.OtherFiles;
+import io.balsa.kv.store.files.OtherFiles.Pending;
+import io.balsa.kv.store.files.Rebuild;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
-import io.balsa.raft.node.Trigger;
-import io.balsa.server.service.request.FailureCauses;
+import io.balsa.kv.store.model.ValueAddress.Range;
+import io.balsa.raft.core.Role;
+import io.balsa.raft.node.RaftNode;
 import io.balsa.server.service.store.ReplicatedStore;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Replaces damaged revision files with another member's.
+/// Repairs the damaged revision files, one [Rebuild] at a time, in rounds that repeat with backoff
+/// until nothing is damaged.
 ///
-/// That member may be ahead, so its files can be used only with a checkpoint that is taken after
-/// they have arrived. An attempt therefore fetches the files, catches up with the cluster, takes a
-/// checkpoint, and then swaps them in. Attempts repeat with backoff until nothing is damaged.
-final class Repair {
+/// Records that are damaged on every member in several rounds in a row are declared lost, through
+/// the log. A member that does not respond may have them, and so may one that is still catching up.
+final class Repair implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(Repair.class);
 
-    private static final long BACKOFF_MIN_NANOS = SECONDS.toNanos(1);
-    private static final long BACKOFF_MAX_NANOS = MINUTES.toNanos(1);
-
-    /// Changes nothing. Applying it catches up, and gives even an idle member a reason to snapshot.
-    private static final RaiseVersion NO_OP = new RaiseVersion(KvStore.FIRST_VERSION);
+    private static final long BACKOFF_MIN_NANOS = MILLISECONDS.toNanos(250);
+    private static final long BACKOFF_MAX_NANOS = SECONDS.toNanos(10);
+    private static final int ROUNDS_UNTIL_LOST = 3;
+    private static final int STEPS_PER_FILE = 4;
 
     private final Upkeep files;
     private final ReplicatedStore store;
-    private final Trigger trigger;
+    private final RaftNode<?> node;
+    private final Runnable wake;
 
-    private @Nullable CompletableFuture<?> attempt;
-    private long attemptAt;
+    /// The files that this round has yet to try.
+    private final Deque<String> untried = new ArrayDeque<>();
+
+    /// For each file, in how many rounds in a row it had records that no member has.
+    private final Map<String, Integer> lostRounds = new HashMap<>();
+
+    private @Nullable Rebuild rebuild;
+    private long roundAt;
     private long backoffNanos = BACKOFF_MIN_NANOS;
-    private Checkpoint lastCheckpoint = Checkpoint.NONE;
+    private String logged = "";
     private final AtomicLong replacedFiles = new AtomicLong();
 
-    Repair(Upkeep files, ReplicatedStore store, Trigger trigger, long now) {
+    /// @param wake makes the owner call [#advance] soon
+    Repair(Upkeep files, ReplicatedStore store, RaftNode<?> node, Runnable wake, long now) {
         this.files = files;
         this.store = store;
-        this.trigger = trigger;
-        this.attemptAt = now;
+        this.node = node;
+        this.wake = wake;
+        this.roundAt = now;
     }
 
-    /// Returns whether an attempt is in progress.
+    /// Returns whether there is more to do.
     boolean advance(Statistics statistics, long now) {
-        if (attempt != null) {
-            if (attempt.isDone()) {
-                end(attempt, now);
+        if (statistics.damaged().isEmpty() && rebuild == null && !store.isWaitingForValue()) {
+            backoffNanos = BACKOFF_MIN_NANOS;
+            untried.clear();
+            lostRounds.clear();
+            return false;
+        }
+        if (rebuild == null && untried.isEmpty()) {
+            if (now - roundAt < 0) {
+                return true;
             }
-        } else if (!statistics.damaged().isEmpty() && now - attemptAt >= 0) {
-            begin(files.recheck(), now);
-        } else if (!statistics.checkpoint().equals(lastCheckpoint)) {
-            lastCheckpoint = statistics.checkpoint();
-            swap(); // Also deletes received files that are no longer needed.
+            untried.addAll(files.recheck());
         }
-        return attempt != null;
+        if (rebuild != null || !untried.isEmpty()) {
+            step();
+        }
+        if (rebuild == null && untried.isEmpty()) {
+            if (store.isWaitingForValue() && backoffNanos > 2 * BACKOFF_MIN_NANOS) {
+                skipCommand();
+            }
+            roundAt = now + backoffNanos;
+            backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
+        }
+        return true;
     }
 
-    private void begin(List<String> damaged, long now) {
-        if (damaged.isEmpty()) {
-            LOG.info("the revision files that could not be read are intact");
-            attemptAt = now + BACKOFF_MIN_NANOS;
-            return;
-        }
-        if (store.state().membership().members().size() <= 1) {
-            LOG.error(
-                    "the revision files {} are damaged, and there is no other member to fetch them"
-                            + " from. Reads of their damaged values fail. Restore a backup with"
-                            + " 'balsa snapshot restore'",
-                    damaged);
-            attemptAt = now + BACKOFF_MAX_NANOS;
-            return;
-        }
-        LOG.warn("the revision files {} are damaged: fetching them from another member", damaged);
-        swap(); // Finishes a damaged file that is still being written.
-        attempt =
-                trigger.fetchFiles()
-                        .thenCompose(_ -> store.executeAsCluster(NO_OP).handle((_, _) -> true))
-                        .thenCompose(_ -> trigger.snapshot());
-    }
-
-    private void end(CompletableFuture<?> ended, long now) {
-        attempt = null;
-        if (ended.isCompletedExceptionally()) {
-            LOG.warn(
-                    "could not repair the revision files, retrying: {}",
-                    FailureCauses.of(ended.exceptionNow()).getMessage());
-        }
-        swap();
-        var isRepaired = files.statistics().damaged().isEmpty();
-        backoffNanos =
-                isRepaired ? BACKOFF_MIN_NANOS : Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
-        attemptAt = now + backoffNanos;
-    }
-
-    private void swap() {
+    private void step() {
         try {
-            var replaced = files.repair();
-            if (replaced > 0) {
-                replacedFiles.addAndGet(replaced);
-                LOG.info("replaced {} damaged revision files", replaced);
+            if (rebuild == null) {
+                rebuild = files.rebuild(untried.remove(), others());
             }
+            var current = rebuild;
+            var outcome =
+                    current == null
+                            ? null
+                            : current.advance(files.fileBytes() / STEPS_PER_FILE + 1);
+            if (current != null && outcome != null) {
+                close();
+                onEnd(current.toString(), outcome);
+            }
+            wake.run();
+        } catch (Pending pending) {
+            var _ = pending.arrival().whenComplete((_, _) -> wake.run());
         } catch (IOException problem) {
-            LOG.warn("could not replace damaged revision files: {}", problem.getMessage());
+            warnOnce("could not repair a revision file: " + problem.getMessage());
+            close();
+        }
+    }
+
+    private List<OtherFiles> others() {
+        var state = store.state();
+        return state.membership().members().stream()
+                .filter(member -> !member.equals(state.member()))
+                .map(member ->
+                        new OtherFiles((file, position, bytes) ->
+                                node.trigger().readFile(member, file, position, bytes)))
+                .toList();
+    }
+
+    private void onEnd(String file, Rebuild.Outcome outcome) {
+        var unreadable = outcome.unreadable();
+        if (!outcome.isLost()) {
+            lostRounds.remove(file);
+        }
+        if (unreadable.isEmpty()) {
+            replacedFiles.incrementAndGet();
+            backoffNanos = BACKOFF_MIN_NANOS;
+            LOG.info("repaired the revision file {}", file);
+        } else if (outcome.isCleanedElsewhere()) {
+            // The others' files can be used once a checkpoint has their compaction.
+            var _ = node.trigger().snapshot();
+        } else if (!outcome.isLost()) {
+            var why = outcome.problems().isEmpty() ? "no member has them" : outcome.problems();
+            var state = outcome.isMissing() ? "missing" : "damaged";
+            warnOnce(
+                    "%s is %s, and %s cannot be repaired yet: %s"
+                            .formatted(file, state, brief(unreadable), why));
+        } else if (lostRounds.merge(file, 1, Integer::sum) >= ROUNDS_UNTIL_LOST) {
+            lostRounds.remove(file);
+            declareLost(file, unreadable);
+        }
+    }
+
+    /// The file is replaced once a checkpoint has the declaration.
+    private void declareLost(String file, List<Range> ranges) {
+        warnOnce("%s is damaged, and no member has %s".formatted(file, brief(ranges)));
+        if (!store.isWaitingForValue()) {
+            backoffNanos = BACKOFF_MIN_NANOS;
+            var _ =
+                    store.executeAsCluster(new DeclareLost(first(ranges, DeclareLost.RANGES_MAX)))
+                            .thenCompose(_ -> node.trigger().snapshot());
+        }
+    }
+
+    /// The others may have applied the command that this member waits at, and have since dropped or
+    /// lost its value. Then only their snapshot helps.
+    private void skipCommand() {
+        if (store.state().role() instanceof Role.Leader) {
+            var _ = node.membership().transferLeadershipIfLeader();
+        } else {
+            node.trigger().fetchSnapshot();
+        }
+    }
+
+    private static List<Range> first(List<Range> ranges, int count) {
+        return ranges.subList(0, Math.min(ranges.size(), count));
+    }
+
+    private static String brief(List<Range> ranges) {
+        return ranges.getFirst()
+                + (ranges.size() > 1 ? " and %d more".formatted(ranges.size() - 1) : "");
+    }
+
+    private void warnOnce(String problem) {
+        if (!problem.equals(logged)) {
+            logged = problem;
+            LOG.warn("{}", problem);
         }
     }
 
     long replacedFiles() {
         return replacedFiles.get();
+    }
+
+    /// Abandons the rebuild in progress.
+    @Override
+    public void close() {
+        try (var _ = rebuild) {
+            rebuild = null;
+        } catch (IOException problem) {
+            LOG.warn("could not delete an unfinished repair: {}", problem.getMessage());
+        }
     }
 }

@@ -6,8 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import io.balsa.kv.store.files.Upkeep;
 import io.balsa.kv.store.files.Upkeep.Statistics;
 import io.balsa.raft.core.DiskState;
-import io.balsa.raft.core.LogTrust;
-import io.balsa.raft.node.Trigger;
+import io.balsa.raft.node.RaftNode;
 import io.balsa.raft.node.metrics.Histogram;
 import io.balsa.raft.node.runtime.Lane;
 import io.balsa.server.service.compaction.CompactionLog;
@@ -50,6 +49,7 @@ public final class UpkeepTask implements AutoCloseable {
     private final LogTrimming trimming;
     private final ScrubSchedule scrubbing;
     private final Repair repair;
+    private final LostKeys lostKeys;
     private final Lane lane;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
@@ -57,11 +57,10 @@ public final class UpkeepTask implements AutoCloseable {
     private long pauseNanos = BUSY_PAUSE_NANOS;
     private long lastBytes;
     private long syncAt;
-    private boolean hasRecovered;
 
     /// What the task needs of its member.
     public record Parts(
-            Upkeep files, ReplicatedStore store, Trigger trigger, CompactionLog compactions) {}
+            Upkeep files, ReplicatedStore store, RaftNode<?> node, CompactionLog compactions) {}
 
     /// How far the scrub and the repairs have come.
     ///
@@ -77,11 +76,12 @@ public final class UpkeepTask implements AutoCloseable {
         this.syncAt = clock.nanoTime();
         this.space = new DiskSpace(files);
         this.cleaning =
-                new CleaningSchedule(files, space, parts.trigger, parts.compactions, syncAt);
-        this.trimming = new LogTrimming(space, parts.trigger);
+                new CleaningSchedule(files, space, parts.node.trigger(), parts.compactions, syncAt);
+        this.trimming = new LogTrimming(space, parts.node.trigger());
         this.scrubbing = new ScrubSchedule(files, scrubIntervalNanos, syncAt);
-        this.repair = new Repair(files, parts.store, parts.trigger, syncAt);
+        this.lostKeys = new LostKeys(files, store, syncAt);
         this.lane = runtime.lane("upkeep", this::run);
+        this.repair = new Repair(files, store, parts.node, lane::wake, syncAt);
     }
 
     /// Starts the task, which runs until it is closed.
@@ -97,7 +97,6 @@ public final class UpkeepTask implements AutoCloseable {
     private void run() {
         try {
             var now = clock.nanoTime();
-            deleteQuarantinedOnceRecovered();
             var statistics = files.statistics();
             space.measure(statistics);
             var isBusy = adjustReserve(statistics);
@@ -107,6 +106,7 @@ public final class UpkeepTask implements AutoCloseable {
             isBusy |= repair.advance(statistics, now);
             isBusy |= cleaning.advance(statistics, now);
             scrubbing.advance(statistics, now);
+            lostKeys.advance(now);
             lastBytes = statistics.bytes();
             pauseNanos = isBusy ? BUSY_PAUSE_NANOS : Math.min(2 * pauseNanos, IDLE_PAUSE_NANOS);
             lane.wakeAt(clock.nanoTime() + pauseNanos);
@@ -118,19 +118,6 @@ public final class UpkeepTask implements AutoCloseable {
     private boolean adjustReserve(Statistics statistics) {
         return space.adjustReserve(
                 statistics, store.state().disk() == DiskState.FULL, cleaning.hasWork(statistics));
-    }
-
-    /// Until a leader has sent the member all that is committed, they may be the last copy.
-    private void deleteQuarantinedOnceRecovered() {
-        if (hasRecovered || store.state().logTrust() != LogTrust.PROVEN) {
-            return;
-        }
-        hasRecovered = true;
-        try {
-            files.deleteQuarantined();
-        } catch (IOException problem) {
-            LOG.warn("could not delete the quarantined revision files: {}", problem.getMessage());
-        }
     }
 
     private void sync(Statistics statistics, long now) {
@@ -160,6 +147,11 @@ public final class UpkeepTask implements AutoCloseable {
         return files.syncs();
     }
 
+    /// The number of keys whose latest value is lost. Thread-safe.
+    public long lostKeys() {
+        return lostKeys.count();
+    }
+
     public DiskSpace space() {
         return space;
     }
@@ -172,7 +164,9 @@ public final class UpkeepTask implements AutoCloseable {
     /// Waits for the current step, so that the store can be closed.
     @Override
     public void close() {
-        if (!lane.closeWithin(CLOSE_TIMEOUT_NANOS)) {
+        if (lane.closeWithin(CLOSE_TIMEOUT_NANOS)) {
+            repair.close();
+        } else {
             LOG.warn("the upkeep of the revision files is still waiting for the disk");
         }
     }

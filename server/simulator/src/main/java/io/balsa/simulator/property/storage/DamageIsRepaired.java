@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// After the faults end, every damaged revision file is found and replaced, even if no client reads
-/// it. No file stays marked as damaged.
+/// it. No file stays marked as damaged. Each record is intact on some member, so none may be lost.
 public record DamageIsRepaired(SimulatedCluster cluster) implements Property {
-    /// A repair backs off for up to a minute.
     private static final long TIMEOUT_NANOS = SECONDS.toNanos(180);
 
     private static final long STEP_NANOS = MILLISECONDS.toNanos(100);
@@ -29,6 +28,10 @@ public record DamageIsRepaired(SimulatedCluster cluster) implements Property {
             world.runFor(STEP_NANOS);
         }
         for (var member : cluster.activeMembers()) {
+            var lost = member.running().replica().upkeep().lost();
+            if (!lost.isEmpty()) {
+                world.fail(getClass(), "%s has given up %s".formatted(member, lost.ranges()));
+            }
             if (member.running().member().upkeep().progress().repairedFiles() > 0) {
                 world.count("storage: a damaged file is replaced");
             }

@@ -5,6 +5,9 @@ import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.Property;
 import io.balsa.simulator.world.World;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
 /// Unless its disk was corrupted, a member starts with all revision files that its snapshot needs.
 /// It would otherwise fetch them from the others, which hides the loss until all crash together.
 public record FilesSurviveCrashes(World world) implements Property {
@@ -16,14 +19,23 @@ public record FilesSurviveCrashes(World world) implements Property {
     }
 
     private void onStart(SimulatedServer member) {
-        for (var repair : member.running().repairs()) {
-            if (repair.contains("revision files")) {
-                world.count("storage: a start finds a damaged file");
-                if (!member.hadCorruption()) {
-                    world.fail(
-                            getClass(), "%s has an intact disk, but: %s".formatted(member, repair));
-                }
+        var damaged = member.running().replica().upkeep().statistics().damaged();
+        if (!damaged.isEmpty()) {
+            world.count("storage: a start finds a damaged file");
+            if (!member.hadCorruption() && !member.hadBadReads() && !hasMadeRoom(member)) {
+                world.fail(
+                        getClass(),
+                        "%s has an intact disk, but lacks %s".formatted(member, damaged));
             }
+        }
+    }
+
+    /// A member that is short of space deletes files once it has received their successors.
+    private static boolean hasMadeRoom(SimulatedServer member) {
+        try {
+            return member.storeDisk().list().stream().anyMatch(name -> name.endsWith(".received"));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 }

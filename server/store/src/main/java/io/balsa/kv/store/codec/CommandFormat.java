@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The encoding of commands in the log and between members. The proposing member encodes a command
 /// once. Brackets mark optional parts.
@@ -80,6 +81,7 @@ import java.util.List;
 ///     rejectPuts = isRejecting:number                           1 or 0
 ///     raise      = version:number                               at least 1
 ///     timeline   = id:number
+///     lost       = count:number (start end)…                    each revision:number sub:number
 ///     auth       = change:1 text… [key:bytes end:bytes]         see `AuthChangeFormat`
 ///     extend     = now:number count:number (token:number expiry:number)…
 ///
@@ -123,6 +125,7 @@ public final class CommandFormat {
     static final int BUMP_REVISION = 20;
     static final int START_TIMELINE = 21;
     static final int REPLAY = 22;
+    static final int DECLARE_LOST = 23;
     static final int WITH_SESSION = 0x80;
     static final int WITH_TRACE = 0x40;
     static final int WITH_LIMITS = 0x20;
@@ -211,6 +214,15 @@ public final class CommandFormat {
                     writeNumber(writer, REJECT_PUTS, isRejecting ? 1 : 0);
             case RaiseVersion(var version) -> writeNumber(writer, RAISE_VERSION, version);
             case StartTimeline(var id) -> writeNumber(writer, START_TIMELINE, id);
+            case Command.DeclareLost(var ranges) -> {
+                writeNumber(writer, DECLARE_LOST, ranges.size());
+                ranges.stream()
+                        .flatMap(range -> Stream.of(range.start(), range.end()))
+                        .forEach(address -> {
+                            writer.number(address.revision());
+                            writer.number(address.subRevision());
+                        });
+            }
             case GrantLease(var id, var ttlMillis) -> {
                 writeNumber(writer, GRANT_LEASE, id);
                 writer.number(ttlMillis);

@@ -40,6 +40,7 @@ import io.balsa.kv.store.model.RangeQuery.RevisionFilter;
 import io.balsa.kv.store.model.RangeQuery.Sort;
 import io.balsa.kv.store.model.RangeQuery.Span;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.core.MemberId;
 
@@ -88,7 +89,7 @@ public final class CommandReader {
     }
 
     private Command command(int kind) throws MalformedCommandException {
-        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.REPLAY) {
+        if (kind >= CommandFormat.COMPACT && kind <= CommandFormat.DECLARE_LOST) {
             return withoutSession(kind);
         }
         var sessionSerial = (kind & CommandFormat.WITH_SESSION) == 0 ? null : sessionSerial();
@@ -116,11 +117,29 @@ public final class CommandReader {
             case CommandFormat.REJECT_PUTS -> new RejectPuts(isSet());
             case CommandFormat.RAISE_VERSION -> raiseVersion();
             case CommandFormat.START_TIMELINE -> new StartTimeline(number());
+            case CommandFormat.DECLARE_LOST -> declareLost();
             case CommandFormat.PUBLISH_MEMBER -> new PublishMember(member(), text(), texts());
             case CommandFormat.SET_PEER_URLS -> new SetPeerUrls(member(), texts());
             case CommandFormat.FORGET_MEMBER -> new ForgetMember(member());
             default -> throw malformed();
         };
+    }
+
+    private Command declareLost() throws MalformedCommandException {
+        var ranges = new ArrayList<ValueAddress.Range>();
+        for (var left = number(); left != 0; left--) {
+            ranges.add(new ValueAddress.Range(address(), address()));
+        }
+        return new Command.DeclareLost(ranges);
+    }
+
+    private ValueAddress address() throws MalformedCommandException {
+        var revision = number();
+        var subRevision = number();
+        if (revision < 0 || subRevision < 0 || subRevision > Integer.MAX_VALUE) {
+            throw malformed();
+        }
+        return new ValueAddress(revision, (int) subRevision);
     }
 
     private MemberId member() throws MalformedCommandException {

@@ -7,6 +7,7 @@ import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.model.SessionSerial;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.core.MemberId;
 
@@ -105,6 +106,15 @@ public sealed interface Command {
 
     /// Sets `KvStore.timeline`, unless it is set. The id 0 clears it.
     record StartTimeline(long id) implements Command {}
+
+    /// Declares changes lost that no member can read; see [io.balsa.kv.store.model.LostChanges].
+    record DeclareLost(List<ValueAddress.Range> ranges) implements Command {
+        public static final int RANGES_MAX = 1_000;
+
+        public DeclareLost {
+            ranges = List.copyOf(ranges);
+        }
+    }
 
     /// Creates a lease.
     record GrantLease(long id, long ttlMillis) implements Command {}

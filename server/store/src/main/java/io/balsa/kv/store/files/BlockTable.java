@@ -1,5 +1,6 @@
 package io.balsa.kv.store.files;
 
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.raft.log.disk.DiskFile;
 
 import java.io.IOException;
@@ -17,7 +18,7 @@ final class BlockTable {
     /// Only a block of a single record can be larger.
     static final int BLOCK_BYTES_MAX = 8 << 10;
 
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     private static final int BLOCK_RECORDS_MAX = 32;
     private static final int ENTRY_BYTES = 2 * Long.BYTES + Integer.BYTES;
@@ -26,8 +27,8 @@ final class BlockTable {
     /// The size of a finished file without records.
     static final int EMPTY_FILE_BYTES = TRAILER_BYTES;
 
-    // A block's revision and sub revision are at most those of its first put, and greater than
-    // those of every earlier put.
+    // A block's revision and sub revision are at most those of its first record, and greater
+    // than those of every earlier one.
     private final Column revisions = new Column();
     private final Column subRevisions = new Column();
     private final Column positions = new Column();
@@ -39,10 +40,8 @@ final class BlockTable {
     private int nextSubRevision;
 
     /// Registers the next record.
-    ///
-    /// @param subRevision negative for a deletion, which is never looked up
     synchronized void add(long revision, int subRevision, int bytes) {
-        nextSubRevision = revision == lastRevision ? nextSubRevision : 0;
+        nextSubRevision = nextSubRevision(revision);
         if (blocks == 0
                 || recordsInBlock == BLOCK_RECORDS_MAX
                 || end + bytes - positions.get(blocks - 1) > BLOCK_BYTES_MAX) {
@@ -53,6 +52,34 @@ final class BlockTable {
         lastRevision = revision;
         nextSubRevision = Math.max(nextSubRevision, subRevision + 1);
         end += bytes;
+    }
+
+    synchronized void add(ChangeReader record) {
+        add(record.revision(), record.subRevision(), record.recordBytes());
+        continueAt(record.after());
+    }
+
+    synchronized void addGap(ValueAddress.Range gap, int bytes) {
+        add(gap.start().revision(), gap.start().subRevision(), bytes);
+        continueAt(gap.end());
+    }
+
+    /// Registers damaged bytes as a block of their own, so that no other read has to pass them.
+    synchronized void addUnreadable(ValueAddress first, long bytes) {
+        addBlock(first.revision(), first.subRevision(), end);
+        recordsInBlock = BLOCK_RECORDS_MAX;
+        continueAt(first);
+        end += bytes;
+    }
+
+    private void continueAt(ValueAddress next) {
+        lastRevision = next.revision();
+        nextSubRevision = next.subRevision();
+    }
+
+    /// The sub revision of the next record, if it is of this revision.
+    synchronized int nextSubRevision(long revision) {
+        return revision == lastRevision ? nextSubRevision : 0;
     }
 
     private void addBlock(long revision, int subRevision, long position) {
@@ -84,7 +111,7 @@ final class BlockTable {
         return end;
     }
 
-    /// The only block that can hold this put. For a negative `subRevision`, the first block that
+    /// The only block that can hold this record. For a negative `subRevision`, the first block that
     /// can hold a change at or after `revision`.
     synchronized int find(long revision, int subRevision) {
         var low = 1;

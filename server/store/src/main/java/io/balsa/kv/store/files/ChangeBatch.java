@@ -2,6 +2,7 @@ package io.balsa.kv.store.files;
 
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.RevisionChanges;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueSource;
 
 import org.jspecify.annotations.Nullable;
@@ -51,8 +52,11 @@ final class ChangeBatch {
         var list = new ArrayList<KeyChange>();
         for (var block = table.find(first, -1); block < table.blocks(); block++) {
             for (var records = file.verifiedBlock(table, block); records.next(); ) {
-                if (records.revision() > lastRevision) {
+                if (records.revision() > Math.min(lastRevision, file.name().last())) {
                     return;
+                }
+                if (records.isGap() && ValueAddress.startOf(first).isBefore(records.after())) {
+                    throw new IOException("it is lost");
                 }
                 if (records.revision() < first) {
                     continue;

@@ -5,7 +5,10 @@ import static io.balsa.kv.store.files.VersionFormat.putNumber;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.StateHash;
+import io.balsa.kv.store.model.ValueAddress;
 
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -14,6 +17,10 @@ import java.util.zip.CRC32C;
 ///     record   = length of the metadata u32, its CRC-32C u32, metadata, value
 ///     metadata = flags u8, revision, subRevision, valueSize, CRC-32C of the value u32,
 ///                keySize, key, the new version if it is a put, the previous one if any
+///
+/// A *gap* stands for changes that are lost. In place of the key, it has the revision and the sub
+/// revision after them. The checksum of the metadata is mixed with the record's position, so that a
+/// search for the next intact record cannot mistake a part of a value for one.
 ///
 /// Other numbers and the versions are in [VersionFormat]. The value has a checksum of its own, so
 /// that a reader can skip it, and so that a put computes only one.
@@ -26,6 +33,13 @@ final class ChangeFormat {
     /// The last change of its revision.
     static final int IS_LAST = 4;
 
+    static final int IS_GAP = 8;
+
+    /// Enough of a record to tell its size.
+    static final int PREFIX_BYTES_MAX = HEADER_BYTES + 1 + 3 * VersionFormat.NUMBER_BYTES_MAX;
+
+    static final int GAP_BYTES_MAX = 2 * PREFIX_BYTES_MAX;
+
     private static final int NUMBERS_BYTES_MAX = 3 * VersionFormat.BYTES_MAX;
 
     private ChangeFormat() {}
@@ -35,7 +49,9 @@ final class ChangeFormat {
     }
 
     /// @param target a heap buffer
-    static void put(ByteBuffer target, KeyChange change, boolean isLast) {
+    /// @param position of the record in its file
+    static void put(
+            ByteBuffer target, long position, KeyChange change, int subRevision, boolean isLast) {
         var keyValue = change.keyValue();
         var previous = change.previous();
         var start = target.position();
@@ -46,7 +62,7 @@ final class ChangeFormat {
                                 | (previous == null ? 0 : HAS_PREVIOUS)
                                 | (isLast ? IS_LAST : 0)));
         putNumber(target, keyValue.modRevision());
-        putNumber(target, keyValue.subRevision());
+        putNumber(target, subRevision);
         putNumber(target, keyValue.valueSize());
         target.putInt(keyValue.valueChecksum());
         putNumber(target, keyValue.key().size());
@@ -57,11 +73,49 @@ final class ChangeFormat {
         if (previous != null) {
             VersionFormat.put(target, previous, keyValue.modRevision());
         }
-        var length = target.position() - start - HEADER_BYTES;
-        target.putInt(start, length)
-                .putInt(start + Integer.BYTES, checksum(target, start + HEADER_BYTES, length));
+        seal(target, start, target.position() - start - HEADER_BYTES, position);
         var keepsValue = previous != null && !keyValue.isLoaded();
         (keepsValue ? requireNonNull(previous) : keyValue).writeValueTo(target);
+    }
+
+    static void putGap(ByteBuffer target, long position, ValueAddress.Range gap) {
+        var start = target.position();
+        target.position(start + HEADER_BYTES).put((byte) IS_GAP);
+        putNumber(target, gap.start().revision());
+        putNumber(target, gap.start().subRevision());
+        putNumber(target, 0);
+        target.putInt(0);
+        putNumber(target, gap.end().revision());
+        putNumber(target, gap.end().subRevision());
+        seal(target, start, target.position() - start - HEADER_BYTES, position);
+    }
+
+    /// Writes the header of the record at `start`, which will be at `position` in its file.
+    static void seal(ByteBuffer target, int start, int length, long position) {
+        target.putInt(start, length)
+                .putInt(start + Integer.BYTES, checksumOfMetadata(target, start, length, position));
+    }
+
+    static int checksumOfMetadata(ByteBuffer bytes, int start, int length, long position) {
+        return checksum(bytes, start + HEADER_BYTES, length) ^ (int) StateHash.mix(1, position);
+    }
+
+    /// The size of the record that `prefix` starts, if it could be one of this file; otherwise -1.
+    static long bytesIfPlausible(ByteBuffer prefix, FileName file) {
+        if (prefix.remaining() <= HEADER_BYTES
+                || prefix.getInt(0) <= 0
+                || (prefix.get(HEADER_BYTES) & 0xFF) > IS_GAP) {
+            return -1;
+        }
+        try {
+            var revision = VersionFormat.readNumber(prefix.position(HEADER_BYTES + 1));
+            VersionFormat.readNumber(prefix);
+            return revision < file.first() || revision > file.last()
+                    ? -1
+                    : (long) HEADER_BYTES + prefix.getInt(0) + VersionFormat.readCount(prefix);
+        } catch (BufferUnderflowException | IllegalArgumentException _) {
+            return -1;
+        }
     }
 
     /// @param bytes a heap buffer

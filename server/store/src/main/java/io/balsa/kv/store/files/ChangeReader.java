@@ -7,6 +7,7 @@ import static io.balsa.kv.store.files.VersionFormat.readNumber;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueSource;
 
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.ByteBuffer;
 /// A cursor over consecutive records in [ChangeFormat]. It verifies whatever it returns.
 final class ChangeReader {
     private final ByteBuffer bytes;
+    private final long position;
 
     // The current record.
     private int start;
@@ -28,7 +30,9 @@ final class ChangeReader {
     private int keyPosition;
 
     /// @param bytes starts with a record
-    ChangeReader(ByteBuffer bytes) {
+    /// @param position of that record in its file
+    ChangeReader(ByteBuffer bytes, long position) {
+        this.position = position;
         this.bytes = bytes;
     }
 
@@ -56,7 +60,7 @@ final class ChangeReader {
         var length = bytes.getInt(end);
         if (length <= 0
                 || bytes.getInt(end + Integer.BYTES)
-                        != ChangeFormat.checksum(bytes, end + HEADER_BYTES, length)) {
+                        != ChangeFormat.checksumOfMetadata(bytes, end, length, position + end)) {
             throw new CorruptFileException("checksum mismatch in a record");
         }
         try {
@@ -79,7 +83,7 @@ final class ChangeReader {
 
     /// A cursor before the first of the same records.
     ChangeReader rewound() {
-        return new ChangeReader(bytes);
+        return new ChangeReader(bytes, position);
     }
 
     /// The bytes of all records.
@@ -104,9 +108,25 @@ final class ChangeReader {
         return (flags & ChangeFormat.IS_LAST) != 0;
     }
 
-    /// The position after the current record.
-    int end() {
-        return end;
+    /// Whether it stands for lost changes, up to [#after].
+    boolean isGap() {
+        return (flags & ChangeFormat.IS_GAP) != 0;
+    }
+
+    ValueAddress address() {
+        return new ValueAddress(revision, subRevision);
+    }
+
+    /// The first address that the next record can have.
+    ValueAddress after() {
+        if (isGap()) {
+            return new ValueAddress(readNumber(bytes.position(keyPosition)), readCount(bytes));
+        }
+        return isLast() ? ValueAddress.startOf(revision + 1) : address().next();
+    }
+
+    int recordBytes() {
+        return end - start;
     }
 
     /// The bytes of the whole record.
@@ -126,8 +146,12 @@ final class ChangeReader {
                 .position(target.position() + valueSize);
     }
 
+    boolean hasIntactValue() {
+        return ChangeFormat.checksum(bytes, end - valueSize, valueSize) == valueChecksum;
+    }
+
     void verifyValue() throws IOException {
-        if (ChangeFormat.checksum(bytes, end - valueSize, valueSize) != valueChecksum) {
+        if (!hasIntactValue()) {
             throw new CorruptFileException("checksum mismatch in a value of revision " + revision);
         }
     }

@@ -1,6 +1,7 @@
 package io.balsa.kv.store.files;
 
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.ValueAddress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +65,7 @@ final class Cleaner {
 
         boolean isThin() {
             return (file.bytes() - liveBytes) * DEAD_DIVISOR >= file.bytes()
-                    && file.bytes() > BlockTable.EMPTY_FILE_BYTES;
+                    && (file.bytes() > BlockTable.EMPTY_FILE_BYTES || file.isDamaged());
         }
     }
 
@@ -275,7 +276,8 @@ final class Cleaner {
 
         private boolean survives(ChangeReader record) {
             return record.revision() <= input.last
-                    && (record.revision() >= compacted || survivors.contains(record));
+                    && (ValueAddress.startOf(compacted).isBefore(record.after())
+                            || survivors.contains(record));
         }
     }
 

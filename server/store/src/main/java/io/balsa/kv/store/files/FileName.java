@@ -32,12 +32,8 @@ record FileName(long first, long last, long cleanedAt) {
     /// A file of a finished transfer that is not in use yet.
     static final String RECEIVED = ".received";
 
-    /// An empty file. The member stopped because it could not read a value of this revision.
-    static final String SUSPECT = ".suspect";
-
-    /// Those of all files that the store creates.
-    private static final List<String> SUFFIXES =
-            List.of(FINISHED, TAIL, CLEANING, RECEIVING, RECEIVED, SUSPECT);
+    /// The unfinished output of a [Rebuild].
+    static final String REPAIRING = ".repairing";
 
     /// By first revision; of files that start together, the one that supersedes the others first.
     static final Comparator<FileName> ORDER =
@@ -71,10 +67,6 @@ record FileName(long first, long last, long cleanedAt) {
         } catch (NumberFormatException tooLarge) {
             return null;
         }
-    }
-
-    static boolean isOfStore(String text) {
-        return SUFFIXES.stream().anyMatch(suffix -> parse(text, suffix) != null);
     }
 
     /// The files on `disk` that have this suffix, in [#ORDER].

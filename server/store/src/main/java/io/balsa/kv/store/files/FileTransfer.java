@@ -15,29 +15,26 @@ import org.jspecify.annotations.Nullable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Sends revision files to other members, and receives them: for a snapshot, or to replace a
-/// damaged file.
+/// Sends revision files to other members, and receives those of a snapshot.
 ///
 /// A member lacks the files that have revisions beyond its own, and those that overlap a damaged
 /// file. Received files may be cleaned further than this member's checkpoint allows, so they wait
-/// under another name until a restore or [#repair] can use them.
+/// under another name until a restore can use them.
 ///
 /// A member that is far behind may have no space for those while it keeps its own, although most of
 /// their values are dead by now. It then also fetches the further cleaned files that overlap its
 /// own, which come first, and *discards* each own file once durable ones cover it. A discarded file
-/// stays in the list as a damaged one, so it is repaired like any other if no snapshot follows.
+/// stays in the list as a missing one, so it is repaired like any other if no snapshot follows.
 final class FileTransfer implements StateFiles {
     private static final long UNSYNCED_BYTES_MAX = 4 << 20;
 
-    /// Files beyond the latest checkpoint, which only repairs need, that were ended early.
+    /// Files beyond the latest checkpoint that were ended early.
     private static final int SHORT_FILES_MAX = 8;
 
     /// A transfer should leave space for this many files: the reserve of the disk, and the log
@@ -58,6 +55,9 @@ final class FileTransfer implements StateFiles {
     @Override
     public Outgoing open() throws IOException {
         synchronized (files.directoryLock) {
+            if (files.list().stream().anyMatch(RevisionFile::isMissing)) {
+                throw new IOException("revision files are missing, and must be repaired first");
+            }
             // Each offer ends the tail, so a receiver that keeps failing would cause ever more
             // files.
             var stored = files.checkpoint().revision();
@@ -71,6 +71,14 @@ final class FileTransfer implements StateFiles {
             files.sync();
             return new Sender(files.list().stream().filter(RevisionFile::isFinished).toList());
         }
+    }
+
+    @Override
+    public void read(String file, long position, ByteBuffer target) throws IOException {
+        if (OtherFiles.isManifest(file)) {
+            files.flush();
+        }
+        OtherFiles.serve(disk, file, position, target);
     }
 
     private final class Sender implements Outgoing {
@@ -139,8 +147,8 @@ final class FileTransfer implements StateFiles {
         return new Receiver(lacking, discards ? List.copyOf(names.values()) : List.of());
     }
 
-    /// Whether this member is far behind, which a mere repair is not, and what it lacks does not
-    /// fit. Files whose cleaning has not advanced would free nothing.
+    /// Whether this member is far behind, and what it lacks does not fit. Files whose cleaning has
+    /// not advanced would free nothing.
     private boolean isShortOfSpace(Map<File, FileName> offered) throws IOException {
         var behindBytes = 0L;
         var lackingBytes = 0L;
@@ -172,8 +180,8 @@ final class FileTransfer implements StateFiles {
             }
         }
         for (var file : files.list()) {
-            if (file.isFinished() && file.name().isCoveredBy(received)) {
-                file.markDamaged();
+            if (file.content() != null && file.name().isCoveredBy(received)) {
+                files.replace(List.of(file), List.of(RevisionFile.missing(file.name())));
                 file.close(); // Its readers fail, because an open file would keep its space.
                 disk.delete(file.name().toString());
             }
@@ -291,89 +299,23 @@ final class FileTransfer implements StateFiles {
         return files.list().stream().filter(RevisionFile::isDamaged).toList();
     }
 
-    /// Replaces damaged files with received ones, and deletes received files that a checkpoint has
-    /// made unnecessary. Requires the directory lock. Returns the number of files replaced.
-    int repair() throws IOException {
-        var damaged = damaged();
-        if (damaged.stream().anyMatch(file -> !file.isFinished())) {
-            files.endTail();
-            files.sync();
-        }
-        if (!hasReceived) {
-            return 0;
+    /// Deletes the received files that a checkpoint has made unnecessary. Requires the directory
+    /// lock.
+    void deleteUnnecessary() throws IOException {
+        if (!hasReceived || !damaged().isEmpty()) {
+            return;
         }
         var checkpoint = files.checkpoint();
-        var received = FileName.list(disk, RECEIVED);
-        hasReceived =
-                !received.isEmpty()
-                        || disk.list().stream().anyMatch(name -> name.endsWith(RECEIVING));
-        var usable =
-                received.stream()
-                        .filter(name ->
-                                checkpoint.canUse(name) && name.last() <= checkpoint.revision())
-                        .toList();
-        var replaced =
-                damaged.stream()
-                        .filter(file -> file.isFinished() && file.name().isCoveredBy(usable))
-                        .toList();
-        if (!replaced.isEmpty()) {
-            adopt(
-                    usable.stream()
-                            .filter(name ->
-                                    replaced.stream().anyMatch(file -> file.name().overlaps(name)))
-                            .toList());
-            deleteNested();
-        }
-        deleteUnnecessary(RECEIVED, checkpoint);
-        deleteUnnecessary(RECEIVING, checkpoint);
-        return replaced.size();
-    }
-
-    private void deleteUnnecessary(String suffix, Checkpoint checkpoint) throws IOException {
-        var waiting = damaged().stream().map(RevisionFile::name).toList();
-        for (var name : FileName.list(disk, suffix)) {
-            if (checkpoint.canUse(name)
-                    && name.last() <= checkpoint.revision()
-                    && waiting.stream().noneMatch(name::overlaps)) {
-                disk.delete(name.with(suffix));
+        var isAnyLeft = false;
+        for (var suffix : List.of(RECEIVED, RECEIVING)) {
+            for (var name : FileName.list(disk, suffix)) {
+                if (checkpoint.canUse(name) && name.last() <= checkpoint.revision()) {
+                    disk.delete(name.with(suffix));
+                } else {
+                    isAnyLeft = true;
+                }
             }
         }
-    }
-
-    /// Deletes the files that lie within an intact one. The [Cleaner] could not clean that, since
-    /// it expects the next file to continue where a file's own revisions end.
-    private void deleteNested() throws IOException {
-        var finished =
-                files.list().stream()
-                        .filter(RevisionFile::isFinished)
-                        .sorted(Comparator.comparing(RevisionFile::name, FileName.ORDER))
-                        .toList();
-        var covered = 0L;
-        for (var file : finished) {
-            if (file.name().last() <= covered) {
-                files.replace(List.of(file), List.of());
-                disk.delete(file.name().toString());
-            } else if (!file.isDamaged()) {
-                covered = file.name().last();
-            }
-        }
-    }
-
-    /// Uses received files instead of the files that they cover. As in [Recovery], those are
-    /// deleted first, so that a crash cannot bring them back.
-    private void adopt(List<FileName> received) throws IOException {
-        var covered =
-                files.list().stream()
-                        .filter(file -> file.isFinished() && file.name().isCoveredBy(received))
-                        .toList();
-        for (var file : covered) {
-            disk.delete(file.name().toString());
-        }
-        var adopted = new ArrayList<RevisionFile>();
-        for (var name : received) {
-            disk.rename(name.with(RECEIVED), name.toString());
-            adopted.add(RevisionFile.open(disk, name, FINISHED));
-        }
-        files.replace(covered, adopted);
+        hasReceived = isAnyLeft;
     }
 }

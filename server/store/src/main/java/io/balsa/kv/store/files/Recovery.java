@@ -13,122 +13,127 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Chooses the files for a checkpoint from a directory listing. There is no manifest: any set of
 /// files that covers the checkpoint's revisions will do, and their names tell whether they do.
 ///
-/// It changes nothing unless the files suffice, and [#apply] can be repeated after a crash.
+/// Damage is no reason to fail, or to delete anything: a [Rebuild] repairs damaged and missing
+/// files while the member runs. [#apply] can be repeated after a crash.
 final class Recovery {
     private static final int WINDOW_BYTES = 1 << 20;
 
     private final Disk disk;
     private final Checkpoint checkpoint;
-    private final DamagedValues damagedValues;
     private final List<Candidate> chosen = new ArrayList<>();
-    private final List<String> obsolete = new ArrayList<>();
-
-    /// What a damaged value means in a file that is cut.
-    private enum DamagedValues {
-        /// The file ends before it.
-        END_THE_FILE,
-        /// The file is used, and marked as damaged. The record's metadata must be intact.
-        ARE_KEPT
-    }
+    private final List<FileName> missing = new ArrayList<>();
+    private final Set<String> obsolete = new LinkedHashSet<>();
 
     /// @param name the revisions that it can be used for
-    /// @param scan of its usable records if it must be cut after them, otherwise null
-    private record Candidate(FileName name, String nameOnDisk, @Nullable Scan scan) {}
-
-    /// Keeps damaged values only if their revisions would otherwise be missing. If other files have
-    /// them, the damage may be the torn end of a file that was never synced.
-    static Recovery tolerant(Disk disk, Checkpoint checkpoint, boolean isStartup)
-            throws IOException {
-        try {
-            return new Recovery(disk, checkpoint, isStartup, DamagedValues.END_THE_FILE);
-        } catch (CorruptFileException _) {
-            return new Recovery(disk, checkpoint, isStartup, DamagedValues.ARE_KEPT);
+    /// @param table of its usable records if it must be cut after them, otherwise null
+    private record Candidate(
+            FileName name, String nameOnDisk, @Nullable BlockTable table, boolean isDamaged) {
+        Candidate(FileName name, String nameOnDisk) {
+            this(name, nameOnDisk, null, false);
         }
-    }
-
-    /// Chooses as for a startup, but treats a damaged value in a file that is cut as a gap.
-    static Recovery strict(Disk disk, Checkpoint checkpoint) throws IOException {
-        return new Recovery(disk, checkpoint, true, DamagedValues.END_THE_FILE);
     }
 
     /// @param isStartup whether to cut off this member's revisions after the checkpoint. The log is
     ///   the only truth about them, and replays them
-    /// @throws CorruptFileException if revisions are missing
-    private Recovery(
-            Disk disk, Checkpoint checkpoint, boolean isStartup, DamagedValues damagedValues)
-            throws IOException {
+    Recovery(Disk disk, Checkpoint checkpoint, boolean isStartup) throws IOException {
         this.disk = disk;
         this.checkpoint = checkpoint;
-        this.damagedValues = damagedValues;
         var received = FileName.list(disk, RECEIVED).stream().filter(checkpoint::canUse).toList();
         var candidates = new ArrayList<Candidate>();
-        received.forEach(name -> candidates.add(new Candidate(name, name.with(RECEIVED), null)));
+        received.forEach(name -> candidates.add(new Candidate(name, name.with(RECEIVED))));
         var own = new ArrayList<>(FileName.list(disk, FINISHED));
         own.addAll(FileName.list(disk, TAIL));
+        own.sort(FileName.ORDER);
+        var torn = new ArrayList<FileName>();
         for (var name : own) {
             var isCut = name.isTail() || (isStartup && name.last() > checkpoint.revision());
             var candidate =
                     !checkpoint.canUse(name)
                             ? null
-                            : isCut ? scan(name) : new Candidate(name, name.toString(), null);
+                            : isCut ? cut(name, torn) : new Candidate(name, name.toString());
             if (candidate == null || candidate.name.isCoveredBy(received)) {
                 obsolete.add(name.toString());
             } else {
                 candidates.add(candidate);
             }
         }
-        for (var suffix : List.of(FileName.CLEANING, FileName.SUSPECT)) {
+        for (var suffix : List.of(FileName.CLEANING, FileName.REPAIRING)) {
             FileName.list(disk, suffix).forEach(name -> obsolete.add(name.with(suffix)));
         }
         choose(candidates);
+        torn.reversed().forEach(this::keepIfNeeded);
     }
 
-    Checkpoint checkpoint() {
-        return checkpoint;
-    }
-
-    private void choose(List<Candidate> candidates) throws IOException {
+    private void choose(List<Candidate> candidates) {
         candidates.sort(Comparator.comparing(Candidate::name, FileName.ORDER));
+        var next = Checkpoint.FIRST_CHANGE;
         for (var candidate : candidates) {
-            if (!chosen.isEmpty() && chosen.getLast().name.last() >= candidate.name.last()) {
+            if (candidate.name.last() < next) {
                 obsolete.add(candidate.nameOnDisk);
-            } else {
-                chosen.add(candidate);
+                continue;
+            } else if (candidate.name.first() > next) {
+                missing.add(new FileName(next, candidate.name.first() - 1, 0));
             }
+            chosen.add(candidate);
+            next = candidate.name.last() + 1;
         }
-        var needed = new FileName(Checkpoint.FIRST_CHANGE, checkpoint.revision(), 0);
-        var gap = needed.firstGap(chosen.stream().map(Candidate::name).toList());
-        if (gap <= needed.last()) {
-            throw new CorruptFileException(
-                    "revision %d is in no intact file, but the snapshot needs all up to %d"
-                            .formatted(gap, needed.last()));
+        if (next <= checkpoint.revision()) {
+            missing.add(new FileName(next, checkpoint.revision(), 0));
         }
     }
 
-    /// The complete, usable revisions of a file, up to the checkpoint; null if there are none.
-    private @Nullable Candidate scan(FileName name) throws IOException {
+    /// If other files have the revisions after its first bad record, a file may just have been torn
+    /// by a crash. Otherwise it was synced, so it is damaged, and is kept whole.
+    private void keepIfNeeded(FileName torn) {
+        var gap = missing.stream().filter(torn::overlaps).findFirst().orElse(null);
+        if (gap == null) {
+            return;
+        }
+        var name = torn.endingAt(Math.min(torn.last(), gap.last()));
+        missing.remove(gap);
+        if (gap.first() < name.first()) {
+            missing.add(gap.endingAt(name.first() - 1));
+        }
+        if (name.last() < gap.last()) {
+            missing.add(new FileName(name.last() + 1, gap.last(), 0));
+        }
+        missing.sort(FileName.ORDER);
+        obsolete.remove(torn.toString());
+        chosen.removeIf(candidate -> candidate.nameOnDisk.equals(torn.toString()));
+        chosen.add(new Candidate(name, torn.toString(), null, true));
+    }
+
+    /// The complete, intact revisions at the start of a file, up to the checkpoint; null if there
+    /// are none. Adds the file to `torn` if something unreadable follows them.
+    private @Nullable Candidate cut(FileName name, List<FileName> torn) throws IOException {
         try (var file = disk.open(name.toString())) {
             var scan = new Scan(file, checkpoint.revision());
             if (!scan.isComplete) {
                 // Repeated for a table without the records of an incomplete revision.
                 scan = new Scan(file, scan.lastRevision);
             }
+            if (scan.lastRevision < checkpoint.revision() && scan.table.end() < file.size()) {
+                torn.add(name);
+            }
             return scan.lastRevision < name.first()
                     ? null
-                    : new Candidate(name.endingAt(scan.lastRevision), name.toString(), scan);
+                    : new Candidate(
+                            name.endingAt(scan.lastRevision), name.toString(), scan.table, false);
         }
     }
 
-    /// Reads records up to a revision, or up to the first that is not usable.
-    private final class Scan {
+    /// Reads records up to a revision, or up to the first that is not intact.
+    private static final class Scan {
         final BlockTable table = new BlockTable();
         long lastRevision;
-        boolean isDamaged;
 
         /// Whether the last record in the table ends its revision.
         boolean isComplete = true;
@@ -139,7 +144,7 @@ final class Recovery {
                 var start = table.end();
                 file.read(start, window.clear());
                 var isLastWindow = start + window.position() >= file.size();
-                if (!add(new ChangeReader(window.flip()), revisionMax) || isLastWindow) {
+                if (!add(new ChangeReader(window.flip(), start), revisionMax) || isLastWindow) {
                     return;
                 }
                 if (table.end() == start) {
@@ -154,62 +159,33 @@ final class Recovery {
         /// Returns whether to continue.
         private boolean add(ChangeReader records, long revisionMax) {
             try {
-                for (var start = 0;
-                        lastRevision < revisionMax && records.nextIfComplete();
-                        start = records.end()) {
-                    verifyValue(records);
-                    var subRevision = records.isPut() ? records.subRevision() : -1;
-                    table.add(records.revision(), subRevision, records.end() - start);
-                    isComplete = records.isLast();
-                    lastRevision = isComplete ? records.revision() : lastRevision;
+                while (lastRevision < revisionMax && records.nextIfComplete()) {
+                    records.verifyValue();
+                    table.add(records);
+                    isComplete = records.after().subRevision() == 0;
+                    lastRevision = isComplete ? records.after().revision() - 1 : lastRevision;
                 }
                 return true;
-            } catch (IOException torn) {
+            } catch (IOException _) {
                 return false;
             }
         }
-
-        private void verifyValue(ChangeReader record) throws IOException {
-            try {
-                record.verifyValue();
-            } catch (CorruptFileException damage) {
-                if (damagedValues == DamagedValues.END_THE_FILE) {
-                    throw damage;
-                }
-                isDamaged = true;
-            }
-        }
     }
 
-    /// Verifies the checksums of the chosen files, newest first, until `bytesMax` have been read,
-    /// and of those that have a suspect revision.
-    void verify(long bytesMax) throws IOException {
-        var suspects = FileName.list(disk, FileName.SUSPECT);
-        var bytes = 0L;
-        for (var candidate : chosen.reversed()) {
-            var isSuspect = suspects.stream().anyMatch(candidate.name::overlaps);
-            if (candidate.scan != null && candidate.scan.isDamaged && isSuspect) {
-                throw new CorruptFileException(
-                        candidate.nameOnDisk
-                                + " is damaged, and a command needs one of its values");
-            }
-            if (candidate.scan == null && (bytes < bytesMax || isSuspect)) {
-                var file =
-                        RevisionFile.open(
-                                disk,
-                                candidate.name,
-                                candidate.nameOnDisk.endsWith(RECEIVED) ? RECEIVED : FINISHED);
-                try {
-                    file.verify();
-                    bytes += file.bytes();
-                } finally {
-                    file.close();
-                }
-            }
-        }
+    /// What the checkpoint needs and lacks, apart from damage in finished files.
+    List<String> problems() {
+        return Stream.concat(
+                        chosen.stream()
+                                .filter(Candidate::isDamaged)
+                                .map(each -> each.nameOnDisk + " is damaged"),
+                        missing.stream()
+                                .map(name ->
+                                        "revisions %d to %d are in no file"
+                                                .formatted(name.first(), name.last())))
+                .toList();
     }
 
-    /// Deletes the other files, and opens the chosen ones, in revision order.
+    /// Deletes the other files, and opens the chosen ones.
     List<RevisionFile> apply() throws IOException {
         for (var name : obsolete) {
             disk.delete(name);
@@ -217,22 +193,23 @@ final class Recovery {
         var files = new ArrayList<RevisionFile>();
         for (var candidate : chosen) {
             var name = candidate.name;
-            var wanted = (candidate.scan == null ? name : name.endingAt(Long.MAX_VALUE)).toString();
+            var table = candidate.table;
+            var wanted = (table == null ? name : name.endingAt(Long.MAX_VALUE)).toString();
             if (!candidate.nameOnDisk.equals(wanted)) {
                 disk.rename(candidate.nameOnDisk, wanted);
             }
-            if (candidate.scan == null) {
+            if (table == null) {
                 files.add(RevisionFile.open(disk, name, FINISHED));
             } else {
-                var writer = new RevisionWriter(disk, wanted, candidate.scan.table);
+                var writer = new RevisionWriter(disk, wanted, table);
                 writer.sync();
-                var file = RevisionFile.growing(name, writer);
-                if (candidate.scan.isDamaged) {
-                    file.markDamaged();
-                }
-                files.add(file);
+                files.add(RevisionFile.growing(name, writer));
+            }
+            if (candidate.isDamaged) {
+                files.getLast().markDamaged();
             }
         }
+        missing.forEach(name -> files.add(RevisionFile.missing(name)));
         return files;
     }
 }

@@ -24,6 +24,9 @@ final class RevisionFile {
 
     private record Finished(FileName name, DiskFile file, long bytes) implements State {}
 
+    /// Revisions that the checkpoint needs, but that are in no file on the disk.
+    private record Missing(FileName name) implements State {}
+
     /// Processes the records of a block.
     @FunctionalInterface
     interface BlockFunction<T extends @Nullable Object> {
@@ -43,12 +46,33 @@ final class RevisionFile {
         return new RevisionFile(new Growing(name, writer));
     }
 
+    static RevisionFile missing(FileName name) {
+        var file = new RevisionFile(new Missing(name));
+        file.markDamaged();
+        return file;
+    }
+
+    boolean isMissing() {
+        return state instanceof Missing;
+    }
+
+    /// Null unless it is a finished file on the disk.
+    @Nullable DiskFile content() {
+        return state instanceof Finished finished ? finished.file : null;
+    }
+
+    private IOException absence() {
+        return new IOException(
+                "the file of revisions %d to %d is missing"
+                        .formatted(name().first(), name().last()));
+    }
+
     FileName name() {
         return state.name();
     }
 
     boolean isFinished() {
-        return state instanceof Finished;
+        return !(state instanceof Growing);
     }
 
     boolean isDamaged() {
@@ -63,6 +87,7 @@ final class RevisionFile {
         return switch (state) {
             case Growing(_, var writer) -> writer.table().end();
             case Finished finished -> finished.bytes;
+            case Missing _ -> 0;
         };
     }
 
@@ -105,6 +130,7 @@ final class RevisionFile {
         return switch (state) {
             case Growing(_, var writer) -> writer.table();
             case Finished(_, var file, var bytes) -> retrying(() -> BlockTable.read(file, bytes));
+            case Missing _ -> throw absence();
         };
     }
 
@@ -122,7 +148,7 @@ final class RevisionFile {
             if (bytes.hasRemaining()) {
                 throw new CorruptFileException("it is truncated");
             }
-            return function.apply(new ChangeReader(bytes.flip()));
+            return function.apply(new ChangeReader(bytes.flip(), table.position(block)));
         });
     }
 
@@ -153,11 +179,18 @@ final class RevisionFile {
         }
     }
 
-    /// Clears the mark of a damaged file if all of it is intact now.
+    /// Reads the whole file again. If it is damaged, its intact records are readable from now on,
+    /// even those behind a bad one, or without a block table.
     void recheck() {
         try {
-            verify();
-            isDamaged = false;
+            try {
+                verify();
+                isDamaged = false;
+                loadedTable = null;
+            } catch (CorruptFileException _) {
+                var file = content();
+                loadedTable = file == null ? null : FileScan.table(file, name());
+            }
         } catch (IOException _) {
             // It stays marked.
         }
@@ -168,6 +201,7 @@ final class RevisionFile {
         switch (state) {
             case Growing(_, var writer) -> writer.read(position, target);
             case Finished finished -> finished.file.read(position, target);
+            case Missing _ -> throw absence();
         }
     }
 
@@ -197,6 +231,7 @@ final class RevisionFile {
         switch (state) {
             case Growing(_, var writer) -> writer.close();
             case Finished finished -> finished.file.close();
+            case Missing _ -> {}
         }
     }
 }

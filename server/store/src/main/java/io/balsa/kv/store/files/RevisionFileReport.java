@@ -9,7 +9,7 @@ import java.util.List;
 /// The result of verifying every block of a finished revision file, for offline tools.
 ///
 /// A file that was still being appended to has no report: a crash may have torn its end, so only a
-/// snapshot tells how much of it must be intact ([RevisionFiles#verify]).
+/// snapshot tells how much of it must be intact.
 ///
 /// @param corruption what is wrong, and where. Empty if the file is intact
 public record RevisionFileReport(String file, long bytes, List<String> corruption) {
@@ -31,6 +31,11 @@ public record RevisionFileReport(String file, long bytes, List<String> corruptio
             }
         }
         return reports;
+    }
+
+    /// What a checkpoint needs that is missing, or damaged in an unfinished file. Changes nothing.
+    public static List<String> lacking(Disk disk, Checkpoint needed) throws IOException {
+        return new Recovery(disk, needed, true).problems();
     }
 
     private static List<String> corruption(RevisionFile file) throws IOException {

@@ -2,12 +2,12 @@ package io.balsa.kv.store.files;
 
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.ValueSource;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.Disk;
-import io.balsa.raft.log.disk.QuarantinedFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /// - They hold all that the latest durable [Checkpoint] needs. So they are synced before a
 ///   checkpoint is written, and cleaned only as far as a durable one is compacted.
 /// - Nothing is returned unverified. A file with a bad block is marked as damaged, serves its other
-///   blocks, and is replaced by another member's files ([FileTransfer]).
+///   blocks, and is repaired record by record ([Rebuild]). So is one that is missing.
 ///
 /// ## Threads
 ///
@@ -78,8 +78,10 @@ public final class RevisionFiles implements ValueSource, Closeable {
     /// False until a restore or the first append has decided what the directory's files are for.
     private volatile boolean isRecovered;
 
-    /// What [#verifyAtStartup] has chosen, so that the restore need not scan the tail again.
-    private volatile @Nullable Recovery verified;
+    private volatile LostChanges lost = LostChanges.NONE;
+
+    /// Those of the checkpoint. After a crash, the log may replay commands that need any other.
+    private volatile LostChanges storedLost = LostChanges.NONE;
 
     /// @param fileBytes the size at which a file is finished
     public RevisionFiles(Disk disk, long fileBytes) {
@@ -87,67 +89,13 @@ public final class RevisionFiles implements ValueSource, Closeable {
         this.fileBytes = fileBytes;
     }
 
-    /// Checks that the disk has what a checkpoint needs. Changes nothing.
-    ///
-    /// @param bytesMax about how many bytes of the newest finished files to verify
-    /// @throws CorruptFileException if it does not
-    /// @throws IOException if a read fails
-    public void verify(Checkpoint needed, long bytesMax) throws IOException {
-        try {
-            Recovery.strict(disk, needed).verify(bytesMax);
-        } catch (CorruptFileException _) {
-            // One bad read is no reason to give up the files.
-            Recovery.strict(disk, needed).verify(bytesMax);
-        }
-    }
-
-    /// Like [#verify], but accepts damaged values, unless a command has needed one. The directory
-    /// must not change before the first [#restore].
-    public void verifyAtStartup(Checkpoint needed) throws IOException {
-        try {
-            verified = verifiedRecovery(needed);
-        } catch (CorruptFileException _) {
-            verified = verifiedRecovery(needed);
-        }
-    }
-
-    private Recovery verifiedRecovery(Checkpoint needed) throws IOException {
-        var recovery = Recovery.tolerant(disk, needed, true);
-        recovery.verify(0);
-        return recovery;
-    }
-
-    /// Quarantines all revision files on the disk, and no others. Only before the first [#restore].
-    public void quarantine() throws IOException {
-        verified = null;
-        QuarantinedFiles.quarantine(disk, FileName::isOfStore);
-    }
-
-    /// Makes [#verify] read the whole file of a value that a command needed, until the next
-    /// restore. Otherwise the member would stop at that command after every start.
-    public void markSuspect(ValueUnavailableException reason) {
-        try {
-            var name = new FileName(reason.revision(), reason.revision(), 0);
-            disk.grow(name.with(FileName.SUSPECT)).close();
-        } catch (IOException failure) {
-            reason.addSuppressed(failure);
-        }
-    }
-
     /// Switches to the files of a checkpoint, including those that were received for it. Called by
     /// the appending thread.
-    ///
-    /// @throws IOException if they are incomplete
     public void restore(Checkpoint restored) throws IOException {
         synchronized (directoryLock) {
             endTail();
             syncUnlessFull();
-            var recovery = verified;
-            verified = null;
-            if (recovery == null || !recovery.checkpoint().equals(restored)) {
-                recovery = Recovery.tolerant(disk, restored, !isRecovered);
-            }
-            replace(files, recovery.apply());
+            replace(files, new Recovery(disk, restored, !isRecovered).apply());
             checkpoint = restored;
             lastRevision = restored.revision();
             isRecovered = true;
@@ -244,6 +192,19 @@ public final class RevisionFiles implements ValueSource, Closeable {
         }
     }
 
+    /// Writes the tail and finishes the other files, so that all can be read from the disk.
+    void flush() throws IOException {
+        synchronized (directoryLock) {
+            for (var file : files) {
+                if (file.name().isTail()) {
+                    file.writer().flush();
+                } else if (!file.isFinished()) {
+                    sync(file);
+                }
+            }
+        }
+    }
+
     /// Makes every revision so far durable, and finishes the files that are full.
     public void sync() throws IOException {
         synchronized (directoryLock) {
@@ -269,8 +230,30 @@ public final class RevisionFiles implements ValueSource, Closeable {
         }
     }
 
+    /// The changes that the log has declared lost.
+    public LostChanges lost() {
+        return lost;
+    }
+
+    /// Called by the appending thread.
+    public void setLost(LostChanges declared) {
+        lost = declared;
+    }
+
+    LostChanges storedLost() {
+        return storedLost;
+    }
+
+    @Override
+    public boolean isLost(KeyValue keyValue) {
+        return lost.contains(keyValue);
+    }
+
     @Override
     public void read(KeyValue keyValue, ByteBuffer target) {
+        if (isLost(keyValue)) {
+            throw ValueUnavailableException.lost(keyValue);
+        }
         try (var _ = pins.pin()) {
             var file = covering(keyValue.modRevision());
             if (file != null && read(file, keyValue, target)) {
@@ -283,7 +266,7 @@ public final class RevisionFiles implements ValueSource, Closeable {
             }
             throw new IOException("it has been compacted");
         } catch (IOException failure) {
-            throw new ValueUnavailableException(keyValue.modRevision(), failure);
+            throw new ValueUnavailableException(keyValue, failure);
         }
     }
 
@@ -350,6 +333,16 @@ public final class RevisionFiles implements ValueSource, Closeable {
     ///
     /// @throws ValueUnavailableException if they cannot be read
     public List<RevisionChanges> changes(long first, long last, int changesMax) {
+        var gap = lost.firstFrom(first);
+        if (gap == null || gap.start().revision() > last) {
+            return intactChanges(first, last, changesMax);
+        } else if (gap.start().revision() <= Math.max(first, Checkpoint.FIRST_CHANGE)) {
+            throw ValueUnavailableException.lost(gap);
+        }
+        return intactChanges(first, gap.start().revision() - 1, changesMax);
+    }
+
+    private List<RevisionChanges> intactChanges(long first, long last, int changesMax) {
         var batch = new ChangeBatch(this, largeRevisions, last, changesMax);
         try (var _ = pins.pin()) {
             for (var next = Math.max(first, Checkpoint.FIRST_CHANGE);
@@ -394,6 +387,10 @@ public final class RevisionFiles implements ValueSource, Closeable {
         return pins.pin();
     }
 
+    boolean isDamaged() {
+        return files.stream().anyMatch(RevisionFile::isDamaged);
+    }
+
     /// In revision order.
     List<RevisionFile> list() {
         return files;
@@ -410,8 +407,9 @@ public final class RevisionFiles implements ValueSource, Closeable {
     }
 
     /// Called once a checkpoint is durable.
-    void onStored(Checkpoint stored) {
+    void onStored(Checkpoint stored, LostChanges declared) {
         synchronized (directoryLock) {
+            storedLost = storedLost.with(declared.ranges());
             checkpoint = stored.revision() >= checkpoint.revision() ? stored : checkpoint;
         }
     }

@@ -3,6 +3,7 @@ package io.balsa.kv.store.files;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
@@ -66,12 +67,13 @@ final class RevisionWriter {
 
     synchronized void append(KeyChange change, boolean isLast) throws IOException {
         var start = reserve(ChangeFormat.bytesMax(change));
-        ChangeFormat.put(buffer, change, isLast);
-        var keyValue = change.keyValue();
-        table.add(
-                keyValue.modRevision(),
-                change.isDelete() ? -1 : keyValue.subRevision(),
-                buffer.position() - start);
+        var revision = change.keyValue().modRevision();
+        var subRevision =
+                change.isDelete()
+                        ? table.nextSubRevision(revision)
+                        : change.keyValue().subRevision();
+        ChangeFormat.put(buffer, flushed + start, change, subRevision, isLast);
+        table.add(revision, subRevision, buffer.position() - start);
         flushIfDue();
     }
 
@@ -80,11 +82,15 @@ final class RevisionWriter {
         var record = source.record();
         var start = reserve(record.remaining());
         buffer.put(record);
-        table.add(
-                source.revision(),
-                source.isPut() ? source.subRevision() : -1,
-                buffer.position() - start);
+        ChangeFormat.seal(buffer, start, buffer.getInt(start), flushed + start);
+        table.add(source);
         flushIfDue();
+    }
+
+    synchronized void appendGap(ValueAddress.Range gap) throws IOException {
+        var start = reserve(ChangeFormat.GAP_BYTES_MAX);
+        ChangeFormat.putGap(buffer, flushed + start, gap);
+        table.addGap(gap, buffer.position() - start);
     }
 
     /// Makes room in the buffer, and returns its position.

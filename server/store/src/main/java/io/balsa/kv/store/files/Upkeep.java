@@ -1,7 +1,9 @@
 package io.balsa.kv.store.files;
 
+import static java.util.Objects.requireNonNull;
+
 import io.balsa.kv.store.model.KeyValue;
-import io.balsa.raft.log.disk.QuarantinedFiles;
+import io.balsa.kv.store.model.LostChanges;
 import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.metrics.Histogram;
 
@@ -48,7 +50,7 @@ public final class Upkeep implements Closeable {
     /// @param pinnedBytes the size of deleted files that readers still hold open
     /// @param cleanedBytes the total that cleaning has written
     /// @param scrubbedBytes the total that scrubbing has verified
-    /// @param damaged the names of the files that have a bad block
+    /// @param damaged the names of the files that have a bad block, or are missing
     /// @param checkpoint the latest durable one. Cleaning does not go beyond its compaction
     public record Statistics(
             int files,
@@ -99,8 +101,9 @@ public final class Upkeep implements Closeable {
     /// Called on any thread once a checkpoint is durable or has been restored.
     ///
     /// @param survivors its key-values at its compacted revision
-    public void onCheckpoint(Checkpoint checkpoint, Consumer<Consumer<KeyValue>> survivors) {
-        files.onStored(checkpoint);
+    public void onCheckpoint(
+            Checkpoint checkpoint, LostChanges lost, Consumer<Consumer<KeyValue>> survivors) {
+        files.onStored(checkpoint, lost);
         if (checkpoint.compactedRevision() > Checkpoint.FIRST_CHANGE) {
             survey.set(new Survey(checkpoint, survivors));
         }
@@ -144,6 +147,7 @@ public final class Upkeep implements Closeable {
             }
         }
         synchronized (files.directoryLock) {
+            transfer.deleteUnnecessary();
             return cleaner.clean(bytesMax);
         }
     }
@@ -193,17 +197,46 @@ public final class Upkeep implements Closeable {
         return statistics().damaged();
     }
 
-    /// Replaces damaged files with files from other members. That needs a checkpoint that was taken
-    /// after they were received. Returns the number of files replaced.
-    public int repair() throws IOException {
-        synchronized (files.directoryLock) {
-            return transfer.repair();
+    /// Begins an attempt to repair a damaged file. Null if it is no longer in use.
+    ///
+    /// @param others in the order in which to try them
+    public @Nullable Rebuild rebuild(String name, List<OtherFiles> others) throws IOException {
+        for (var file : transfer.damaged()) {
+            if (file.name().toString().equals(name)) {
+                if (!file.isFinished()) {
+                    files.endTail();
+                    files.sync();
+                }
+                return new Rebuild(files, file, others);
+            }
+        }
+        return null;
+    }
+
+    /// Repairs all files of a store that has just been restored, and whose member is not running.
+    /// What is in none of `others` is lost from then on.
+    ///
+    /// @param others must not have to wait
+    public void salvage(List<OtherFiles> others) throws IOException {
+        files.list().forEach(RevisionFile::recheck);
+        for (var damaged = transfer.damaged(); !damaged.isEmpty(); damaged = transfer.damaged()) {
+            try (var rebuild =
+                    requireNonNull(rebuild(damaged.getFirst().name().toString(), others))) {
+                var unreadable = requireNonNull(rebuild.advance(Long.MAX_VALUE / 2)).unreadable();
+                files.setLost(files.lost().with(unreadable));
+                files.onStored(files.checkpoint(), files.lost());
+            }
         }
     }
 
-    /// Deletes the files that a start has quarantined. Only once the member has recovered.
-    public void deleteQuarantined() throws IOException {
-        QuarantinedFiles.delete(files.disk);
+    /// The changes that the log has declared lost. Thread-safe.
+    public LostChanges lost() {
+        return files.lost();
+    }
+
+    /// Whether a file is known to be damaged or missing. Thread-safe.
+    public boolean isDamaged() {
+        return files.isDamaged();
     }
 
     public Statistics statistics() {

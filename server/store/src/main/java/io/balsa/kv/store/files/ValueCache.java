@@ -91,7 +91,17 @@ public final class ValueCache implements ValueSource {
 
     @Override
     public boolean isCached(KeyValue keyValue) {
-        return isIntact(keyValue.cachePosition());
+        return isIntact(position(keyValue));
+    }
+
+    @Override
+    public boolean isLost(KeyValue keyValue) {
+        return files.isLost(keyValue);
+    }
+
+    /// A lost value must fail alike on all members, even if it is still here.
+    private long position(KeyValue keyValue) {
+        return isLost(keyValue) ? KeyValue.NOT_CACHED : keyValue.cachePosition();
     }
 
     private boolean isIntact(long position) {
@@ -100,7 +110,7 @@ public final class ValueCache implements ValueSource {
 
     @Override
     public @Nullable Bytes cached(KeyValue keyValue) {
-        var position = keyValue.cachePosition();
+        var position = position(keyValue);
         if (!isIntact(position)) {
             return null;
         }
@@ -117,7 +127,7 @@ public final class ValueCache implements ValueSource {
 
     @Override
     public void read(KeyValue keyValue, ByteBuffer target) {
-        var position = keyValue.cachePosition();
+        var position = position(keyValue);
         if (!isIntact(position) || !copy(position, keyValue.valueSize(), target)) {
             misses.increment();
             files.read(keyValue, target);

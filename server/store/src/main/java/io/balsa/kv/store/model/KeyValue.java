@@ -28,6 +28,19 @@ public final class KeyValue {
 
     private static final VarHandle CACHE_POSITION = cachePositionHandle();
 
+    private static final ValueSource LOST =
+            new ValueSource() {
+                @Override
+                public void read(KeyValue keyValue, ByteBuffer target) {
+                    throw ValueUnavailableException.lost(keyValue);
+                }
+
+                @Override
+                public boolean isLost(KeyValue keyValue) {
+                    return true;
+                }
+            };
+
     private final Bytes key;
     private final long createRevision;
     private final long modRevision;
@@ -162,6 +175,11 @@ public final class KeyValue {
                 : new KeyValue(this, stored.size, stored.checksum, stored.source, null);
     }
 
+    /// A copy whose value is lost, as in a backup.
+    public KeyValue withLostValue(int size, int checksum) {
+        return withValue(new StoredValue(LOST, size, checksum));
+    }
+
     /// A copy that holds `loaded`, the value that this one refers to.
     public KeyValue holding(Bytes loaded) {
         return new KeyValue(this, valueSize, valueChecksum, null, loaded);
@@ -245,6 +263,11 @@ public final class KeyValue {
         } else {
             requireNonNull(source).read(this, target);
         }
+    }
+
+    /// Whether the log has declared the value lost.
+    public boolean isLost() {
+        return source != null && source.isLost(this);
     }
 
     /// Whether the value is in memory at this instant. To keep it there, use [#ifLoaded].

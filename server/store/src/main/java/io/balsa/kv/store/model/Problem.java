@@ -74,7 +74,9 @@ public enum Problem {
     /// The log entry uses a command format that this version of Balsa does not support.
     UNKNOWN_FORMAT(Category.UNREADABLE_COMMAND, "command format is not supported by this version"),
     /// The changes of a `Command.Replay` are malformed, or do not fit the store's keys.
-    INVALID_REPLAY(Category.INVALID, "the replayed changes do not continue this store's history");
+    INVALID_REPLAY(Category.INVALID, "the replayed changes do not continue this store's history"),
+    /// The request needs a value that `Command.DeclareLost` covers.
+    VALUE_LOST(Category.CONFLICT, "value is lost: overwrite or delete the key without reading it");
 
     private final Category category;
     private final String message;

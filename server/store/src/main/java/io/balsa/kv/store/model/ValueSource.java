@@ -12,6 +12,11 @@ public interface ValueSource {
     /// @throws ValueUnavailableException if it cannot be read
     void read(KeyValue keyValue, ByteBuffer target);
 
+    /// Whether no member has the value anymore, so that [#read] fails on all of them.
+    default boolean isLost(KeyValue keyValue) {
+        return false;
+    }
+
     /// Whether the value can be read without the disk at this instant.
     default boolean isCached(KeyValue keyValue) {
         return false;

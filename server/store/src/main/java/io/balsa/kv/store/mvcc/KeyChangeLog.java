@@ -91,6 +91,10 @@ public final class KeyChangeLog {
             return uncompacted(revision, files.changes(revision, lastRevision, changesMax));
         } catch (ValueUnavailableException failure) {
             uncompacted(revision, List.of());
+            if (failure.isLost()) {
+                // A watcher knows what to do about history that is gone: read again.
+                throw new CompactedRevisionException(failure.revision() + 1);
+            }
             throw failure;
         }
     }
@@ -186,12 +190,17 @@ public final class KeyChangeLog {
         }
     }
 
-    /// Continues after a restore or a skip. Earlier changes are read from the files.
-    void reset(Revisions restored) {
-        revisions = restored;
+    /// Reads all changes so far from the files from now on, which know what is lost.
+    void forgetRecent() {
         while (firstRecent <= lastRevision) {
             dropOldest();
         }
+    }
+
+    /// Continues after a restore or a skip. Earlier changes are read from the files.
+    void reset(Revisions restored) {
+        revisions = restored;
+        forgetRecent();
         firstRecent = restored.last() + 1;
         lastRevision = restored.last();
         listener.run();

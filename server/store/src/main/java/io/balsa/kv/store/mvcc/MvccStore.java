@@ -13,8 +13,10 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyRange;
 import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.RevisionChanges;
 import io.balsa.kv.store.model.StoreCounters;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueSource;
 
 import org.jspecify.annotations.Nullable;
@@ -220,6 +222,12 @@ public final class MvccStore implements LeaseCommands.Keys {
                         this.revision, revision, Math.max(revision, log.compactedRevision())));
     }
 
+    /// From now on, whatever needs one of these changes fails.
+    public void declareLost(List<ValueAddress.Range> ranges) {
+        files.setLost(files.lost().with(ranges));
+        log.forgetRecent();
+    }
+
     /// Continues at a later revision, which has no changes and is the oldest readable one.
     ///
     /// @throws UncheckedIOException if the disk fails
@@ -337,12 +345,14 @@ public final class MvccStore implements LeaseCommands.Keys {
     }
 
     /// Completes a restore from a snapshot.
-    ///
-    /// @throws IOException if the revision files lack something that it needs
     public void finishRestore(
-            Revisions revisions, List<HistorySize.Bucket> sizes, List<Lease> stored)
+            Revisions revisions,
+            List<HistorySize.Bucket> sizes,
+            List<Lease> stored,
+            LostChanges lost)
             throws IOException {
         files.restore(revisions.checkpoint());
+        files.setLost(lost);
         historySize.restore(sizes);
         finish(revisions, stored);
     }
@@ -377,8 +387,16 @@ public final class MvccStore implements LeaseCommands.Keys {
     /// @param keyValues in revision order: those at the compacted revision, and then the result of
     ///   each later change
     public void load(Revisions revisions, Source keyValues, List<Lease> stored) throws IOException {
+        var lost = new ArrayList<ValueAddress.Range>();
         try {
-            keyValues.forEach(this::load);
+            keyValues.forEach(keyValue -> {
+                if (keyValue.isLost()) {
+                    lost.add(loadLost(keyValue));
+                } else {
+                    load(keyValue);
+                }
+            });
+            files.setLost(LostChanges.NONE.with(lost));
             importChange(true);
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
@@ -386,6 +404,16 @@ public final class MvccStore implements LeaseCommands.Keys {
         files.skipTo(revisions.last());
         files.sync();
         finish(revisions, stored);
+    }
+
+    /// Only a key at the compacted revision can be lost, so it has no earlier version.
+    private ValueAddress.Range loadLost(KeyValue keyValue) {
+        latest.put(
+                keyValue.withValue(
+                        new KeyValue.StoredValue(
+                                cache, keyValue.valueSize(), keyValue.valueChecksum())));
+        var address = ValueAddress.of(keyValue);
+        return new ValueAddress.Range(address, address.next());
     }
 
     /// Only the previous change is pending, until this one shows whether it ends its revision.

@@ -26,6 +26,7 @@ public record IndexView(StateHeader header, ReadView view, long since, Upkeep up
 
     @Override
     public void onStored() {
-        upkeep.onCheckpoint(header.revisions().checkpoint(), view::forEachAtCompaction);
+        upkeep.onCheckpoint(
+                header.revisions().checkpoint(), header.lost(), view::forEachAtCompaction);
     }
 }

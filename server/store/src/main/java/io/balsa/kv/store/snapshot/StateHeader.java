@@ -2,6 +2,7 @@ package io.balsa.kv.store.snapshot;
 
 import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.lease.Lease;
+import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Quota;
 import io.balsa.kv.store.mvcc.HistorySize;
@@ -26,4 +27,5 @@ public record StateHeader(
         SortedMap<MemberId, MemberAttributes> members,
         List<Sessions.Frozen> sessions,
         List<Lease> leases,
-        AuthState auth) {}
+        AuthState auth,
+        LostChanges lost) {}

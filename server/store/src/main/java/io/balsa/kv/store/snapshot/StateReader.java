@@ -15,9 +15,11 @@ import io.balsa.kv.store.model.KvResult.RangeResult;
 import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
+import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.MemberAttributes;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.Quota;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.model.ValueSource;
 import io.balsa.kv.store.mvcc.HistorySize;
 import io.balsa.kv.store.mvcc.KeyVersion;
@@ -111,7 +113,20 @@ final class StateReader {
                 members(),
                 sessions(),
                 leases(),
-                AuthStateFormat.read(data));
+                AuthStateFormat.read(data),
+                lost());
+    }
+
+    private LostChanges lost() throws IOException {
+        var ranges = new ArrayList<ValueAddress.Range>();
+        for (var left = data.readInt(); left > 0; left--) {
+            ranges.add(new ValueAddress.Range(address(), address()));
+        }
+        return LostChanges.NONE.with(ranges);
+    }
+
+    private ValueAddress address() throws IOException {
+        return new ValueAddress(data.readLong(), data.readInt());
     }
 
     private SortedMap<MemberId, Quota> quotas() throws IOException {

@@ -35,7 +35,8 @@ public final class StateRestoration {
                 header = delta;
             }
             beforePublishing.accept(header);
-            store.finishRestore(header.revisions(), header.historySizes(), header.leases());
+            store.finishRestore(
+                    header.revisions(), header.historySizes(), header.leases(), header.lost());
             return header;
         } catch (RuntimeException corrupt) {
             throw new IOException("the snapshot is corrupt: " + corrupt, corrupt);

@@ -15,6 +15,7 @@ import io.balsa.kv.store.model.KvResult.Rejected;
 import io.balsa.kv.store.model.KvResult.SettingResult;
 import io.balsa.kv.store.model.KvResult.TxnResult;
 import io.balsa.kv.store.model.MemberAttributes;
+import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.kv.store.mvcc.KeyVersion;
 import io.balsa.kv.store.session.SessionState;
 import io.balsa.kv.store.session.Sessions;
@@ -47,6 +48,7 @@ import java.util.function.Consumer;
 ///                                sessions u32, each: session
 ///              leases u32, each: id u64, ttlMillis u64, remainingMillis u64, renewals u64
 ///              users, roles: see [AuthStateFormat]
+///              lost ranges u32, each: start, end; each of these: revision u64, subRevision u32
 ///     session = name, evicted, lastRevision u64, needsTombstone u8, floor u64,
 ///               responses u32, each: serial u64, result
 ///     evicted = revision u64, hasLostTombstones u8
@@ -61,7 +63,7 @@ import java.util.function.Consumer;
 /// numbers and metadata are in [VersionFormat]. A delta has the versions that were written or
 /// superseded after the revision that it continues.
 final class StateWriter {
-    static final int VERSION = 9;
+    static final int VERSION = 10;
     static final int REJECTS_PUTS = 1;
     static final int HAS_TIMELINE = 2;
 
@@ -134,6 +136,17 @@ final class StateWriter {
             data.writeLong(lease.renewals());
         }
         AuthStateFormat.write(header.auth(), data);
+        lost(header.lost().ranges());
+    }
+
+    private void lost(List<ValueAddress.Range> ranges) throws IOException {
+        data.writeInt(ranges.size());
+        for (var range : ranges) {
+            for (var address : List.of(range.start(), range.end())) {
+                data.writeLong(address.revision());
+                data.writeInt(address.subRevision());
+            }
+        }
     }
 
     private void members(SortedMap<MemberId, MemberAttributes> members) throws IOException {

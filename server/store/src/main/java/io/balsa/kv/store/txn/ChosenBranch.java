@@ -123,6 +123,7 @@ record ChosenBranch(boolean succeeded, List<Operation> operations, List<ChosenBr
         }
 
         private boolean holds(KeyValue keyValue, Compare.Relation relation, Bytes operand) {
+            NeededValues.checkNotLost(keyValue);
             var size = keyValue.valueSize();
             var isEquality =
                     relation == Compare.Relation.EQUAL || relation == Compare.Relation.NOT_EQUAL;

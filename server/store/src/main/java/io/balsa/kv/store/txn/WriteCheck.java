@@ -10,6 +10,7 @@ import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.RangeQuery.Projection;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.HistoricalKeyValues;
 import io.balsa.kv.store.mvcc.ReadView;
@@ -28,11 +29,42 @@ import java.util.function.LongPredicate;
 public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits, boolean isStored) {
 
     /// Why a command would be rejected, or null.
+    ///
+    /// @throws ValueUnavailableException if it needs a value that only this member cannot read
     public @Nullable Problem problem(Operation command) {
-        if (command instanceof Txn txn) {
-            var budget = WorkBudget.of(limits);
-            return problem(ChosenBranch.of(txn, view.latest(), budget), budget);
+        return plan(command).problem;
+    }
+
+    /// @param branch null unless the command is a transaction
+    record Plan(@Nullable ChosenBranch branch, @Nullable Problem problem) {}
+
+    /// Like [#problem], and chooses the branches of a transaction.
+    Plan plan(Operation command) {
+        try {
+            var plan =
+                    command instanceof Txn txn
+                            ? planOfTxn(txn)
+                            : new Plan(null, problemOfSingle(command));
+            if (plan.problem == null) {
+                new NeededValues(view, isStored)
+                        .load(plan.branch == null ? List.of(command) : plan.branch.path());
+            }
+            return plan;
+        } catch (ValueUnavailableException failure) {
+            if (failure.isLost()) {
+                return new Plan(null, Problem.VALUE_LOST);
+            }
+            throw failure;
         }
+    }
+
+    private Plan planOfTxn(Txn txn) {
+        var budget = WorkBudget.of(limits);
+        var branch = ChosenBranch.of(txn, view.latest(), budget);
+        return new Plan(branch, problem(branch, budget));
+    }
+
+    private @Nullable Problem problemOfSingle(Operation command) {
         if (command instanceof DeleteRange(_, var previous) && previous && isStored) {
             var budget = WorkBudget.unlimited();
             reserve(command, budget);
@@ -71,7 +103,7 @@ public record WriteCheck(ReadView view, LongPredicate isLive, WorkLimits limits,
 
     /// Why the state rejects a branch, or null. Like etcd, it reports errors of writes before those
     /// of reads.
-    @Nullable Problem problem(ChosenBranch branch, WorkBudget budget) {
+    private @Nullable Problem problem(ChosenBranch branch, WorkBudget budget) {
         if (budget.problem() != null) {
             return budget.problem();
         }

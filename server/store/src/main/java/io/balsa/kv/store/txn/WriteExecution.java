@@ -13,9 +13,11 @@ import io.balsa.kv.store.model.Operation.Txn;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
 import io.balsa.kv.store.model.StoreCounters.Counter;
+import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.WorkBudget;
+import io.balsa.raft.node.StateUnavailableException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,8 @@ public final class WriteExecution {
     }
 
     /// The caller must commit the changes.
+    ///
+    /// @throws StateUnavailableException if a value that it needs is damaged; nothing has changed
     public LazyResult run(Operation command) {
         var result = checkAndRun(command);
         store.counters().addTransaction(compares);
@@ -49,14 +53,19 @@ public final class WriteExecution {
     }
 
     private LazyResult checkAndRun(Operation command) {
-        if (command instanceof Txn txn) {
-            var budget = WorkBudget.of(check.limits());
-            var branch = ChosenBranch.of(txn, store.latest(), budget);
-            var problem = check.problem(branch, budget);
-            return problem == null ? run(txn, branch) : new Rejected(before, problem);
+        WriteCheck.Plan plan;
+        try {
+            plan = check.plan(command);
+        } catch (ValueUnavailableException damage) {
+            throw new StateUnavailableException(String.valueOf(damage.getMessage()), damage);
         }
-        var problem = problem(command);
-        return problem == null ? runSimple(command) : new Rejected(before, problem);
+        var problem = plan.problem();
+        if (problem != null) {
+            return new Rejected(before, problem);
+        }
+        return command instanceof Txn txn
+                ? run(txn, requireNonNull(plan.branch()))
+                : runSimple(command);
     }
 
     /// Why [#run] would reject a command, or null. Changes nothing.

@@ -174,18 +174,6 @@ class UpkeepTest {
         awaitRepair(server);
     }
 
-    @Test
-    void aSoleMemberReportsDamageAndServesItsOtherValues() throws IOException {
-        var server = members.alone(settings(1));
-        var client = fill(server);
-
-        damage(server);
-        members.advance(Duration.ofSeconds(30));
-
-        assertThat(metric(server, "storage_damaged_files")).isEqualTo(1);
-        assertThat(client.get("key-" + (KEYS - 1), 0)).isEqualTo(value(KEYS - 1));
-    }
-
     /// Flips a bit of a value in the oldest file.
     private void damage(SimulatedServer server) throws IOException {
         members.advance(Duration.ofSeconds(2));

@@ -67,7 +67,10 @@ final class ObjectReader {
     }
 
     Bytes bytes() {
-        var size = count();
+        return bytes(count());
+    }
+
+    private Bytes bytes(int size) {
         var bytes = Bytes.copyOf(buffer.slice(buffer.position(), size));
         buffer.position(buffer.position() + size);
         return bytes;
@@ -90,7 +93,13 @@ final class ObjectReader {
         var subRevision = count();
         var createRevision = number();
         var lease = number();
-        return new KeyValue(key, bytes(), createRevision, modRevision, version, lease, subRevision);
+        var size = count();
+        var value = size == ObjectWriter.LOST ? Bytes.EMPTY : bytes(size);
+        var keyValue =
+                new KeyValue(key, value, createRevision, modRevision, version, lease, subRevision);
+        return size == ObjectWriter.LOST
+                ? keyValue.withLostValue(count(), (int) number())
+                : keyValue;
     }
 
     RevisionMark mark() throws IOException {

@@ -30,6 +30,9 @@ final class ObjectWriter {
     static final int VERSION = 1;
     static final Bytes MAGIC = Bytes.of("balsa");
 
+    /// In place of the length of a lost value. Its size and its checksum follow.
+    static final int LOST = Integer.MAX_VALUE;
+
     private ByteBuffer buffer = ByteBuffer.allocate(1_024);
 
     ObjectWriter() {
@@ -57,6 +60,16 @@ final class ObjectWriter {
             number(keyValue.subRevision());
             number(keyValue.createRevision());
             number(keyValue.lease());
+            value(keyValue);
+        }
+    }
+
+    private void value(KeyValue keyValue) {
+        if (keyValue.isLost()) {
+            number(LOST);
+            number(keyValue.valueSize());
+            number(Integer.toUnsignedLong(keyValue.valueChecksum()));
+        } else {
             number(keyValue.valueSize());
             keyValue.writeValueTo(reserve(keyValue.valueSize()));
         }

@@ -1,6 +1,7 @@
 package io.balsa.server.service.backup.snapshot;
 
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnknownFieldSet;
 
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.model.KeyValue;
@@ -16,6 +17,9 @@ import java.util.function.DoubleConsumer;
 /// The rows that etcd's `key` bucket would have for the same content: one per change, in revision
 /// order. Of the compacted history, only the surviving key-values have one.
 final class ChangeRows {
+    /// A field of a row that etcd does not have: the size and the checksum of a lost value.
+    static final int LOST_FIELD = 1_000;
+
     private final StoreContent content;
     private final long last;
     private final boolean isHashed;
@@ -93,11 +97,26 @@ final class ChangeRows {
         try {
             consumer.take(
                     new RowKey(revision, subRevision, isDelete).encoded(),
-                    encodedBytes(kept),
-                    () -> EtcdMessages.keyValue(kept).toByteArray());
+                    kept.isLost() ? encodeLost(kept).length : encodedBytes(kept),
+                    () ->
+                            kept.isLost()
+                                    ? encodeLost(kept)
+                                    : EtcdMessages.keyValue(kept).toByteArray());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    private static byte[] encodeLost(KeyValue keyValue) {
+        var marker =
+                UnknownFieldSet.Field.newBuilder()
+                        .addFixed32(keyValue.valueSize())
+                        .addFixed32(keyValue.valueChecksum());
+        return EtcdMessages.keyValue(keyValue.withoutValue()).toBuilder()
+                .setUnknownFields(
+                        UnknownFieldSet.newBuilder().addField(LOST_FIELD, marker.build()).build())
+                .build()
+                .toByteArray();
     }
 
     /// The size of a row's value, without reading the key-value's value from disk.

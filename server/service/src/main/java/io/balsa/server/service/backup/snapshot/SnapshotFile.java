@@ -288,7 +288,11 @@ public final class SnapshotFile implements StoreContent, Closeable {
                 "reading the history of",
                 (row, value) -> {
                     if (row.revision() > compactedRevision) {
-                        consumer.accept(keyValue(row, value));
+                        var change = keyValue(row, value);
+                        if (change.isLost()) {
+                            throw corrupt("a lost value is in its history");
+                        }
+                        consumer.accept(change);
                     }
                 });
     }
@@ -328,14 +332,21 @@ public final class SnapshotFile implements StoreContent, Closeable {
         }
         checkRange("a create revision", keyValue.getCreateRevision(), 1, row.revision());
         checkRange("the version of a key", keyValue.getVersion(), 1, REVISION_MAX);
-        return new KeyValue(
-                key,
-                ByteStrings.bytes(keyValue.getValue()),
-                keyValue.getCreateRevision(),
-                row.revision(),
-                keyValue.getVersion(),
-                keyValue.getLease(),
-                (int) row.subRevision());
+        var found =
+                new KeyValue(
+                        key,
+                        ByteStrings.bytes(keyValue.getValue()),
+                        keyValue.getCreateRevision(),
+                        row.revision(),
+                        keyValue.getVersion(),
+                        keyValue.getLease(),
+                        (int) row.subRevision());
+        var lost = keyValue.getUnknownFields().getField(ChangeRows.LOST_FIELD).getFixed32List();
+        if (lost.size() != 2) {
+            return found;
+        }
+        checkRange("the size of a lost value", lost.getFirst(), 1, Integer.MAX_VALUE);
+        return found.withLostValue(lost.getFirst(), lost.getLast());
     }
 
     static void checkRange(String what, long value, long min, long max) throws IOException {

@@ -1,0 +1,222 @@
+package io.balsa.server.startup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreOptions;
+import io.balsa.kv.store.codec.CommandFormat;
+import io.balsa.kv.store.codec.CommandReader;
+import io.balsa.kv.store.codec.MalformedCommandException;
+import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.files.OtherFiles;
+import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KvResult;
+import io.balsa.kv.store.model.Operation;
+import io.balsa.kv.store.model.Problem;
+import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.log.Entry;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.repair.LogFiles;
+import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
+import io.balsa.raft.node.runtime.OpenResources;
+import io.balsa.server.service.backup.snapshot.Progress;
+import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Saves all that is readable in the data of stopped members: the latest intact snapshot, each
+/// value from any member that has it, and then the [SalvagedLog].
+///
+/// The last entries may never have been committed. If the other members are permanently lost there
+/// is no way to tell, and keeping them loses no acknowledged write.
+public final class Salvage {
+    private final KvStore store;
+    private final List<String> missing = new ArrayList<>();
+    private EntryId last = EntryId.NONE;
+
+    /// The data directory of one member.
+    public record Source(long cluster, LogFiles log, Disk snapshots, Disk revisions) {}
+
+    private record Base(Source source, DiskSnapshots snapshots, EntryId last) {}
+
+    private Salvage(KvStore store) {
+        this.store = store;
+    }
+
+    /// Writes the data in the format of `balsa snapshot save`. The revision files are read in
+    /// place, and not changed. Returns what is missing, as sentences.
+    ///
+    /// @param scratch a directory for the revisions that are repaired, or only in the log
+    /// @throws IOException if there is no data, or it is of different clusters
+    public static List<String> write(
+            List<Source> sources, Path scratch, OutputStream out, Progress progress)
+            throws IOException {
+        var cluster = sources.getFirst().cluster;
+        if (sources.stream().anyMatch(source -> source.cluster != cluster)) {
+            throw new IOException("the directories belong to different clusters");
+        }
+        try (var parts = new OpenResources()) {
+            progress.report("reading the index for", 0);
+            var base = latestSnapshot(sources, parts);
+            var salvage =
+                    new Salvage(
+                            temporaryStore(
+                                    base == null ? sources.getFirst() : base.source,
+                                    scratch,
+                                    parts));
+            if (base != null) {
+                salvage.restore(base, sources);
+            }
+            var logs = sources.stream().map(Source::log).toList();
+            salvage.replay(parts.add(new SalvagedLog(logs, salvage.last.index())), progress);
+            if (salvage.last.equals(EntryId.NONE)) {
+                throw new IOException("there is no data: neither a snapshot nor a log");
+            }
+            salvage.listLostKeys();
+            new SnapshotWriter(salvage.store.content(), cluster, salvage.last, progress)
+                    .writeTo(out);
+            return List.copyOf(salvage.missing);
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
+        }
+    }
+
+    private static @Nullable Base latestSnapshot(List<Source> sources, OpenResources parts)
+            throws IOException {
+        Base best = null;
+        for (var source : sources) {
+            try {
+                var snapshots = parts.add(DiskSnapshots.open(source.snapshots));
+                try (var latest = snapshots.open()) {
+                    if (latest != null
+                            && (best == null
+                                    || latest.metadata().last().index() > best.last.index())) {
+                        latest.stream().transferTo(OutputStream.nullOutputStream());
+                        best = new Base(source, snapshots, latest.metadata().last());
+                    }
+                }
+            } catch (CorruptSnapshotException _) {
+                // If another snapshot and the logs do not make up for it, entries are missing.
+            }
+        }
+        return best;
+    }
+
+    private static KvStore temporaryStore(Source source, Path parent, OpenResources parts)
+            throws IOException {
+        var directory = Files.createTempDirectory(parent, "balsa-store-");
+        Closeable deletion = () -> FileDisk.deleteDirectory(directory);
+        parts.add(deletion);
+        var overlay = new OverlayDisk(source.revisions, FileDisk.open(directory));
+        return parts.add(new KvStore(overlay, StoreOptions.DEFAULT));
+    }
+
+    private void restore(Base base, List<Source> sources) throws IOException {
+        try (var latest = requireNonNull(base.snapshots.open())) {
+            store.restore(latest.stream());
+        }
+        last = base.last;
+        store.upkeep()
+                .salvage(sources.stream().map(source -> OtherFiles.on(source.revisions)).toList());
+    }
+
+    private void replay(SalvagedLog log, Progress progress) throws IOException {
+        if (!log.isProven()) {
+            missing.add(
+                    "perhaps the latest writes: none of these members is known to have had all");
+        }
+        var start = last.index();
+        for (var entries = log.after(start);
+                !entries.isEmpty();
+                entries = log.after(last.index())) {
+            var first = entries.getFirst().id().index();
+            if (first > last.index() + 1) {
+                missing.add(
+                        "log entries %d to %d, after revision %d. Later writes were applied without them"
+                                .formatted(last.index() + 1, first - 1, store.revision()));
+            }
+            entries.forEach(this::apply);
+            store.upkeep().sync();
+            progress.report(
+                    "replaying the log for",
+                    (double) (last.index() - start) / (log.lastIndex() - start));
+        }
+    }
+
+    private void apply(Entry entry) {
+        last = entry.id();
+        if (entry.kind() == Entry.Kind.COMMAND
+                && needsLostValue(entry.payload())
+                && needsLostValue(withoutResponse(entry.payload()))) {
+            missing.add(
+                    "the write in log entry %d, which depends on a lost value"
+                            .formatted(last.index()));
+        }
+        while (store.freeSome()) {
+            // A running member does this between commands.
+        }
+    }
+
+    /// Applies a command, unless it needs a lost value.
+    private boolean needsLostValue(ByteBuffer command) {
+        return store.apply(last, command) instanceof KvResult.Rejected(_, var problem)
+                && problem == Problem.VALUE_LOST;
+    }
+
+    private static ByteBuffer withoutResponse(ByteBuffer command) {
+        try {
+            return CommandFormat.encode(withoutResponse(CommandReader.read(command)));
+        } catch (MalformedCommandException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /// A command that was applied before a value was lost may need it only for its response.
+    private static Command withoutResponse(Command command) {
+        return switch (command) {
+            case Command.OnBehalfOf(var principal, var inner) ->
+                    new Command.OnBehalfOf(principal, withoutResponse(inner));
+            case Command.Execute(var operation, _, var limits) ->
+                    new Command.Execute(withoutResponse(operation), null, limits);
+            default -> command;
+        };
+    }
+
+    private static Operation withoutResponse(Operation operation) {
+        return switch (operation) {
+            case Operation.Put(var key, var value, var lease, _) ->
+                    new Operation.Put(key, value, lease, false);
+            case Operation.DeleteRange(var keys, _) -> new Operation.DeleteRange(keys, false);
+            case Operation.Txn(var compares, var success, var failure) ->
+                    new Operation.Txn(
+                            compares,
+                            success.stream().map(Salvage::withoutResponse).toList(),
+                            failure.stream().map(Salvage::withoutResponse).toList());
+            case RangeQuery query -> query;
+        };
+    }
+
+    private void listLostKeys() {
+        var lostRevision = store.upkeep().lost().lastRevision();
+        if (lostRevision > store.compactedRevision()) {
+            missing.add("the history up to revision " + lostRevision);
+        }
+        store.scan(
+                KeyRange.ALL,
+                keyValue ->
+                        !keyValue.isLost() || missing.add("the value of key " + keyValue.key()));
+    }
+}

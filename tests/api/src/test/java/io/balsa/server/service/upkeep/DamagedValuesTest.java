@@ -1,0 +1,270 @@
+package io.balsa.server.service.upkeep;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.server.StoreClient;
+import io.balsa.server.VirtualMembers;
+import io.balsa.simulator.cluster.SimulatedServer;
+import io.balsa.wire.etcd.Compare;
+import io.balsa.wire.etcd.DeleteRangeRequest;
+import io.balsa.wire.etcd.KVGrpc;
+import io.balsa.wire.etcd.PutRequest;
+import io.balsa.wire.etcd.RangeRequest;
+import io.balsa.wire.etcd.RequestOp;
+import io.balsa.wire.etcd.TxnRequest;
+import io.balsa.wire.v1.ClusterHealth.Problem.Kind;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// Damage costs at most the values of which no member has an intact copy.
+class DamagedValuesTest {
+    private static final int KEYS = 60;
+
+    private static final Map<String, String> SETTINGS =
+            Map.of(
+                    "storage.file_bytes",
+                    "20000",
+                    "storage.cache_bytes",
+                    "0",
+                    "storage.scrub_interval_secs",
+                    "0");
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    private static String key(int number) {
+        return "key-" + number;
+    }
+
+    private static String value(int number) {
+        return "<%03d>".formatted(number).repeat(200);
+    }
+
+    private List<SimulatedServer> filled(int size) {
+        var servers = size == 1 ? List.of(members.alone(SETTINGS)) : members.three(SETTINGS);
+        var client = new StoreClient(members, servers.getFirst());
+        IntStream.range(0, KEYS).forEach(number -> client.put(key(number), value(number)));
+        members.advance(Duration.ofSeconds(1));
+        servers.forEach(
+                server -> members.await(server.running().member().node().trigger().snapshot()));
+        return servers;
+    }
+
+    private static void damage(SimulatedServer server, int number) throws IOException {
+        for (var name : server.storeDisk().list()) {
+            try (var file = server.storeDisk().open(name)) {
+                var content = ByteBuffer.allocate((int) file.size());
+                file.read(0, content);
+                var position =
+                        new String(content.array(), StandardCharsets.ISO_8859_1)
+                                .indexOf(value(number));
+                if (position >= 0) {
+                    server.flipBit(name, 8L * position);
+                    return;
+                }
+            }
+        }
+        throw new AssertionError("no file has " + key(number));
+    }
+
+    private void restart(List<SimulatedServer> servers) {
+        servers.forEach(members::stop);
+        servers.forEach(SimulatedServer::start);
+        servers.forEach(members::awaitLeader);
+    }
+
+    private String get(SimulatedServer server, int number) {
+        return new StoreClient(members, server).get(key(number), 0);
+    }
+
+    private KVGrpc.KVBlockingStub kv(SimulatedServer server) {
+        return KVGrpc.newBlockingStub(members.channel(server));
+    }
+
+    /// Puts `swapped` if the key has its original value.
+    private boolean swap(SimulatedServer server, int number) {
+        var key = copyFromUtf8(key(number));
+        var compare =
+                Compare.newBuilder()
+                        .setKey(key)
+                        .setTarget(Compare.CompareTarget.VALUE)
+                        .setValue(copyFromUtf8(value(number)));
+        var put =
+                RequestOp.newBuilder()
+                        .setRequestPut(
+                                PutRequest.newBuilder()
+                                        .setKey(key)
+                                        .setValue(copyFromUtf8("swapped")));
+        return kv(server)
+                .txn(TxnRequest.newBuilder().addCompare(compare).addSuccess(put).build())
+                .getSucceeded();
+    }
+
+    private static List<Kind> problems(SimulatedServer server) {
+        return server.running().member().health().verdict().getProblemsList().stream()
+                .map(problem -> problem.getKind())
+                .toList();
+    }
+
+    /// Lets the member find the damage.
+    private void failToGet(SimulatedServer server, int number) {
+        assertThatThrownBy(() -> get(server, number)).hasMessageContaining(key(number));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void membersThatAreAllDamagedRepairEachOther(boolean restarts) throws IOException {
+        var servers = filled(3);
+        for (var i = 0; i < servers.size(); i++) {
+            damage(servers.get(i), i);
+        }
+        if (restarts) {
+            restart(servers);
+        }
+
+        IntStream.range(0, 3).forEach(i -> failToGet(servers.get(i), i));
+        members.advance(Duration.ofSeconds(5));
+
+        for (var server : servers) {
+            IntStream.range(0, KEYS).forEach(i -> assertThat(get(server, i)).isEqualTo(value(i)));
+            assertThat(server.disk().filesWithFlippedBits()).isEmpty();
+            assertThat(problems(server)).isEmpty();
+        }
+    }
+
+    @Test
+    void aMemberThatNeedsADamagedValueWaitsForItsRepair() throws IOException {
+        var servers = filled(3);
+        var follower = members.followers(servers).getFirst();
+        damage(follower, 7);
+
+        assertThat(swap(members.leader(servers), 7)).isTrue();
+
+        assertThat(get(follower, 7)).isEqualTo("swapped");
+        assertThat(follower.running().member().upkeep().progress().repairedFiles()).isOne();
+    }
+
+    @Test
+    void aMemberThatNeedsAValueWhichTheOthersHaveDroppedGetsTheirSnapshot() throws IOException {
+        var servers = filled(3);
+        var leader = members.leader(servers);
+        var follower = members.followers(servers).getFirst();
+        damage(follower, 7);
+        members.stop(follower);
+        assertThat(swap(leader, 7)).isTrue();
+        var client = new StoreClient(members, leader);
+        client.deleteAll();
+        client.compact(client.put(key(1), "last"));
+        members.advance(Duration.ofSeconds(30));
+
+        follower.start();
+        members.advance(Duration.ofSeconds(30));
+
+        assertThat(get(follower, 1)).isEqualTo("last");
+        assertThat(problems(leader)).isEmpty();
+    }
+
+    @Test
+    void nothingIsLostWhileAMemberThatMayHaveItIsDown() throws IOException {
+        var servers = filled(3);
+        members.stop(servers.getLast());
+        for (var server : servers.subList(0, 2)) {
+            members.awaitLeader(server);
+            damage(server, 7);
+            failToGet(server, 7);
+        }
+        members.advance(Duration.ofMinutes(5));
+        assertThat(problems(servers.getFirst())).contains(Kind.FILES_DAMAGED);
+
+        servers.getLast().start();
+        members.advance(Duration.ofSeconds(20));
+
+        servers.forEach(server -> assertThat(get(server, 7)).isEqualTo(value(7)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 7", "1, 59", "3, 7", "3, 59"})
+    void aValueThatIsDamagedEverywhereFailsAlikeUntilItIsOverwritten(int size, int number)
+            throws IOException {
+        var servers = filled(size);
+        for (var server : servers) {
+            damage(server, number);
+            damage(server, 30);
+        }
+        restart(servers);
+        var first = servers.getFirst();
+        failToGet(first, number);
+        failToGet(first, 30);
+        assertThatThrownBy(() -> swap(first, number)).hasMessageContaining(key(number));
+        members.advance(Duration.ofSeconds(30));
+        restart(servers);
+
+        var key = copyFromUtf8(key(number));
+        for (var server : servers) {
+            assertThatThrownBy(() -> get(server, number))
+                    .hasMessageContainingAll("value is lost", key(number));
+            assertThatThrownBy(() -> swap(server, number)).hasMessageContaining("value is lost");
+            assertThatThrownBy(() ->
+                            kv(server)
+                                    .put(
+                                            PutRequest.newBuilder()
+                                                    .setKey(key)
+                                                    .setIgnoreValue(true)
+                                                    .build()))
+                    .hasMessageContaining("value is lost");
+            assertThat(
+                            kv(server)
+                                    .range(
+                                            RangeRequest.newBuilder()
+                                                    .setKey(key)
+                                                    .setKeysOnly(true)
+                                                    .build())
+                                    .getCount())
+                    .isOne();
+            IntStream.range(0, KEYS)
+                    .filter(i -> i != number && i != 30)
+                    .forEach(i -> assertThat(get(server, i)).isEqualTo(value(i)));
+        }
+        members.advance(Duration.ofSeconds(20));
+        assertThat(problems(first)).containsExactly(Kind.VALUES_LOST);
+
+        new StoreClient(members, first).put(key(number), "again");
+        kv(first)
+                .deleteRange(DeleteRangeRequest.newBuilder().setKey(copyFromUtf8(key(30))).build());
+        members.advance(Duration.ofSeconds(10));
+
+        servers.forEach(server -> assertThat(get(server, number)).isEqualTo("again"));
+        assertThat(problems(first)).isEmpty();
+    }
+
+    @Test
+    void aSoleMemberWaitsForAMissingFileToBePutBack() throws IOException {
+        var server = filled(1).getFirst();
+        var name = server.storeDisk().list().getFirst();
+        server.storeDisk().rename(name, "elsewhere");
+        restart(List.of(server));
+        members.advance(Duration.ofMinutes(5));
+        failToGet(server, 0);
+        assertThat(get(server, KEYS - 1)).isEqualTo(value(KEYS - 1));
+        assertThat(problems(server)).containsExactly(Kind.FILES_DAMAGED);
+
+        server.storeDisk().rename("elsewhere", name);
+        restart(List.of(server));
+
+        assertThat(get(server, 0)).isEqualTo(value(0));
+    }
+}
