@@ -32,6 +32,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Members of cluster {{ $labels.job }} have diverged.
+      - alert: BalsaDataLost
+        expr: max by (namespace, job) (balsa_health_problems{kind=~"writes_lost|values_lost"}) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: Cluster {{ $labels.job }} has lost acknowledged writes or values.
       - alert: BalsaDiskNotWritable
         expr: max by (namespace, job) (balsa_health_problems{kind="disk_not_writable"}) > 0
         for: 10s

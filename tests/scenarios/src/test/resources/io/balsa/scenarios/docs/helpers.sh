@@ -67,6 +67,11 @@ stop_member() {
   wait "$pid" || true
 }
 
+# Changes the first byte of a text in a file: damage TEXT FILE
+damage() {
+  printf '?' | dd of="$2" bs=1 conv=notrunc status=none seek="$(grep -abo "$1" "$2" | head -1 | cut -d: -f1)"
+}
+
 # Stops the job that was started last.
 stop_last() {
   kill $!

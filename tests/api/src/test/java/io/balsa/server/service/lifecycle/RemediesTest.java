@@ -1,0 +1,165 @@
+package io.balsa.server.service.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
+
+import io.balsa.server.StoreClient;
+import io.balsa.server.VirtualHttpClient;
+import io.balsa.server.VirtualMembers;
+import io.balsa.server.service.lifecycle.Deployment.History;
+import io.balsa.server.service.lifecycle.Deployment.Read;
+import io.balsa.server.service.lifecycle.Deployment.Way;
+import io.balsa.simulator.cluster.SimulatedCluster;
+import io.balsa.simulator.cluster.SimulatedServer;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/// Follows the advice that a member gives when it cannot go on, and arrives at a cluster that
+/// serves.
+class RemediesTest {
+    private static final Duration A_WHILE = Duration.ofSeconds(10);
+
+    @RegisterExtension final VirtualMembers members = new VirtualMembers();
+
+    private final VirtualHttpClient http = members.http();
+
+    private String health(SimulatedServer member) {
+        return http.get(member, "/health");
+    }
+
+    private void assertServesAll(Deployment deployment, SimulatedServer member) {
+        members.await(() -> deployment.serves(member));
+        assertThat(deployment.readAll(member)).containsOnly(Read.RIGHT);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"IDS", "LIST"})
+    void aMemberThatHasFoundedAgainStopsAndKeepsItsData(Way way) throws Exception {
+        var deployment = new Deployment(members, way, History.GROWN);
+        var first = deployment.first;
+        var cluster = requireNonNull(first.identity()).cluster();
+        first.crash();
+        first.wipe();
+
+        first.start();
+        members.advance(A_WHILE);
+
+        assertThat(first.refusal()).contains("superseded", Long.toHexString(cluster));
+        assertThat(requireNonNull(first.identity()).cluster()).isNotEqualTo(cluster);
+        assertServesAll(deployment, deployment.others.getFirst());
+        deployment.crash();
+        first.start();
+        members.advance(A_WHILE);
+        assertThat(first.refusal()).as("without the others, too").contains("superseded");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FORCED", "RESTORED"})
+    void aSuccessorStopsItsPredecessorAndNeverYieldsToIt(History history) throws Exception {
+        var deployment = new Deployment(members, Way.IDS, history);
+
+        deployment.others.forEach(SimulatedServer::start);
+        members.advance(A_WHILE);
+
+        assertServesAll(deployment, deployment.first);
+        assertThat(deployment.others).allMatch(old -> old.refusal().contains("forced or restored"));
+    }
+
+    /// The member that has all writes is reachable, but slower to campaign.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void anOlderCopyElectsNoLaggingMemberWhileAnotherKnowsBetter(int seed) {
+        var others = new VirtualMembers(seed);
+        var servers = others.three();
+        var leader = others.leader(servers);
+        var lagging = others.followers(servers).getFirst();
+        var copied = others.followers(servers).getLast();
+        lagging.crash();
+        var olderCopy = copied.copyData();
+        IntStream.range(0, 50).forEach(i -> new StoreClient(others, leader).put("key", "v" + i));
+        others.advance(Duration.ofSeconds(2));
+        servers.forEach(SimulatedServer::crash);
+        olderCopy.run();
+        leader.configure(
+                VirtualMembers.settings(
+                        leader.id().value(), 3, Map.of("raft.election_timeout_ms", "5000")));
+
+        servers.forEach(SimulatedServer::start);
+        others.advance(A_WHILE.multipliedBy(2));
+
+        assertThat(new StoreClient(others, lagging).get("key", 0)).isEqualTo("v49");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSoleMemberWithoutItsLogGoesOnOnlyByForce(Way way) throws Exception {
+        var deployment = new Deployment(members, way, History.SHRUNK);
+        var member = deployment.first;
+        member.crash();
+        member.disk().powerOn();
+        for (var name : member.disk().list()) {
+            if (name.endsWith(".log") || name.equals("ballot")) {
+                member.disk().delete(name);
+            }
+        }
+
+        member.start();
+        members.advance(A_WHILE);
+        assertThat(member.refusal())
+                .contains("The log is missing", "force_new")
+                .doesNotContain("remove");
+        member.forceNewCluster();
+
+        members.await(() -> deployment.serves(member));
+        assertThat(deployment.readAll(member).subList(0, Deployment.KEYS - 2))
+                .containsOnly(Read.RIGHT);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theSurvivorOfThreeGoesOnByForce(Way way) throws Exception {
+        var deployment = new Deployment(members, way, History.THREE);
+        deployment.others.forEach(SimulatedServer::switchOff);
+        members.advance(A_WHILE);
+
+        var problems = deployment.first.running().member().health().verdict().toString();
+        assertThat(problems).contains("force_new").doesNotContainIgnoringCase("replace");
+        members.stopWithoutTransfer(deployment.first);
+        deployment.first.forceNewCluster();
+
+        assertServesAll(deployment, deployment.first);
+    }
+
+    @Test
+    void twoOfThreeInitialMembersSayWhyTheyWaitAndCanGoOnWithoutTheThird() {
+        var two =
+                VirtualMembers.settingsOfThree(Map.of()).stream()
+                        .limit(2)
+                        .map(members::start)
+                        .toList();
+        members.advance(A_WHILE);
+
+        for (var member : two) {
+            assertThat(health(member))
+                    .contains(
+                            SimulatedCluster.peerAddress(3), "fewer initial members", "force_new");
+        }
+        for (var member : two) {
+            member.crash();
+            member.wipe();
+            member.configure(VirtualMembers.settings(member.id().value(), 2, Map.of()));
+        }
+        two.forEach(SimulatedServer::start);
+
+        assertThat(new StoreClient(members, members.leader(two)).put("key", "value")).isEqualTo(2);
+    }
+}
