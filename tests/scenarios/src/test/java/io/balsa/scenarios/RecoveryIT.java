@@ -174,6 +174,31 @@ class RecoveryIT {
         cluster.awaitResponse(cluster.member(3), "/cluster/health", 200, "WRITES_LOST");
     }
 
+    @Test
+    void twoOfThreeInitialMembersSayWhyTheyWaitUntilTheThirdComes() throws Exception {
+        var all = List.of(cluster.add(1), cluster.add(2), cluster.add(3));
+        var addresses = all.stream().map(MemberProcess::peerAddress).collect(joining(","));
+        for (var member : all) {
+            var command = new ArrayList<>(MemberCommand.words());
+            command.addAll(
+                    List.of(
+                            "serve",
+                            "--exit-on-stdin-eof",
+                            "--expect=3",
+                            "--join=" + addresses,
+                            "--name=m" + member.id()));
+            command.add("--data-dir=" + member.dataDirectory());
+            command.add("--listen-addr=" + member.peerAddress());
+            command.add("--http-port=" + member.clientPort());
+            member.start(command);
+            if (member.id() < 3) {
+                cluster.awaitResponse(member, "/health", 503, "lower --expect.*force_new");
+            }
+        }
+
+        cluster.put(cluster.member(1), "key", "value");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSoleMemberWithAShorterLogStartsOnlyByForce(boolean isDeleted) throws Exception {

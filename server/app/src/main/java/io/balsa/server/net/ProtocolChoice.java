@@ -122,6 +122,11 @@ final class ProtocolChoice extends ByteToMessageDecoder {
     }
 
     private void serveHttp2(ChannelHandlerContext context, ByteBuf in, ClientConnection client) {
+        if (!handler.acceptsHttp2()) {
+            in.skipBytes(in.readableBytes());
+            var _ = context.close();
+            return;
+        }
         if (!client.isAdmitted()) {
             in.skipBytes(in.readableBytes());
             isRejected = true;

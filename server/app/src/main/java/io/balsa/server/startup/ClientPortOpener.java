@@ -10,10 +10,15 @@ import io.balsa.server.config.Listener.Purpose;
 import io.balsa.server.config.ServerConfig;
 import io.balsa.server.net.ClientPort;
 import io.balsa.server.net.ClientPort.Handlers;
+import io.balsa.server.net.grpc.CallCounts;
+import io.balsa.server.net.http.HttpHandler;
+import io.balsa.server.net.http.HttpRequest;
+import io.balsa.server.net.http.HttpResponse;
 import io.balsa.server.net.http.Json;
 import io.balsa.server.net.limit.ClientPortLimits;
 import io.balsa.server.service.request.CallClassifier;
 import io.balsa.server.telemetry.metrics.ServerMetrics;
+import io.balsa.tls.Credentials;
 import io.balsa.tls.netty.NettyTls;
 import io.balsa.wire.etcd.AuthGrpc;
 import io.balsa.wire.etcd.KVGrpc;
@@ -30,7 +35,9 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Opens the listeners for clients and metrics.
 ///
@@ -71,7 +78,8 @@ record ClientPortOpener(
         if (listeners.isEmpty()) {
             return 0;
         }
-        var tls = tls(metrics);
+        var tls =
+                tls(credentials -> metrics.bindExpiry("client", credentials), ClientPort.PROTOCOLS);
         var port = parts.add(new ClientPort(limits(config), classifier, metrics.calls()));
         reloads.add(changed -> reload(port, changed));
         var _ = port.failure().thenAccept(failure::complete);
@@ -86,6 +94,38 @@ record ClientPortOpener(
             }
         }
         return clientPort;
+    }
+
+    /// Opens the listeners for clients of a member that cannot start yet. They respond to every
+    /// HTTP request as to an unhealthy `/health`.
+    void openToExplain(Supplier<String> reason) throws StartException {
+        var http =
+                new HttpHandler() {
+                    @Override
+                    public CompletionStage<HttpResponse> handle(HttpRequest request) {
+                        return CompletableFuture.completedStage(
+                                Json.response(
+                                        503,
+                                        json -> {
+                                            json.put("health", "false");
+                                            json.put("reason", reason.get());
+                                        }));
+                    }
+
+                    @Override
+                    public boolean acceptsHttp2() {
+                        return false;
+                    }
+                };
+        var anyone = new CallClassifier.Classification("", false, CallClassifier.Reserve.PROBE);
+        var tls = tls(_ -> {}, List.of(NettyTls.HTTP_1_1));
+        var port = parts.add(new ClientPort(limits(config), (_, _) -> anyone, new CallCounts()));
+        for (var listener : config.listeners()) {
+            if (listener.purpose() == Purpose.CLIENTS
+                    || listener.purpose() == Purpose.HTTP_CLIENTS) {
+                listen(port, listener, new Handlers(List.of(), http), tls);
+            }
+        }
     }
 
     /// Returns the URL with the bound port.
@@ -114,21 +154,22 @@ record ClientPortOpener(
                 : url;
     }
 
-    private @Nullable NettyTls tls(ServerMetrics metrics) throws StartException {
+    private @Nullable NettyTls tls(Consumer<Credentials> onOpen, List<String> protocols)
+            throws StartException {
         var tls = config.security().clients();
         if (tls == null) {
             return null;
         }
         CertificateLoader.generateIfAuto(config, tls);
         var credentials = CertificateLoader.open(parts, "the client port", tls.files());
-        metrics.bindExpiry("client", credentials);
+        onOpen.accept(credentials);
         var demand = ClientAuth.NONE;
         if (tls.demandsCertificate()) {
             demand = ClientAuth.REQUIRE;
         } else if (config.security().admin().admitsCertificates()) {
             demand = ClientAuth.OPTIONAL;
         }
-        return NettyTls.forServer(credentials, demand, ClientPort.PROTOCOLS);
+        return NettyTls.forServer(credentials, demand, protocols);
     }
 
     private void reload(ClientPort port, ServerConfig changed) {

@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -62,6 +63,7 @@ public final class ProcessMachine implements Supervisor.Machine {
 
     // These last until the member stops. Confined to the supervisor's steps, and then to `close`.
     private final OpenResources parts = new OpenResources();
+    private final OpenResources explanation = new OpenResources();
     private @Nullable IntentReader reader;
     private @Nullable DataDirectory directory;
     private @Nullable KvStore store;
@@ -218,8 +220,18 @@ public final class ProcessMachine implements Supervisor.Machine {
         }
     }
 
+    @Override
+    public void explainWaiting() throws StartException {
+        if (ports == OpenPorts.ALL) {
+            loading.join();
+            new ClientPortOpener(configured, explanation, failure, completedFuture(true), List.of())
+                    .openToExplain(supervisor::reasonForWaiting);
+        }
+    }
+
     private void stopListening() {
-        try (var _ = listener) {
+        try (explanation;
+                var _ = listener) {
             listener = null;
         }
     }

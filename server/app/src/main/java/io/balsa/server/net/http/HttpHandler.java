@@ -10,6 +10,11 @@ public interface HttpHandler {
     /// response is 500, so return a response for expected failures.
     CompletionStage<HttpResponse> handle(HttpRequest request);
 
+    /// If false, HTTP/2 connections are closed, so that gRPC clients turn to other members.
+    default boolean acceptsHttp2() {
+        return true;
+    }
+
     /// Called when the port rejects an invalid request with `rejection`. Returns the response to
     /// send, which may add to it. Called on an event loop, so it must not block.
     default HttpResponse rejected(HttpResponse rejection) {

@@ -119,6 +119,9 @@ public final class Supervisor {
         /// Lets [Supervisor#serve] respond on the peer port until [#start] or [#stop].
         void listen() throws Exception;
 
+        /// Tells clients the [Supervisor#reasonForWaiting] until [#start] or [#stop].
+        default void explainWaiting() throws Exception {}
+
         /// Starts the member with its ports. It owns the log and the snapshots from here on.
         ///
         /// @param initialMembers empty unless it bootstraps their cluster
@@ -347,6 +350,9 @@ public final class Supervisor {
                 log(holdings instanceof Empty ? Level.INFO : Level.WARN);
             }
             listen();
+            if (waits == ATTEMPTS_PER_LOG_LINE) {
+                machine.explainWaiting();
+            }
             decideAfter(Math.min((1 + waits / 20) * RETRY_NANOS_MIN, RETRY_NANOS_MAX));
         }
 
