@@ -7,6 +7,7 @@ import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.KeyChange;
 import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KeyValue.StoredValue;
+import io.balsa.kv.store.model.LostChanges;
 import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.testkit.world.SimulatedDisk;
 
@@ -43,7 +44,10 @@ class PinsTest {
             var next = new KeyValue(Bytes.of("key"), VALUE, 2, revision, revision - 1);
             files.append(List.of(new KeyChange(next, previous)));
             files.sync();
-            upkeep.onCheckpoint(new Checkpoint(revision, revision), each -> each.accept(next));
+            upkeep.onCheckpoint(
+                    new Checkpoint(revision, revision),
+                    LostChanges.NONE,
+                    each -> each.accept(next));
             clean();
             if (previous != null) {
                 compacted.add(previous.withValue(new StoredValue(files, VALUE.size(), 0)));
