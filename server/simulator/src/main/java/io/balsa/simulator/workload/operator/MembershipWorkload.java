@@ -181,6 +181,7 @@ public final class MembershipWorkload implements Workload {
     private void join(SimulatedServer machine, Map<String, String> way, Runnable onJoined) {
         var identity = machine.identity();
         var usual = context.settings().of(machine.id().value(), 0);
+        usual.put("node.name", machine.config().name()); // An upgrade may have renamed it.
         if (identity != null) {
             joins.onJoined(machine, identity);
             context.world().count("membership: a process has joined");
