@@ -213,12 +213,24 @@ final class SnapshotSender {
             var wasUnresponsive = transfer.window().isUnresponsive();
             if (!transfer.window().retryIfTimedOut(now)) {
                 fail(transfer, "the receiver is not responding");
+            } else if (transfer.window().isUnresponsive() && isObsolete(transfer)) {
+                end(transfer);
+                waiting.put(transfer.to(), transfer.term());
             } else if (transfer.window().isUnresponsive() && !wasUnresponsive) {
                 LOG.info(
                         "member {} is not responding: its snapshot transfer will resume later",
                         transfer.to());
             }
         }
+    }
+
+    /// A receiver that has nothing of it would only have to replay more of the log, which may take
+    /// more disk space than the newer state.
+    private boolean isObsolete(OutgoingSnapshot transfer) {
+        var latest = store.latest();
+        return latest != null
+                && latest.last().index() > transfer.lastIndex()
+                && transfer.progress().arrivedBytes() == 0;
     }
 
     private boolean isThrottled() {

@@ -9,8 +9,9 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
 import java.util.Map;
@@ -24,8 +25,10 @@ class CatchUpSpaceTest {
 
     @RegisterExtension final VirtualMembers members = new VirtualMembers();
 
-    @Test
-    void aFollowerThatWasPausedWhileAllDataWasRewrittenCatchesUp() {
+    /// @param idleSeconds after two minutes, the leader has given up its offer of an older snapshot
+    @ParameterizedTest
+    @ValueSource(ints = {0, 120})
+    void aFollowerThatWasPausedWhileAllDataWasRewrittenCatchesUp(int idleSeconds) {
         var servers =
                 members.three(
                         Map.of(
@@ -46,7 +49,7 @@ class CatchUpSpaceTest {
         var process = requireNonNull(follower.process());
         process.pause();
         writeAll(client, "b");
-        members.advance(Duration.ofMinutes(2)); // The leader gives up offers of older snapshots.
+        members.advance(Duration.ofSeconds(idleSeconds));
 
         process.resume();
 
