@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.files.RevisionFiles;
 import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyChange;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.WorkLimits;
+import io.balsa.raft.log.disk.MemoryDisk;
+import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.testkit.world.ReadFaults;
 
 import org.junit.jupiter.api.Test;
@@ -17,6 +22,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /// Members end their files at different revisions, so received files overlap a member's own.
@@ -166,6 +173,40 @@ class ReceivedFilesTest {
         replica.cleanAll();
 
         assertThat(replica.disk.list()).noneMatch(name -> name.endsWith(".receiving"));
+    }
+
+    /// A repair may leave dead records in a file, so two files with one name can differ.
+    @Test
+    void aFileThatIsResumedFromOneWithOtherRecordsIsRejected() throws IOException {
+        var name = "000000000002-000000000100-0.rev";
+        var first = contentOfAFileWith(Set.of(10, 20, 30));
+        var second = contentOfAFileWith(Set.of(20, 30, 40));
+        var file = new StateFiles.File(name, second.remaining());
+        var recordBytes = ByteBuffer.wrap(second.array()).getInt(0) + 2 * Integer.BYTES + 1;
+
+        try (var incoming = new Replica(LOG, 0).store.files().receive(List.of(file))) {
+            incoming.write(file, first.limit(recordBytes));
+            assertThatIOException()
+                    .isThrownBy(() -> incoming.write(file, second.position(recordBytes)))
+                    .withMessageContaining("other records");
+        }
+    }
+
+    private static ByteBuffer contentOfAFileWith(Set<Integer> revisions) throws IOException {
+        var disk = new MemoryDisk();
+        try (var files = new RevisionFiles(disk, 1_000)) {
+            for (var revision : new TreeSet<>(revisions)) {
+                var keyValue = new KeyValue(Bytes.of("k"), Bytes.of("v"), revision, revision, 1);
+                files.append(List.of(new KeyChange(keyValue, null)));
+            }
+            files.skipTo(100);
+            files.sync();
+        }
+        try (var file = disk.open(disk.list().getFirst())) {
+            var content = ByteBuffer.allocate((int) file.size());
+            file.read(0, content);
+            return content.flip();
+        }
     }
 
     @Test

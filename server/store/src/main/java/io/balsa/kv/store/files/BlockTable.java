@@ -1,5 +1,6 @@
 package io.balsa.kv.store.files;
 
+import io.balsa.kv.store.model.StateHash;
 import io.balsa.kv.store.model.ValueAddress;
 import io.balsa.raft.log.disk.DiskFile;
 
@@ -11,7 +12,8 @@ import java.util.Arrays;
 /// what one read fetches. A finished file ends with its table:
 ///
 ///     table = blocks, each: revision u64, subRevision u32, position u64
-///             the end of the records u64, blocks u32, version u32, CRC-32C of all this u32
+///             the end of the records u64, blocks u32, a hash of the records' addresses u32,
+///             version u32, CRC-32C of all this u32
 ///
 /// Thread-safe, because the table of the last file is read while it grows.
 final class BlockTable {
@@ -22,7 +24,7 @@ final class BlockTable {
 
     private static final int BLOCK_RECORDS_MAX = 32;
     private static final int ENTRY_BYTES = 2 * Long.BYTES + Integer.BYTES;
-    private static final int TRAILER_BYTES = Long.BYTES + 3 * Integer.BYTES;
+    private static final int TRAILER_BYTES = Long.BYTES + 4 * Integer.BYTES;
 
     /// The size of a finished file without records.
     static final int EMPTY_FILE_BYTES = TRAILER_BYTES;
@@ -34,6 +36,7 @@ final class BlockTable {
     private final Column positions = new Column();
     private int blocks;
     private long end;
+    private int addressHash;
 
     private int recordsInBlock;
     private long lastRevision;
@@ -49,9 +52,19 @@ final class BlockTable {
             recordsInBlock = 0;
         }
         recordsInBlock++;
+        addressHash = hash(addressHash, revision, subRevision);
         lastRevision = revision;
         nextSubRevision = Math.max(nextSubRevision, subRevision + 1);
         end += bytes;
+    }
+
+    static int hash(int before, long revision, int subRevision) {
+        return (int) StateHash.mix(StateHash.mix(before, revision), subRevision);
+    }
+
+    /// Tells a file from one that consists of the parts of two with the same name.
+    synchronized int addressHash() {
+        return addressHash;
     }
 
     synchronized void add(ChangeReader record) {
@@ -136,7 +149,7 @@ final class BlockTable {
                     .putInt((int) subRevisions.get(i))
                     .putLong(positions.get(i));
         }
-        bytes.putLong(end).putInt(blocks).putInt(VERSION);
+        bytes.putLong(end).putInt(blocks).putInt(addressHash).putInt(VERSION);
         return bytes.putInt(ChangeFormat.checksum(bytes, 0, bytes.position())).flip();
     }
 
@@ -167,6 +180,7 @@ final class BlockTable {
             table.addBlock(bytes.getLong(), bytes.getInt(), bytes.getLong());
         }
         table.end = end;
+        table.addressHash = bytes.getInt(checksumAt - 2 * Integer.BYTES);
         return table;
     }
 

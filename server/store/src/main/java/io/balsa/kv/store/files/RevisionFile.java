@@ -174,8 +174,15 @@ final class RevisionFile {
     /// Verifies every checksum in the file.
     void verify() throws IOException {
         var table = readTable();
+        var hash = 0;
         for (var block = 0; block < table.blocks(); block++) {
-            verifiedBlock(table, block);
+            for (var records = verifiedBlock(table, block); records.next(); ) {
+                hash = BlockTable.hash(hash, records.revision(), records.subRevision());
+            }
+        }
+        if (isFinished() && hash != table.addressHash()) {
+            throw new CorruptFileException(
+                    name() + " is damaged: it has other records than its table");
         }
     }
 
