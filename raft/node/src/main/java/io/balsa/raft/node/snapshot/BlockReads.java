@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Reads blocks of other members' state files, and serves theirs of this member's. Neither side
 /// keeps anything but the requests in flight. Runs on the transfer lane only, except for [#read].
@@ -26,6 +27,8 @@ final class BlockReads {
     private final RateLimiter rateLimiter;
     private final long timeoutNanos;
     private final Queue<Read> unsent = new ConcurrentLinkedQueue<>();
+
+    private final AtomicInteger expectedBlocks = new AtomicInteger();
 
     /// In the order of their deadlines.
     private final Map<Read, Long> deadlines = new LinkedHashMap<>();
@@ -48,6 +51,7 @@ final class BlockReads {
     /// The lane must be woken afterwards.
     CompletableFuture<ByteBuffer> read(MemberId from, BlockRequest request) {
         var read = new Read(from, request, new CompletableFuture<>());
+        expectedBlocks.incrementAndGet();
         unsent.add(read);
         return read.result;
     }
@@ -65,6 +69,11 @@ final class BlockReads {
         } catch (IOException _) {
             link.send(to, new Block(request, null));
         }
+    }
+
+    /// Whether to queue a block that has arrived: at most one for each request. Thread-safe.
+    boolean admitsBlock() {
+        return expectedBlocks.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
     }
 
     void onBlock(MemberId from, Block block) {

@@ -108,7 +108,8 @@ public final class SnapshotTransferLane {
             case FileAck ack -> add(() -> sender.onAck(from, ack, runtime.now()));
             case SnapshotRequest(var term) -> send(from, term);
             case BlockRequest request -> addChunk(request, () -> blocks.serve(from, request));
-            case Block block -> add(() -> blocks.onBlock(from, block));
+            case Block block when blocks.admitsBlock() -> add(() -> blocks.onBlock(from, block));
+            case Block _ -> {}
         }
     }
 
