@@ -267,7 +267,11 @@ final class EventDispatcher {
             }
             watcher.stream.send(watcher, events, revision);
         } catch (ValueUnavailableException damaged) {
-            watcher.stream.fail(RequestFailure.of(damaged));
+            if (damaged.isLost() && watcher.state != State.ENDED) {
+                watcher.stream.endAsCompacted(watcher, revision + 1);
+            } else {
+                watcher.stream.fail(RequestFailure.of(damaged));
+            }
         }
         return false;
     }

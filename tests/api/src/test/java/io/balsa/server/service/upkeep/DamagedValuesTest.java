@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
+import io.balsa.server.api.etcd.WatchClient;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.wire.etcd.Compare;
 import io.balsa.wire.etcd.DeleteRangeRequest;
@@ -15,6 +16,7 @@ import io.balsa.wire.etcd.PutRequest;
 import io.balsa.wire.etcd.RangeRequest;
 import io.balsa.wire.etcd.RequestOp;
 import io.balsa.wire.etcd.TxnRequest;
+import io.balsa.wire.etcd.WatchCreateRequest;
 import io.balsa.wire.v1.ClusterHealth.Problem.Kind;
 
 import org.junit.jupiter.api.Test;
@@ -249,6 +251,28 @@ class DamagedValuesTest {
 
         servers.forEach(server -> assertThat(get(server, number)).isEqualTo("again"));
         assertThat(problems(first)).isEmpty();
+    }
+
+    private SimulatedServer withALostValue() throws IOException {
+        var server = filled(1).getFirst();
+        damage(server, 7);
+        failToGet(server, 7);
+        members.advance(Duration.ofSeconds(20));
+        return server;
+    }
+
+    @Test
+    void aWatchThatNeedsALostValueEndsAsCompacted() throws IOException {
+        var server = withALostValue();
+        var watches = WatchClient.open(members, server);
+        var watch = WatchCreateRequest.newBuilder().setKey(copyFromUtf8(key(7)));
+
+        watches.create(watch.clone().setStartRevision(2));
+        assertThat(watches.next().getCompactRevision()).isEqualTo(10);
+
+        watches.create(watch.setPrevKv(true));
+        var revision = new StoreClient(members, server).put(key(7), "again");
+        assertThat(watches.next().getCompactRevision()).isEqualTo(revision + 1);
     }
 
     @Test
