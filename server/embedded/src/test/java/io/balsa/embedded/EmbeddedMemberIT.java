@@ -11,6 +11,7 @@ import io.balsa.client.LeaseState;
 import io.balsa.client.WatchQuery;
 import io.balsa.raft.testkit.contract.Polling;
 import io.balsa.raft.testkit.network.FreePorts;
+import io.balsa.server.startup.OpenPorts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 
 class EmbeddedMemberIT {
@@ -30,7 +33,7 @@ class EmbeddedMemberIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir Path directory;
-    private final List<EmbeddedMember> members = new ArrayList<>();
+    private final List<EmbeddedMember> members = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void stop() {
@@ -147,6 +150,59 @@ class EmbeddedMemberIT {
 
         assertThat(members.get(0).client().keys().withTimeout(TIMEOUT).text("a")).contains("1");
         assertThat(leader(members.get(0))).isNotEqualTo(3);
+    }
+
+    @Test
+    void joinsAgainWithTheSameClientAfterItsRemoval() throws Exception {
+        var addresses = FreePorts.choose(3).stream().map(port -> "127.0.0.1:" + port).toList();
+        var options = new ArrayList<MemberOptions>();
+        for (var i = 0; i < 3; i++) {
+            var settings =
+                    Map.of(
+                            "node.name",
+                            "m" + i,
+                            "node.data_dir",
+                            directory.resolve("" + i).toString(),
+                            "node.listen_addr",
+                            addresses.get(i),
+                            "http.listen_addr",
+                            "127.0.0.1:0",
+                            "cluster.join_addrs",
+                            String.join(",", addresses),
+                            "cluster.expected_voters",
+                            "2",
+                            "autopilot.stabilization_secs",
+                            "1");
+            options.add(new MemberOptions(settings, OpenPorts.PEER_ONLY));
+        }
+        var third = new FutureTask<>(() -> start(options.get(2)));
+        var second = new FutureTask<>(() -> start(options.get(1)));
+        Thread.ofPlatform().start(third);
+        Thread.ofPlatform().start(second);
+        var first = start(options.getFirst()).client();
+        second.get();
+        third.get().client().keys().withTimeout(TIMEOUT).put("a", "1");
+        var removed = id(third.get());
+        third.get().close();
+        first.admin().withTimeout(TIMEOUT).removeWhenSafe(List.of(removed));
+
+        var again = start(options.get(2));
+
+        Polling.until("it serves again", () -> reads(again, "a"));
+        assertThat(id(again)).isGreaterThan(removed);
+        assertThat(again.termination()).isNotDone();
+    }
+
+    private static boolean reads(EmbeddedMember member, String key) {
+        try {
+            return member.client().keys().text(key).isPresent();
+        } catch (CallFailure _) {
+            return false;
+        }
+    }
+
+    private static long id(EmbeddedMember member) {
+        return member.client().admin().status(EmbeddedMember.SELF).self().id();
     }
 
     private static long leader(EmbeddedMember member) {
