@@ -3,13 +3,18 @@ package io.balsa.server.startup;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.KvStore;
+import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.StoreOptions;
+import io.balsa.kv.store.auth.AuthState;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.codec.CommandReader;
 import io.balsa.kv.store.codec.MalformedCommandException;
 import io.balsa.kv.store.command.Command;
+import io.balsa.kv.store.files.LatestInFiles;
 import io.balsa.kv.store.files.OtherFiles;
+import io.balsa.kv.store.lease.Lease;
 import io.balsa.kv.store.model.KeyRange;
+import io.balsa.kv.store.model.KeyValue;
 import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
@@ -36,9 +41,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Saves all that is readable in the data of stopped members: the latest intact snapshot, each
-/// value from any member that has it, and then the [SalvagedLog].
+/// value from any member that has it, and then the [SalvagedLog]. Without a snapshot, and without a
+/// log that needs none, it saves the [LatestInFiles].
 ///
 /// The last entries may never have been committed. If the other members are permanently lost there
 /// is no way to tell, and keeping them loses no acknowledged write.
@@ -46,6 +53,9 @@ public final class Salvage {
     private final KvStore store;
     private final List<String> missing = new ArrayList<>();
     private EntryId last = EntryId.NONE;
+
+    /// Otherwise the members have rejected a command that needs a lost value, too.
+    private boolean hasLostMore;
 
     /// The data directory of one member.
     public record Source(long cluster, LogFiles log, Disk snapshots, Disk revisions) {}
@@ -81,9 +91,11 @@ public final class Salvage {
                 salvage.restore(base, sources);
             }
             var logs = sources.stream().map(Source::log).toList();
-            salvage.replay(parts.add(new SalvagedLog(logs, salvage.last.index())), progress);
-            if (salvage.last.equals(EntryId.NONE)) {
-                throw new IOException("there is no data: neither a snapshot nor a log");
+            var log = parts.add(new SalvagedLog(logs, salvage.last.index()));
+            if (base == null && log.needsSnapshot()) {
+                salvage.restoreFromFiles(sources, parts.add(new LatestInFiles()));
+            } else {
+                salvage.replay(log, progress);
             }
             salvage.listLostKeys();
             new SnapshotWriter(salvage.store.content(), cluster, salvage.last, progress)
@@ -129,8 +141,66 @@ public final class Salvage {
             store.restore(latest.stream());
         }
         last = base.last;
+        var declared = store.upkeep().lost().ranges();
         store.upkeep()
                 .salvage(sources.stream().map(source -> OtherFiles.on(source.revisions)).toList());
+        hasLostMore = !store.upkeep().lost().ranges().equals(declared);
+    }
+
+    /// Nothing tells which entries of the log the files lack, so it is not replayed.
+    private void restoreFromFiles(List<Source> sources, LatestInFiles files) throws IOException {
+        for (var source : sources) {
+            files.add(source.revisions);
+        }
+        var keyValues = files.keyValues();
+        if (keyValues.isEmpty()) {
+            throw new IOException("there is no data: no snapshot, no complete log, and no values");
+        }
+        store.restore(
+                new KeysOnly(
+                        files.revision(),
+                        keyValues.stream().filter(each -> each.lease() == 0).toList()));
+        last = new EntryId(1, 1);
+        missing.add(
+                "the snapshot, with all users, roles and leases, and the keys that had a lease");
+        missing.add(
+                "the history, any change that is damaged, and any write after revision "
+                        + files.revision());
+        if (files.cleanedAt() > 0) {
+            missing.add(
+                    "deletions before revision %d: their keys may be back"
+                            .formatted(files.cleanedAt()));
+        }
+    }
+
+    private record KeysOnly(long revision, List<KeyValue> all) implements StoreContent {
+        @Override
+        public long compactedRevision() {
+            return revision;
+        }
+
+        @Override
+        public List<Lease> leases() {
+            return List.of();
+        }
+
+        @Override
+        public AuthState auth() {
+            return AuthState.EMPTY;
+        }
+
+        @Override
+        public void keyValues(Consumer<KeyValue> consumer) {
+            all.forEach(consumer);
+        }
+
+        @Override
+        public void keyValuesAt(long at, Consumer<KeyValue> consumer) {
+            all.forEach(consumer);
+        }
+
+        @Override
+        public void changes(Consumer<KeyValue> consumer) {}
     }
 
     private void replay(SalvagedLog log, Progress progress) throws IOException {
@@ -160,6 +230,7 @@ public final class Salvage {
         last = entry.id();
         if (entry.kind() == Entry.Kind.COMMAND
                 && needsLostValue(entry.payload())
+                && hasLostMore
                 && needsLostValue(withoutResponse(entry.payload()))) {
             missing.add(
                     "the write in log entry %d, which depends on a lost value"

@@ -113,6 +113,12 @@ final class SalvagedLog implements Closeable {
         return isProven;
     }
 
+    /// Whether the entries before its first were purged, or it has none.
+    boolean needsSnapshot() {
+        var store = logs.isEmpty() ? null : logs.getFirst().store;
+        return lastIndex() == 0 || (store != null && store.recovery().log().previous().index() > 0);
+    }
+
     long lastIndex() {
         return logs.isEmpty() ? 0 : logs.getFirst().last().index();
     }

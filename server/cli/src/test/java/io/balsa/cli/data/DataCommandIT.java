@@ -289,6 +289,20 @@ class DataCommandIT {
         assertThat(Files.readString(directory.resolve("b.db"), ISO_8859_1)).contains("blue");
     }
 
+    @Test
+    void salvagesTheValuesWithoutASnapshot() throws IOException {
+        restore();
+        try (var snapshots = Files.list(Path.of(data, "snapshots"))) {
+            flipABit(snapshots.findFirst().orElseThrow(), 4_100);
+        }
+
+        var saved = CliRunner.run("data", "salvage", data, directory.resolve("b.db").toString());
+
+        assertThat(saved.err()).contains("missing: the snapshot");
+        assertThat(Files.readString(directory.resolve("b.db"), ISO_8859_1))
+                .contains("color", "blue");
+    }
+
     private String copyOfData() throws IOException {
         var copy = directory.resolve("copy");
         try (var files = Files.walk(Path.of(data))) {
@@ -313,6 +327,7 @@ class DataCommandIT {
     void savesNothingOfAMemberThatWasWiped() throws IOException {
         FileDisk.deleteDirectory(Path.of(data, "log"));
         FileDisk.deleteDirectory(Path.of(data, "snapshots"));
+        FileDisk.deleteDirectory(Path.of(data, "revisions"));
         var file = directory.resolve("saved.db").toString();
 
         assertThat(CliRunner.run("data", "salvage", data, file).err()).contains("there is no data");

@@ -93,8 +93,13 @@ final class FileScan {
                 : new Span(new Range(start, record.after()), record);
     }
 
+    /// Where the last record ends.
+    long position() {
+        return position;
+    }
+
     /// The next record of the file's revisions whose metadata is intact.
-    private @Nullable ChangeReader nextRecord() throws IOException {
+    @Nullable ChangeReader nextRecord() throws IOException {
         var hasSkipped = false;
         for (var at = position; at < end; at++) {
             var record = recordAt(at);

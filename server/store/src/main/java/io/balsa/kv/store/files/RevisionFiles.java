@@ -427,10 +427,15 @@ public final class RevisionFiles implements ValueSource, Closeable {
                         .toList();
     }
 
-    /// Closes all files without an fsync, since the log can replay what is not durable.
+    /// Closes all files without an fsync of the tail, since the log can replay what is not durable.
     @Override
     public void close() throws IOException {
         synchronized (directoryLock) {
+            try {
+                flush(); // For a salvage that has nothing but the files.
+            } catch (IOException _) {
+                // The log has it all.
+            }
             for (var file : openFiles()) {
                 file.close();
             }

@@ -1,0 +1,108 @@
+package io.balsa.kv.store.files;
+
+import io.balsa.kv.store.model.Bytes;
+import io.balsa.kv.store.model.KeyValue;
+import io.balsa.kv.store.model.ValueAddress;
+import io.balsa.kv.store.model.ValueSource;
+import io.balsa.kv.store.model.ValueUnavailableException;
+import io.balsa.raft.log.disk.Disk;
+import io.balsa.raft.log.disk.DiskFile;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The latest change of each key in the revision files of stopped members, for a salvage without
+/// any snapshot. The values stay in the files, which are open until this is closed. Not
+/// thread-safe.
+public final class LatestInFiles implements Closeable {
+    private final List<DiskFile> opened = new ArrayList<>();
+    private final Map<Bytes, Change> latest = new HashMap<>();
+
+    private long revision = Checkpoint.NONE.revision();
+    private long cleanedAt;
+
+    private record Change(ValueAddress address, KeyValue result) {}
+
+    /// Reads all files of one member.
+    public void add(Disk disk) throws IOException {
+        for (var suffix : List.of(FileName.FINISHED, FileName.TAIL)) {
+            for (var name : FileName.list(disk, suffix)) {
+                opened.add(disk.open(name.toString()));
+                add(opened.getLast(), name);
+                cleanedAt = Math.max(cleanedAt, name.cleanedAt());
+                revision = Math.max(revision, name.isTail() ? 0 : name.last());
+            }
+        }
+    }
+
+    private void add(DiskFile file, FileName name) throws IOException {
+        var scan = new FileScan(file, name, ValueAddress.startOf(name.first()));
+        for (var record = scan.nextRecord(); record != null; record = scan.nextRecord()) {
+            if (record.isGap()) {
+                continue;
+            }
+            var address = record.address();
+            var result = keyValue(record, file, scan.position());
+            var other = latest.get(result.key());
+            if (other == null
+                    || other.address.isBefore(address)
+                    || (other.address.equals(address) && other.result.isLost())) {
+                latest.put(result.key(), new Change(address, result));
+            }
+            revision = Math.max(revision, record.revision());
+        }
+    }
+
+    private static KeyValue keyValue(ChangeReader record, DiskFile file, long end) {
+        ValueSource value =
+                (keyValue, target) -> {
+                    try {
+                        var bytes = ByteBuffer.allocate(keyValue.valueSize());
+                        file.read(end - bytes.capacity(), bytes);
+                        if (ChangeFormat.checksum(bytes, 0, bytes.capacity())
+                                != keyValue.valueChecksum()) {
+                            throw new CorruptFileException("it has changed since it was verified");
+                        }
+                        target.put(bytes.flip());
+                    } catch (IOException failure) {
+                        throw new ValueUnavailableException(keyValue, failure);
+                    }
+                };
+        var result = record.change(value).keyValue();
+        return record.hasIntactValue()
+                ? result
+                : result.withLostValue(result.valueSize(), result.valueChecksum());
+    }
+
+    /// The last revision of which anything was found.
+    public long revision() {
+        return revision;
+    }
+
+    /// Deletions before this revision may have been cleaned away, unlike the keys that they
+    /// deleted.
+    public long cleanedAt() {
+        return cleanedAt;
+    }
+
+    /// In revision order.
+    public List<KeyValue> keyValues() {
+        return latest.values().stream()
+                .map(Change::result)
+                .filter(keyValue -> keyValue.version() > 0)
+                .sorted(KeyValue.REVISION_ORDER)
+                .toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (var file : opened) {
+            file.close();
+        }
+    }
+}
