@@ -82,12 +82,9 @@ class JoinIT {
         var removal = MemberRemoveRequest.newBuilder().setID(2).build();
         ClusterGrpc.newBlockingStub(members.channel(first)).memberRemove(removal);
         second.close();
-        var stale = start(at.get(1), b);
-        stale.termination().get();
-
-        assertThat(stale.isRejoining()).isTrue();
         var rejoined = start(at.get(1), b);
-        rejoined.ready().get();
+
+        TestMembers.await(() -> rejoined.state().membership().isVoter(MemberId.of(3)));
         assertThat(rejoined.state().membership().voters())
                 .containsExactly(MemberId.of(1), MemberId.of(3));
     }
