@@ -172,7 +172,7 @@ class CorruptDataIT {
     }
 
     @Test
-    void aMemberWithoutOthersKeepsItsDamagedRevisionFiles() throws Exception {
+    void aMemberWithoutOthersStartsWithDamagedRevisionFiles() throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         takeSnapshotsOften(settings);
         var server = members.start(settings);
@@ -182,12 +182,10 @@ class CorruptDataIT {
         server.close();
         var revisions = Path.of(settings.get("node.data_dir"), "revisions");
         flipAByte(revisions, ".tail", FIRST_METADATA);
-        var files = revisions.toFile().list();
 
-        assertThatThrownBy(() -> members.start(settings))
-                .isInstanceOf(StartException.class)
-                .hasMessageContaining("is in no intact file")
-                .hasMessageContaining("restore a backup");
-        assertThat(revisions.toFile().list()).containsExactlyInAnyOrder(files);
+        var restarted = members.start(settings);
+
+        TestMembers.awaitLeader(restarted);
+        put(restarted, "b");
     }
 }

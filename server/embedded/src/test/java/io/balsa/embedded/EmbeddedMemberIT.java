@@ -181,9 +181,11 @@ class EmbeddedMemberIT {
         Thread.ofPlatform().start(second);
         var first = start(options.getFirst()).client();
         second.get();
-        third.get().client().keys().withTimeout(TIMEOUT).put("a", "1");
-        var removed = id(third.get());
-        third.get().close();
+        first.keys().withTimeout(TIMEOUT).put("a", "1");
+        var joined = third.get();
+        Polling.until("the third member serves", () -> reads(joined, "a"));
+        var removed = id(joined);
+        joined.close();
         first.admin().withTimeout(TIMEOUT).removeWhenSafe(List.of(removed));
 
         var again = start(options.get(2));
