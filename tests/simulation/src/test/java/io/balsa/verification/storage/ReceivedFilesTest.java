@@ -210,6 +210,22 @@ class ReceivedFilesTest {
     }
 
     @Test
+    void filesThatWereSwappedAreDamaged() throws Exception {
+        var replica = withFilesEndingAt(10, 20, PUTS);
+        var names = replica.disk.list();
+        replica.disk.rename(names.get(1), "other");
+        replica.disk.rename(names.get(2), names.get(1));
+        replica.disk.rename("other", names.get(2));
+        replica.restart();
+
+        replica.scrub();
+
+        assertThat(replica.store.upkeep().recheck()).isEqualTo(names.subList(1, 3));
+        assertThat(replica.repair(withFilesEndingAt(PUTS))).isEmpty();
+        assertThat(replica.content()).isEqualTo(withFilesEndingAt(PUTS).content());
+    }
+
+    @Test
     void aFileThatWasOnlyUnreadableNeedsNoOtherMember() throws IOException {
         var replica = withFilesEndingAt(10, PUTS);
         var upkeep = replica.store.upkeep();

@@ -19,8 +19,8 @@ import java.util.zip.CRC32C;
 ///                keySize, key, the new version if it is a put, the previous one if any
 ///
 /// A *gap* stands for changes that are lost. In place of the key, it has the revision and the sub
-/// revision after them. The checksum of the metadata is mixed with the record's position, so that a
-/// search for the next intact record cannot mistake a part of a value for one.
+/// revision after them. The checksum of the metadata is mixed with the record's place, so that neither a
+/// part of a value nor another file can pass for it.
 ///
 /// Other numbers and the versions are in [VersionFormat]. The value has a checksum of its own, so
 /// that a reader can skip it, and so that a put computes only one.
@@ -49,7 +49,7 @@ final class ChangeFormat {
     }
 
     /// @param target a heap buffer
-    /// @param position of the record in its file
+    /// @param position the [FileName#place] of the record
     static void put(
             ByteBuffer target, long position, KeyChange change, int subRevision, boolean isLast) {
         var keyValue = change.keyValue();

@@ -30,7 +30,7 @@ final class ChangeReader {
     private int keyPosition;
 
     /// @param bytes starts with a record
-    /// @param position of that record in its file
+    /// @param position the [FileName#place] of that record
     ChangeReader(ByteBuffer bytes, long position) {
         this.position = position;
         this.bytes = bytes;
@@ -97,6 +97,12 @@ final class ChangeReader {
 
     int subRevision() {
         return subRevision;
+    }
+
+    /// Whether its value is the one that the index describes.
+    boolean hasValueOf(KeyValue keyValue) {
+        return valueSize == keyValue.valueSize()
+                && (keyValue.valueChecksum() == 0 || keyValue.valueChecksum() == valueChecksum);
     }
 
     boolean isPut() {

@@ -321,9 +321,7 @@ final class Cleaner {
                         RevisionFile.growing(
                                 name,
                                 new RevisionWriter(
-                                        files.disk,
-                                        name.with(FileName.CLEANING),
-                                        new BlockTable()));
+                                        files.disk, name, FileName.CLEANING, new BlockTable()));
             }
             var writer = output.writer();
             for (var bytes = 0L; index < inputs.size() && bytes < bytesMax; ) {

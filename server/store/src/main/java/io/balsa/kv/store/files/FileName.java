@@ -1,5 +1,6 @@
 package io.balsa.kv.store.files;
 
+import io.balsa.kv.store.model.StateHash;
 import io.balsa.raft.log.disk.Disk;
 
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,11 @@ record FileName(long first, long last, long cleanedAt) {
 
     static FileName tail(long first) {
         return new FileName(first, Long.MAX_VALUE, 0);
+    }
+
+    /// Identifies a position in this file, whatever it is renamed to. Checksums depend on it.
+    long place(long position) {
+        return StateHash.mix(0, first) + position;
     }
 
     boolean isTail() {

@@ -122,7 +122,7 @@ final class FileScan {
         if (bytes < 0 || bytes > Math.min(end - at, Integer.MAX_VALUE)) {
             return null;
         }
-        var record = new ChangeReader(load(at, (int) bytes), at);
+        var record = new ChangeReader(load(at, (int) bytes), name.place(at));
         try {
             return record.nextIfComplete() ? record : null;
         } catch (CorruptFileException _) {

@@ -73,8 +73,7 @@ public final class Rebuild implements Closeable {
         this.unlisted = new ArrayDeque<>(others);
         this.cursor = ValueAddress.startOf(name.first());
         files.disk.delete(name.with(FileName.REPAIRING));
-        this.output =
-                new RevisionWriter(files.disk, name.with(FileName.REPAIRING), new BlockTable());
+        this.output = new RevisionWriter(files.disk, name, FileName.REPAIRING, new BlockTable());
         this.pin = files.pin();
         var own = damaged.content();
         if (own != null) {

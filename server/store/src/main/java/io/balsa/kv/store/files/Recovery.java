@@ -115,10 +115,10 @@ final class Recovery {
     /// are none. Adds the file to `torn` if something unreadable follows them.
     private @Nullable Candidate cut(FileName name, List<FileName> torn) throws IOException {
         try (var file = disk.open(name.toString())) {
-            var scan = new Scan(file, checkpoint.revision());
+            var scan = new Scan(name, file, checkpoint.revision());
             if (!scan.isComplete) {
                 // Repeated for a table without the records of an incomplete revision.
-                scan = new Scan(file, scan.lastRevision);
+                scan = new Scan(name, file, scan.lastRevision);
             }
             if (scan.lastRevision < checkpoint.revision() && scan.table.end() < file.size()) {
                 torn.add(name);
@@ -138,13 +138,14 @@ final class Recovery {
         /// Whether the last record in the table ends its revision.
         boolean isComplete = true;
 
-        Scan(DiskFile file, long revisionMax) throws IOException {
+        Scan(FileName name, DiskFile file, long revisionMax) throws IOException {
             var window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, file.size()));
             while (lastRevision < revisionMax) {
                 var start = table.end();
                 file.read(start, window.clear());
                 var isLastWindow = start + window.position() >= file.size();
-                if (!add(new ChangeReader(window.flip(), start), revisionMax) || isLastWindow) {
+                if (!add(new ChangeReader(window.flip(), name.place(start)), revisionMax)
+                        || isLastWindow) {
                     return;
                 }
                 if (table.end() == start) {
@@ -201,7 +202,7 @@ final class Recovery {
             if (table == null) {
                 files.add(RevisionFile.open(disk, name, FINISHED));
             } else {
-                var writer = new RevisionWriter(disk, wanted, table);
+                var writer = new RevisionWriter(disk, name.endingAt(Long.MAX_VALUE), TAIL, table);
                 writer.sync();
                 files.add(RevisionFile.growing(name, writer));
             }

@@ -148,7 +148,8 @@ final class RevisionFile {
             if (bytes.hasRemaining()) {
                 throw new CorruptFileException("it is truncated");
             }
-            return function.apply(new ChangeReader(bytes.flip(), table.position(block)));
+            return function.apply(
+                    new ChangeReader(bytes.flip(), name().place(table.position(block))));
         });
     }
 

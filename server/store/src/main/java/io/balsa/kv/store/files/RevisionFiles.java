@@ -163,7 +163,7 @@ public final class RevisionFiles implements ValueSource, Closeable {
         var name = FileName.tail(lastRevision + 1);
         var file =
                 RevisionFile.growing(
-                        name, new RevisionWriter(disk, name.toString(), new BlockTable()));
+                        name, new RevisionWriter(disk, name, FileName.TAIL, new BlockTable()));
         tail = file;
         publish(List.of(), List.of(file));
         return file;
@@ -297,6 +297,9 @@ public final class RevisionFiles implements ValueSource, Closeable {
             if (records.revision() == wanted.modRevision()
                     && records.subRevision() == wanted.subRevision()
                     && records.isPut()) {
+                if (!records.hasValueOf(wanted)) {
+                    throw new CorruptFileException("it has another value than the index");
+                }
                 records.writeValueTo(target);
                 return true;
             }

@@ -27,6 +27,7 @@ final class RevisionWriter {
     private static final int BUFFER_BYTES_MAX = 64 << 20;
 
     private final Disk disk;
+    private final FileName revisions;
     private final String name;
     private final BlockTable table;
 
@@ -45,9 +46,10 @@ final class RevisionWriter {
 
     /// Continues a file after the records of `table`, and discards whatever follows them. Does not
     /// touch the disk before the first flush.
-    RevisionWriter(Disk disk, String name, BlockTable table) {
+    RevisionWriter(Disk disk, FileName revisions, String suffix, BlockTable table) {
+        this.revisions = revisions;
         this.disk = disk;
-        this.name = name;
+        this.name = revisions.with(suffix);
         this.table = table;
         this.flushed = table.end();
     }
@@ -72,7 +74,7 @@ final class RevisionWriter {
                 change.isDelete()
                         ? table.nextSubRevision(revision)
                         : change.keyValue().subRevision();
-        ChangeFormat.put(buffer, flushed + start, change, subRevision, isLast);
+        ChangeFormat.put(buffer, revisions.place(flushed + start), change, subRevision, isLast);
         table.add(revision, subRevision, buffer.position() - start);
         flushIfDue();
     }
@@ -82,14 +84,14 @@ final class RevisionWriter {
         var record = source.record();
         var start = reserve(record.remaining());
         buffer.put(record);
-        ChangeFormat.seal(buffer, start, buffer.getInt(start), flushed + start);
+        ChangeFormat.seal(buffer, start, buffer.getInt(start), revisions.place(flushed + start));
         table.add(source);
         flushIfDue();
     }
 
     synchronized void appendGap(ValueAddress.Range gap) throws IOException {
         var start = reserve(ChangeFormat.GAP_BYTES_MAX);
-        ChangeFormat.putGap(buffer, flushed + start, gap);
+        ChangeFormat.putGap(buffer, revisions.place(flushed + start), gap);
         table.addGap(gap, buffer.position() - start);
     }
 
