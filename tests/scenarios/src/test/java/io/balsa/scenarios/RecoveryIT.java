@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -36,7 +37,9 @@ class RecoveryIT {
         cluster.start(
                 size,
                 member ->
-                        member.set("storage.file_bytes", 100_000).set("snapshot.entries_max", 50));
+                        member.set("storage.file_bytes", 100_000)
+                                .set("snapshot.entries_max", 50)
+                                .set("raft.log_retention_entries", 10));
         put(0, KEYS);
         for (var member : cluster.members()) {
             cluster.awaitValue(member, "key" + (KEYS - 1), value(KEYS - 1));
@@ -150,8 +153,10 @@ class RecoveryIT {
         awaitValues(cluster.member(2), 0, KEYS);
     }
 
-    @Test
-    void writesThatAnOlderCopyHasLostAreKeptAndReported() throws Exception {
+    /// The former leader may have them in a snapshot, and the others may have purged their log.
+    @ParameterizedTest
+    @CsvSource({"20, 1", "100, 1", "20, 200"})
+    void writesThatAnOlderCopyHasLostAreKeptAndReported(int lost, int later) throws Exception {
         startAndFill(3);
         var copied = cluster.member(2);
         var copy = cluster.directory().resolve("copy");
@@ -159,18 +164,17 @@ class RecoveryIT {
         copied.terminate();
         ShellCommand.run(List.of("cp", "-r", copied.dataDirectory().toString(), copy.toString()));
         copied.start();
-        put(KEYS, KEYS + 20);
+        put(KEYS, KEYS + lost);
         stopAll();
         FileDisk.deleteDirectory(copied.dataDirectory());
         Files.move(copy, copied.dataDirectory());
         copied.start();
         cluster.member(3).start();
-        cluster.put(cluster.awaitLeader(), "after", "the loss");
+        put(500, 500 + later);
 
         cluster.member(1).start();
 
-        cluster.awaitLog(cluster.member(1), "acknowledged writes are lost");
-        assertThat(files(cluster.member(1), "recovery", ".txt")).hasSize(1);
+        assertThat(cluster.member(1).awaitExit()).isNotZero();
         cluster.awaitResponse(cluster.member(3), "/cluster/health", 200, "WRITES_LOST");
     }
 

@@ -169,6 +169,7 @@ public final class ProcessMachine implements Supervisor.Machine {
                 LogDirectories.configured(locked, configured)
                         .migratedTo(configured.storage().log()),
                 locked.disk(Subdirectories.SNAPSHOTS),
+                revisions,
                 locked.disk(Subdirectories.RECOVERY));
     }
 

@@ -335,6 +335,7 @@ public final class SimulatedServer implements FaultTarget {
         return new Storage(
                 new SegmentFiles(disk(), cluster.hardware().segmentBytes()),
                 disk(),
+                storeDisk(),
                 recoveryDisk());
     }
 

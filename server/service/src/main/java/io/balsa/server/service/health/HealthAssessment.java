@@ -171,7 +171,9 @@ final class HealthAssessment {
                     "does not belong to a cluster yet",
                     requireNonNullElse(
                             knownRemedy,
-                            "Add it to one, or create one with 'balsa cluster init'."));
+                            state.logTrust() == LogTrust.REPAIRING
+                                    ? "It has quarantined corrupt data, and waits for a leader. If there is none, restore what 'balsa data salvage' saves."
+                                    : "Add it to one, or create one with 'balsa cluster init'."));
         }
     }
 
@@ -411,9 +413,9 @@ final class HealthAssessment {
             add(
                     Kind.WRITES_LOST,
                     member,
-                    "had acknowledged writes that the cluster has lost, because a voter returned"
+                    "knows of acknowledged writes that the cluster has lost, because a voter returned"
                             + " with an older copy of its data",
-                    "Review them in recovery/%s in its data directory, then delete that file."
+                    "Review recovery/%s in its data directory, then delete that file."
                             .formatted(file));
         }
         if (report.getLostKeys() > 0 && member.equals(view.state().member())) {

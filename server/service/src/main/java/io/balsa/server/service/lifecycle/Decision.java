@@ -47,6 +47,9 @@ sealed interface Decision {
     /// @param problem what keeps it from serving; empty if nothing is known
     record Resume(EntryId committed, String problem) implements Decision {}
 
+    /// Let the member run, and raise an alarm until an operator has seen `reason`.
+    record ReportLoss(long member, String reason) implements Decision {}
+
     /// Stop the member, delete its data, and begin again.
     ///
     /// @param isReplaced whether a quorum has added it under a new id. Otherwise it must still be

@@ -30,6 +30,9 @@ final class GuardedLog implements LogStore {
     private volatile @Nullable Supplier<RaftState> member;
     private volatile boolean hasDropped;
 
+    /// The first entry that was written in the latest term.
+    private volatile EntryId termStart = EntryId.NONE;
+
     // Guarded by this.
     private EntryId lastSeen = EntryId.NONE;
     private int unsyncedRecords;
@@ -71,10 +74,20 @@ final class GuardedLog implements LogStore {
 
     private void store(EntryId entry, boolean syncs) {
         try {
+            if (entry.term() > files.committed().term()) {
+                var start = termStart;
+                files.addMilestones(List.of(start.term() == entry.term() ? start : entry));
+            }
             files.setCommitted(entry, syncs);
         } catch (IOException failure) {
             LOG.debug("could not record the end of the log: {}", failure.getMessage());
         }
+    }
+
+    /// Raises the same alarm for the entries of another member.
+    void reportLoss(long other, String text) throws IOException {
+        files.reportLoss(other, text);
+        hasDropped = true;
     }
 
     /// The files with committed entries that were overwritten.
@@ -104,6 +117,16 @@ final class GuardedLog implements LogStore {
             }
         }
         log.write(write);
+        if (!write.entries().isEmpty()
+                && write.entries().getLast().id().term() > termStart.term()) {
+            var term = write.entries().getLast().id().term();
+            termStart =
+                    write.entries().stream()
+                            .map(Entry::id)
+                            .filter(id -> id.term() == term)
+                            .findFirst()
+                            .orElseThrow();
+        }
     }
 
     @Override

@@ -47,7 +47,7 @@ final class Opened {
     Stopped read(Identity identity) throws IOException {
         close();
         var committed = files.committed();
-        if (!storage.log().exists() && (committed.index() > 0 || hasSnapshots())) {
+        if (!storage.log().exists() && (committed.index() > 0 || hasSnapshots() || hasValues())) {
             return damaged(
                     identity, hasSnapshots() ? Kind.SHORT : Kind.CORRUPT, "The log is missing.");
         }
@@ -87,6 +87,11 @@ final class Opened {
         return storage.snapshots().list().stream().anyMatch(name -> name.endsWith(".snapshot"));
     }
 
+    private boolean hasValues() throws IOException {
+        return storage.revisions().list().stream()
+                .anyMatch(name -> name.endsWith(".rev") || name.endsWith(".tail"));
+    }
+
     private Stopped damaged(Identity identity, Kind kind, String what) throws IOException {
         var remains = MemberStores.remains(storage.log(), storage.snapshots());
         var isShort = remains.last().index() < files.committed().index();
@@ -119,9 +124,6 @@ final class Opened {
             close();
             repaired = open(true);
         }
-        if (repaired.log().recovery().ballot().repairing()) {
-            files.forgetCommitted();
-        }
     }
 
     private MemberStores open(boolean isRepairing) throws IOException {
@@ -146,6 +148,7 @@ final class Opened {
         machine.moveTo(cluster);
         forced.write(self.member(), intent.address().toString(), RevisionBump.at(machine.now()));
         files.forgetCommitted();
+        files.setMilestones(List.of());
         files.setSuperseded("");
         files.setForced(true);
         LOG.warn(
@@ -160,6 +163,9 @@ final class Opened {
     /// Hands the stores over to the member, with a [GuardedLog].
     MemberStores release() throws IOException {
         var open = requireNonNull(stores);
+        if (open.log().recovery().ballot().repairing()) {
+            files.forgetCommitted(); // The ballot has the loss.
+        }
         var log = new GuardedLog(open.log(), files);
         stores = null;
         return new MemberStores(log, open.snapshots(), open.repairs());

@@ -9,6 +9,7 @@ import io.balsa.raft.log.disk.GrowingFile;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -16,14 +17,19 @@ import java.util.zip.CRC32C;
 /// What a member remembers outside its log, so that it can tell when the log is not what it was.
 ///
 ///     committed        the latest entry that it had stored and knew to be committed
+///     milestones       committed entries at which recent terms began and ended
 ///     predecessor-ID   its cluster was forced or restored from the one with this id
 ///     FORCED           its last start had `cluster.force_new`
 ///     superseded.txt   why it must not serve again
 ///     dropped-N.txt    committed entries from N on, which a leader has overwritten
+///     dropped-by-M.txt member M has committed entries that its cluster has lost
 ///
 /// `committed` is a series of checksummed records, of which the last intact one counts. It is only
 /// evidence: a record that is lost makes it older, never wrong. Thread-safe.
 public final class RecoveryFiles {
+    static final int MILESTONES_MAX = 200;
+
+    private static final String MILESTONES = "milestones";
     private static final String COMMITTED = "committed";
     private static final String PREDECESSOR = "predecessor-";
     private static final String FORCED = "FORCED";
@@ -37,17 +43,25 @@ public final class RecoveryFiles {
 
     private final Disk disk;
     private volatile EntryId committed = EntryId.NONE;
+    private volatile List<EntryId> milestones;
 
     /// Reads the files. Changes nothing.
     public RecoveryFiles(Disk disk) throws IOException {
         this.disk = disk;
-        for (var bytes = read(COMMITTED); bytes.remaining() >= RECORD_BYTES; ) {
+        entries(COMMITTED).forEach(entry -> committed = entry);
+        milestones = entries(MILESTONES);
+    }
+
+    private List<EntryId> entries(String name) throws IOException {
+        var entries = new ArrayList<EntryId>();
+        for (var bytes = read(name); bytes.remaining() >= RECORD_BYTES; ) {
             var record = bytes.slice(bytes.position(), RECORD_BYTES);
             bytes.position(bytes.position() + RECORD_BYTES);
             if (record.getInt(2 * Long.BYTES) == checksum(record)) {
-                committed = new EntryId(record.getLong(0), record.getLong(Long.BYTES));
+                entries.add(new EntryId(record.getLong(0), record.getLong(Long.BYTES)));
             }
         }
+        return List.copyOf(entries);
     }
 
     private ByteBuffer read(String name) throws IOException {
@@ -85,7 +99,34 @@ public final class RecoveryFiles {
         return record.putInt(checksum(record)).flip();
     }
 
-    EntryId committed() {
+    List<EntryId> milestones() {
+        return milestones;
+    }
+
+    /// Keeps the committed entry before a later term replaces it.
+    ///
+    /// @param next the first known entries of that term
+    synchronized void addMilestones(List<EntryId> next) throws IOException {
+        var all = new ArrayList<>(milestones);
+        all.add(committed);
+        all.addAll(next);
+        all.removeIf(EntryId.NONE::equals);
+        setMilestones(all.subList(Math.max(0, all.size() - MILESTONES_MAX), all.size()));
+    }
+
+    synchronized void setMilestones(List<EntryId> all) throws IOException {
+        var content = ByteBuffer.allocate(all.size() * RECORD_BYTES);
+        all.forEach(entry -> content.put(record(entry)));
+        write(MILESTONES, content.flip());
+        milestones = List.copyOf(all);
+    }
+
+    synchronized void reportLoss(long member, String text) throws IOException {
+        write("%sby-%d.txt".formatted(DROPPED, member), UTF_8.encode(text + "\n"));
+    }
+
+    /// The latest entry that the member had stored and knew to be committed.
+    public EntryId committed() {
         return committed;
     }
 
@@ -134,6 +175,7 @@ public final class RecoveryFiles {
         }
         var name = "%s%d-%d.txt".formatted(DROPPED, first, committed.term());
         disk.rename(UNFINISHED, name);
+        addMilestones(List.of());
         forgetCommitted();
         return name;
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 
+import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
@@ -101,8 +102,14 @@ record Rules(Intent intent, Survey survey) {
                     + " and start them with fewer initial members or a lower --expect. If it has,"
                     + " start the member that still has its data with cluster.force_new";
 
+    private static final String MAJORITY_OR_FORCE =
+            "Its cluster has served, but this member has no data, and does not vote. Start a"
+                    + " majority of the members with their data or, if that is lost, the one with the"
+                    + " highest last index with cluster.force_new";
+
     private static final String FORCE =
-            "To go on without the missing writes, start this member with cluster.force_new";
+            "To go on without the missing writes, start this member with cluster.force_new. Before"
+                    + " that, 'balsa data salvage' may still find some of them in its revision files";
 
     private static final String SALVAGE =
             "Keep a copy of the data directory, and restore a backup, or else the file that 'balsa"
@@ -393,7 +400,7 @@ record Rules(Intent intent, Survey survey) {
         } else if (isForced) {
             return damage == null || damage.kind() == Kind.SHORT
                     ? new Force()
-                    : new Refuse(damage.what() + " Force another member. " + SALVAGE);
+                    : new Refuse(damage.what() + " It cannot be forced. " + SALVAGE);
         } else if (!disk.superseded().isEmpty()) {
             return new Refuse(disk.superseded());
         }
@@ -490,6 +497,11 @@ record Rules(Intent intent, Survey survey) {
             var reason = isBlank(state) ? "" : supersession(member, other);
             if (!reason.isEmpty()) {
                 return new Yield(reason);
+            } else if (Survey.hasOverwritten(other, member.description())) {
+                return new Yield(hasLostWrites(self.member().value()));
+            } else if (Survey.hasOverwritten(member.description(), other)) {
+                return new Decision.ReportLoss(
+                        other.getMemberId(), hasLostWrites(other.getMemberId()));
             }
         }
         if (NotAMember.isRemoved(state) && !rejoins(member)) {
@@ -500,7 +512,31 @@ record Rules(Intent intent, Survey survey) {
             return addresses.isEmpty() ? new Resume(committed, "") : new Ask(addresses, request);
         }
         var step = intent.way() instanceof Discovery way ? rejoin(member, way) : null;
+        if (step == null && hasLostItsDisk(member, committed)) {
+            return new Resume(
+                    Ballot.UNKNOWN,
+                    hasLeader(state) || !survey.leaders(self.cluster()).isEmpty()
+                            ? ""
+                            : MAJORITY_OR_FORCE);
+        }
         return step != null ? step : new Resume(committed, problem(member, committed));
+    }
+
+    private static String hasLostWrites(long member) {
+        return ("acknowledged writes are lost: member %d has committed entries that its cluster has"
+                        + " overwritten, because a voter returned with an older copy of its data."
+                        + " That member stops. Save its data with 'balsa data salvage', and review"
+                        + " any dropped entries in its recovery directory. Then replace it")
+                .formatted(member);
+    }
+
+    /// With the votes of empty members, a survivor that lags could be elected. Of two members,
+    /// either has everything.
+    private boolean hasLostItsDisk(Running member, EntryId committed) {
+        return isBlank(member.state())
+                && member.state().term() < committed.term()
+                && survey.from(member.identity().cluster())
+                        .anyMatch(each -> each.getMembersCount() > 2);
     }
 
     /// A member that has quarantined a corrupt log is not blank, but repairing.

@@ -138,7 +138,7 @@ public final class Supervisor {
     /// The content of an open data directory.
     ///
     /// @param recovery for the [RecoveryFiles]
-    public record Storage(LogFiles log, Disk snapshots, Disk recovery) {}
+    public record Storage(LogFiles log, Disk snapshots, Disk revisions, Disk recovery) {}
 
     /// The member must not start, or go on. The message says what to do.
     public static final class Refusal extends IOException {
@@ -239,6 +239,10 @@ public final class Supervisor {
         private long firstWaitNanos;
         private boolean isListening;
         private boolean hasAsked;
+
+        /// Of its committed entry when it last asked. A later one may belong to another history.
+        private long askedTerm;
+
         private int looksInContact;
 
         Attempt() throws Exception {}
@@ -317,6 +321,11 @@ public final class Supervisor {
                 case Wait(var reason) -> pause(reason);
                 case Refuse(var reason) -> throw new Refusal(reason);
                 case Resume(var committed, var why) -> resume(committed, why);
+                case Decision.ReportLoss(var other, var reason) -> {
+                    LOG.error("{}", reason);
+                    requireNonNull(member).log.reportLoss(other, reason);
+                    decideAfter(0);
+                }
                 case Discard(var reason, var isReplaced) -> discard(reason, isReplaced);
                 case Yield(var reason) -> {
                     var refusal = new Refusal(reason);
@@ -337,6 +346,8 @@ public final class Supervisor {
         /// A member that has just started does not vote before it has the responses, so it waits
         /// for them no longer than it would stick to a leader anyway.
         private void ask(Ask ask) throws Exception {
+            var running = member;
+            askedTerm = running == null ? 0 : running.files.committed().term();
             var nanosMax = member != null && !hasAsked ? intent.electionNanos() : SURVEY_NANOS_MAX;
             var _ =
                     Survey.take(machine.network(), ask, clock, nanosMax)
@@ -421,7 +432,9 @@ public final class Supervisor {
                 looksInContact = hasLeader ? looksInContact + 1 : 0;
             }
             var isInContact = looksInContact >= LOOKS_IN_CONTACT;
-            return new Running(running.identity, state, running.describe(0), hasAsked, isInContact);
+            var isCurrent = hasAsked && askedTerm == running.files.committed().term();
+            return new Running(
+                    running.identity, state, running.describe(0), isCurrent, isInContact);
         }
 
         private void resume(EntryId committed, String why) {
@@ -535,6 +548,8 @@ public final class Supervisor {
                                             .anyMatch(id -> id.value() == caller))
                             .setMembershipIndex(committed.index())
                             .setCommitted(Survey.entry(files.committed()))
+                            .addAllMilestones(
+                                    files.milestones().stream().map(Survey::entry).toList())
                             .addAllPredecessors(predecessors);
             if (state.logTrust() == LogTrust.PROVEN && state.membership().isVoter(state.member())) {
                 description.setLast(Survey.entry(state.lastEntry()));

@@ -100,10 +100,31 @@ record Survey(
             addresses(response).forEach(Address::parse);
             response.getMembersList().forEach(member -> MemberId.of(member.getId()));
             var _ = List.of(id(response.getLast()), id(response.getCommitted()));
+            if (response.getMilestonesCount() > RecoveryFiles.MILESTONES_MAX) {
+                return "invalid response: too many milestones";
+            }
+            response.getMilestonesList().forEach(Survey::id);
             return response.getError();
         } catch (IllegalArgumentException | IllegalStateException malformed) {
             return "invalid response: " + malformed.getMessage();
         }
+    }
+
+    /// Whether `newer` has a committed entry of a later term in the place of one that `older` knows
+    /// to be committed. Raft rules that out, unless a voter has lost what it had acknowledged.
+    static boolean hasOverwritten(JoinResponse newer, JoinResponse older) {
+        return newer.getCluster() == older.getCluster()
+                && knownCommitted(older)
+                        .anyMatch(old ->
+                                knownCommitted(newer)
+                                        .anyMatch(later ->
+                                                later.term() > old.term()
+                                                        && later.index() <= old.index()));
+    }
+
+    private static Stream<EntryId> knownCommitted(JoinResponse member) {
+        return Stream.concat(member.getMilestonesList().stream(), Stream.of(member.getCommitted()))
+                .map(Survey::id);
     }
 
     static EntryId id(JoinResponse.Entry entry) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -137,6 +138,41 @@ class RemediesTest {
         deployment.first.forceNewCluster();
 
         assertServesAll(deployment, deployment.first);
+    }
+
+    @Test
+    void twoMembersThatHaveLostTheirDisksDoNotElectALaggingSurvivor() {
+        var servers = members.three();
+        var survivor = members.followers(servers).getLast();
+        members.advance(Duration.ofSeconds(1));
+        survivor.crash();
+        new StoreClient(members, members.leader(servers)).put("key", "value");
+        servers.forEach(SimulatedServer::crash);
+        var lost = servers.stream().filter(each -> !each.equals(survivor)).toList();
+        lost.forEach(SimulatedServer::wipe);
+
+        servers.forEach(SimulatedServer::start);
+        members.advance(A_WHILE);
+
+        assertThat(servers).allMatch(each -> each.state().leader() == null);
+        assertThat(health(lost.getFirst())).contains("force_new");
+    }
+
+    @Test
+    void aDirectoryWithNothingButValuesIsNotNew() throws Exception {
+        var member = new Deployment(members, Way.IDS, History.ALONE).first;
+        member.crash();
+        member.disk().powerOn();
+        for (var disk : List.of(member.disk(), member.recoveryDisk())) {
+            for (var name : disk.list()) {
+                disk.delete(name);
+            }
+        }
+
+        member.start();
+        members.advance(A_WHILE);
+
+        assertThat(member.refusal()).contains("The log is missing", "salvage");
     }
 
     @Test
