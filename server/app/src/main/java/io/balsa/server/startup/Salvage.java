@@ -6,6 +6,7 @@ import io.balsa.kv.store.KvStore;
 import io.balsa.kv.store.StoreContent;
 import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.auth.AuthState;
+import io.balsa.kv.store.auth.Principal;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.codec.CommandReader;
 import io.balsa.kv.store.codec.MalformedCommandException;
@@ -19,6 +20,7 @@ import io.balsa.kv.store.model.KvResult;
 import io.balsa.kv.store.model.Operation;
 import io.balsa.kv.store.model.Problem;
 import io.balsa.kv.store.model.RangeQuery;
+import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.disk.Disk;
@@ -29,6 +31,7 @@ import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.backup.snapshot.SnapshotWriter;
+import io.balsa.server.service.lifecycle.RecoveryFiles;
 
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +60,11 @@ public final class Salvage {
     /// Otherwise the members have rejected a command that needs a lost value, too.
     private boolean hasLostMore;
 
+    private boolean isBridged;
+
     /// The data directory of one member.
-    public record Source(long cluster, LogFiles log, Disk snapshots, Disk revisions) {}
+    public record Source(
+            long cluster, LogFiles log, Disk snapshots, Disk revisions, Disk recovery) {}
 
     private record Base(Source source, DiskSnapshots snapshots, EntryId last) {}
 
@@ -95,7 +101,7 @@ public final class Salvage {
             if (base == null && log.needsSnapshot()) {
                 salvage.restoreFromFiles(sources, parts.add(new LatestInFiles()));
             } else {
-                salvage.replay(log, progress);
+                salvage.replay(log, sources, progress);
             }
             salvage.listLostKeys();
             new SnapshotWriter(salvage.store.content(), cluster, salvage.last, progress)
@@ -203,7 +209,8 @@ public final class Salvage {
         public void changes(Consumer<KeyValue> consumer) {}
     }
 
-    private void replay(SalvagedLog log, Progress progress) throws IOException {
+    private void replay(SalvagedLog log, List<Source> sources, Progress progress)
+            throws IOException {
         if (!log.isProven()) {
             missing.add(
                     "perhaps the latest writes: none of these members is known to have had all");
@@ -214,15 +221,60 @@ public final class Salvage {
                 entries = log.after(last.index())) {
             var first = entries.getFirst().id().index();
             if (first > last.index() + 1) {
-                missing.add(
-                        "log entries %d to %d, after revision %d. Later writes were applied without them"
-                                .formatted(last.index() + 1, first - 1, store.revision()));
+                bridge(first - 1, sources);
             }
             entries.forEach(this::apply);
             store.upkeep().sync();
             progress.report(
                     "replaying the log for",
                     (double) (last.index() - start) / (log.lastIndex() - start));
+        }
+        var committed = 0L;
+        for (var source : sources) {
+            committed = Math.max(committed, new RecoveryFiles(source.recovery).committed().index());
+        }
+        if (committed > last.index()) {
+            bridge(committed, sources);
+        }
+    }
+
+    /// Makes up for missing entries, as far as the revision files have their writes. That can be
+    /// done only once, because the revisions differ from there on.
+    private void bridge(long lastMissing, List<Source> sources) throws IOException {
+        var entries = "log entries %d to %d".formatted(last.index() + 1, lastMissing);
+        var before = store.revision();
+        if (isBridged) {
+            missing.add(entries);
+            return;
+        }
+        isBridged = true;
+        try (var files = new LatestInFiles()) {
+            for (var source : sources) {
+                files.add(source.revisions);
+            }
+            files.changedAfter(before).forEach(this::write);
+            missing.add(
+                    "%s. The revision files have made up for the writes up to revision %d; later entries may have had other results"
+                            .formatted(entries, Math.max(before, files.revision())));
+        }
+    }
+
+    private void write(KeyValue change) {
+        if (change.isLost()) {
+            missing.add("the latest write of key " + change.key());
+            return;
+        }
+        var operation =
+                change.version() == 0
+                        ? new Operation.DeleteRange(KeyRange.of(change.key()), false)
+                        : new Operation.Put(change.key(), change.value(), change.lease(), false);
+        var command =
+                new Command.OnBehalfOf(
+                        Principal.CLUSTER, new Command.Execute(operation, null, WorkLimits.NONE));
+        if (store.apply(last, CommandFormat.encode(command))
+                instanceof KvResult.Rejected(_, var problem)) {
+            missing.add(
+                    "the latest write of key %s: %s".formatted(change.key(), problem.message()));
         }
     }
 

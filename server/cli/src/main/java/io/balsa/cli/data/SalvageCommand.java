@@ -11,6 +11,7 @@ import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.startup.Salvage;
+import io.balsa.server.startup.directory.Subdirectories;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import picocli.CommandLine.Command;
@@ -81,7 +82,8 @@ final class SalvageCommand implements Callable<Integer> {
                                         .cluster(),
                                 disks.logs().files(disks.kind()),
                                 disks.snapshots(),
-                                disks.revisions()));
+                                disks.revisions(),
+                                disks.directory().disk(Subdirectories.RECOVERY)));
             }
             var scratch = requireNonNull(paths.getLast().toAbsolutePath().getParent());
             return Salvage.write(sources, scratch, out, progress);

@@ -303,6 +303,18 @@ class DataCommandIT {
                 .contains("color", "blue");
     }
 
+    @Test
+    void salvagesWritesWhoseEntriesAreMissingFromTheRevisionFiles() throws IOException {
+        var log = Path.of(data, "log", "0000000001.log");
+        flipABit(log, Files.readString(log, ISO_8859_1).indexOf("blue"));
+
+        var saved = CliRunner.run("data", "salvage", data, directory.resolve("b.db").toString());
+
+        assertThat(saved.err()).contains("missing: log entries");
+        assertThat(Files.readString(directory.resolve("b.db"), ISO_8859_1))
+                .contains("color", "blue");
+    }
+
     private String copyOfData() throws IOException {
         var copy = directory.resolve("copy");
         try (var files = Files.walk(Path.of(data))) {

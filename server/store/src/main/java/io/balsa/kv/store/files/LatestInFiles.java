@@ -12,6 +12,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,13 +91,18 @@ public final class LatestInFiles implements Closeable {
         return cleanedAt;
     }
 
+    /// The results of the changes after a revision, in their order. A deleted key has version 0.
+    public List<KeyValue> changedAfter(long before) {
+        return latest.values().stream()
+                .filter(change -> change.address.revision() > before)
+                .sorted(Comparator.comparing(Change::address))
+                .map(Change::result)
+                .toList();
+    }
+
     /// In revision order.
     public List<KeyValue> keyValues() {
-        return latest.values().stream()
-                .map(Change::result)
-                .filter(keyValue -> keyValue.version() > 0)
-                .sorted(KeyValue.REVISION_ORDER)
-                .toList();
+        return changedAfter(0).stream().filter(keyValue -> keyValue.version() > 0).toList();
     }
 
     @Override

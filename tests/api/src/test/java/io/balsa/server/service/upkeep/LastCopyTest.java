@@ -2,7 +2,6 @@ package io.balsa.server.service.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MembershipChange.AddVoters;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
@@ -64,7 +63,7 @@ class LastCopyTest {
     }
 
     @Test
-    void quarantinesItsFilesUntilItHasRecovered() throws IOException {
+    void keepsItsOtherFilesWhileOneIsMissing() throws IOException {
         var servers = members.three(SMALL_FILES);
         fill(servers);
         servers.forEach(members::stopWithoutTransfer);
@@ -77,12 +76,9 @@ class LastCopyTest {
         members.restart(damaged);
         members.advance(Duration.ofMinutes(1));
 
-        assertThat(damaged.storeDisk().list())
-                .containsAll(intact.stream().map(name -> name + ".damaged").toList());
+        assertThat(damaged.storeDisk().list()).containsAll(intact);
         servers.forEach(SimulatedServer::start);
         awaitRecovery(damaged);
-        members.advance(Duration.ofSeconds(2));
-        assertThat(damaged.storeDisk().list()).noneMatch(name -> name.endsWith(".damaged"));
     }
 
     @Test
@@ -129,8 +125,8 @@ class LastCopyTest {
     }
 
     private void awaitRecovery(SimulatedServer server) {
-        assertThat(server.state().logTrust()).isEqualTo(LogTrust.REPAIRING);
-        members.await(() -> server.state().logTrust() == LogTrust.PROVEN);
+        assertThat(server.running().replica().upkeep().isDamaged()).isTrue();
+        members.await(() -> !server.running().replica().upkeep().isDamaged());
         var client = new StoreClient(members, server);
         for (var key = 0; key < KEYS; key++) {
             assertThat(client.get("key-" + key, 0)).isEqualTo(value(key));
