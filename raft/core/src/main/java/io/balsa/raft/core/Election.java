@@ -76,7 +76,8 @@ final class Election {
             return;
         }
         var later = state.now() + state.campaignPolicy().electionTimeout();
-        if (state.roleState() instanceof FollowerState followerState) {
+        if (state.roleState() instanceof FollowerState followerState
+                && state.campaignPolicy().hasRequiredEntry(state.log().lastEntry())) {
             followerState.postponeCampaign(later);
         } else {
             state.become(FollowerState.leaderless(later, FollowerState.NOT_STICKY));

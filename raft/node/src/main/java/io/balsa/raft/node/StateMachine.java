@@ -100,4 +100,15 @@ public interface StateMachine<R> {
     default EntryId applied() {
         return EntryId.NONE;
     }
+
+    /// Thrown by [#apply] if it cannot read a part of its own state that the command needs, and has
+    /// changed nothing. The member applies the command again after a pause, so that local damage
+    /// never changes a result. Meanwhile it replicates, takes snapshots and serves local reads.
+    final class UnavailableException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        public UnavailableException(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
 }

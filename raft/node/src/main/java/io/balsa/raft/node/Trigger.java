@@ -92,7 +92,7 @@ public final class Trigger {
     }
 
     /// Makes a follower request its leader's latest snapshot, although it has the log. It restores
-    /// that snapshot if it is stuck at an earlier entry ([StateUnavailableException]).
+    /// that snapshot if it is stuck at an earlier entry ([StateMachine.UnavailableException]).
     public void fetchSnapshot() {
         runningMember.fetchSnapshot();
     }

@@ -24,7 +24,6 @@ import io.balsa.server.service.member.Member;
 import io.balsa.server.service.membership.Address;
 import io.balsa.server.startup.StartupSequence.OpenedMember;
 import io.balsa.server.startup.directory.Subdirectories;
-import io.balsa.server.startup.restore.BackupRestore;
 import io.balsa.server.telemetry.tracing.Tracing;
 
 import org.jspecify.annotations.Nullable;

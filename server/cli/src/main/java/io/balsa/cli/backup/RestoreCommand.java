@@ -12,8 +12,8 @@ import io.balsa.server.service.backup.archive.ObjectStore;
 import io.balsa.server.service.backup.archive.RestoreTarget;
 import io.balsa.server.service.backup.snapshot.Progress;
 import io.balsa.server.service.membership.RevisionBump;
+import io.balsa.server.startup.BackupRestore;
 import io.balsa.server.startup.StartException;
-import io.balsa.server.startup.restore.BackupRestore;
 
 import org.jspecify.annotations.Nullable;
 

@@ -10,8 +10,8 @@ import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.raft.node.runtime.OpenResources;
-import io.balsa.server.startup.Salvage;
 import io.balsa.server.startup.directory.Subdirectories;
+import io.balsa.server.startup.salvage.Salvage;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
 
 import picocli.CommandLine.Command;

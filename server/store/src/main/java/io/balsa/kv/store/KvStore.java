@@ -77,7 +77,7 @@ import io.balsa.raft.node.SnapshotMerger;
 import io.balsa.raft.node.StateDigest;
 import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateUnavailableException;
+import io.balsa.raft.node.StateMachine.UnavailableException;
 import io.balsa.raft.node.StateView;
 
 import org.jspecify.annotations.Nullable;
@@ -123,8 +123,8 @@ import java.util.stream.Stream;
 /// Values are on disk. A result is returned directly only if all its values are cached; otherwise
 /// it is deferred. The apply thread reads the disk only for a command whose outcome depends on a
 /// value that is not cached: a value compare, a put that keeps the value, or a response that a
-/// session stores. If it cannot read one, [#apply] throws [StateUnavailableException] before any
-/// change, unless the log has declared that value lost: then every member rejects the command.
+/// session stores. If it cannot read one, [#apply] throws [UnavailableException] before any change,
+/// unless the log has declared that value lost: then every member rejects the command.
 ///
 /// ## Crashes
 ///
@@ -332,7 +332,7 @@ public final class KvStore implements StateMachine<LazyResult>, Closeable {
         try {
             var result = sessions.applyOnce(owner, command, revision(), () -> executeNew(command));
             return ValueLoading.of(result);
-        } catch (StateUnavailableException unavailable) {
+        } catch (UnavailableException unavailable) {
             isWaitingForValue = true;
             throw unavailable;
         }

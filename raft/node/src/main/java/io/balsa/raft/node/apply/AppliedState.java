@@ -12,7 +12,7 @@ import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.StateMachine;
-import io.balsa.raft.node.StateUnavailableException;
+import io.balsa.raft.node.StateMachine.UnavailableException;
 import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.metrics.Observer;
 import io.balsa.raft.node.snapshot.SnapshotBuilder;
@@ -133,7 +133,7 @@ final class AppliedState<R> {
         } catch (ContractViolation
                 | OutOfMemoryError
                 | UncheckedIOException
-                | StateUnavailableException e) {
+                | UnavailableException e) {
             throw e; // Not caused by the command.
         } catch (RuntimeException | Error e) {
             throw new IllegalStateException(

@@ -15,7 +15,7 @@ import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftSetup;
-import io.balsa.raft.node.StateUnavailableException;
+import io.balsa.raft.node.StateMachine.UnavailableException;
 import io.balsa.raft.node.apply.PendingRequest.Command;
 import io.balsa.raft.node.digest.EntriesDigest;
 import io.balsa.raft.node.runtime.Lane;
@@ -449,7 +449,7 @@ public final class Applier<R> {
             } else {
                 applyThrough(index, entries);
             }
-        } catch (StateUnavailableException _) {
+        } catch (UnavailableException _) {
             blockedThrough = index;
             retryAt = runtime.now() + RETRY_NANOS;
             wakeAt(listenerWakeAt);

@@ -172,7 +172,9 @@ final class HealthAssessment {
                     requireNonNullElse(
                             knownRemedy,
                             state.logTrust() == LogTrust.REPAIRING
-                                    ? "It has quarantined corrupt data, and waits for a leader. If there is none, restore what 'balsa data salvage' saves."
+                                    ? "It has quarantined corrupt data, and waits for a leader."
+                                            + " If there is none, restore what"
+                                            + " 'balsa data salvage' saves."
                                     : "Add it to one, or create one with 'balsa cluster init'."));
         }
     }
@@ -188,7 +190,8 @@ final class HealthAssessment {
                 requireNonNullElse(
                         knownRemedy,
                         hasQuorum()
-                                ? "An election takes seconds. If it takes longer, check the members' logs"
+                                ? "An election takes seconds. If it takes longer, check the"
+                                        + " members' logs"
                                         + " and the network between them."
                                 : REGAIN_QUORUM));
     }
@@ -413,7 +416,8 @@ final class HealthAssessment {
             add(
                     Kind.WRITES_LOST,
                     member,
-                    "knows of acknowledged writes that the cluster has lost, because a voter returned"
+                    "knows of acknowledged writes that the cluster has lost, because a voter"
+                            + " returned"
                             + " with an older copy of its data",
                     "Review recovery/%s in its data directory, then delete that file."
                             .formatted(file));
@@ -433,7 +437,8 @@ final class HealthAssessment {
                             ? "applies no entries, because it cannot read a value"
                             : "has damaged or missing revision files",
                     "It repairs them from the other members, so start all of them. If that is not"
-                            + " enough, put missing files back, or restore what 'balsa data salvage' saves.");
+                            + " enough, put missing files back, or restore what"
+                            + " 'balsa data salvage' saves.");
         }
         if (report.hasDiskFreeBytes()) {
             add(

@@ -104,12 +104,13 @@ record Rules(Intent intent, Survey survey) {
 
     private static final String MAJORITY_OR_FORCE =
             "Its cluster has served, but this member has no data, and does not vote. Start a"
-                    + " majority of the members with their data or, if that is lost, the one with the"
-                    + " highest last index with cluster.force_new";
+                    + " majority of the members with their data or, if that is lost, the one"
+                    + " with the highest last index with cluster.force_new";
 
     private static final String FORCE =
             "To go on without the missing writes, start this member with cluster.force_new. Before"
-                    + " that, 'balsa data salvage' may still find some of them in its revision files";
+                    + " that, 'balsa data salvage' may still find some of them in its"
+                    + " revision files";
 
     private static final String SALVAGE =
             "Keep a copy of the data directory, and restore a backup, or else the file that 'balsa"
@@ -534,7 +535,7 @@ record Rules(Intent intent, Survey survey) {
     /// either has everything.
     private boolean hasLostItsDisk(Running member, EntryId committed) {
         return isBlank(member.state())
-                && member.state().term() < committed.term()
+                && committed.index() > 1
                 && survey.from(member.identity().cluster())
                         .anyMatch(each -> each.getMembersCount() > 2);
     }

@@ -43,7 +43,6 @@ import io.balsa.wire.v1.JoinResponse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -54,8 +53,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.SortedMap;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 /// Runs a member's life: asks the [Rules] for the next step, takes it on a [Machine], and asks
 /// again, also while the member runs. The command line, an embedded member and the simulator all
@@ -87,7 +87,7 @@ public final class Supervisor {
     private final Machine machine;
     private final Scheduler clock;
     private final CompletableFuture<Exception> end = new CompletableFuture<>();
-    private final Queue<JoinResponse> callers = new ArrayBlockingQueue<>(DESCRIPTIONS_MAX);
+    private final Queue<JoinResponse> callers = new ConcurrentLinkedQueue<>();
 
     /// Null between two attempts, and after [#close].
     private volatile @Nullable Attempt attempt;
@@ -190,8 +190,10 @@ public final class Supervisor {
     ///
     /// @param caller its certificate and address, for the audit log
     public CompletableFuture<JoinResponse> serve(JoinRequest request, String caller) {
-        if (request.hasCaller() && Survey.problem(request.getCaller()).isEmpty()) {
-            var _ = callers.offer(request.getCaller());
+        if (request.hasCaller()
+                && callers.size() < DESCRIPTIONS_MAX
+                && Survey.problem(request.getCaller()).isEmpty()) {
+            callers.add(request.getCaller());
         }
         var current = attempt;
         var response = current == null ? null : current.serve(request, caller);
@@ -358,7 +360,7 @@ public final class Supervisor {
             problem = PrintableText.of(reason);
             firstWaitNanos = waits == 0 ? clock.nanoTime() : firstWaitNanos;
             if (waits++ % ATTEMPTS_PER_LOG_LINE == 0) {
-                log(holdings instanceof Empty ? Level.INFO : Level.WARN);
+                log(holdings instanceof Empty ? LOG::info : LOG::warn);
             }
             listen();
             if (waits == ATTEMPTS_PER_LOG_LINE) {
@@ -367,9 +369,9 @@ public final class Supervisor {
             decideAfter(Math.min((1 + waits / 20) * RETRY_NANOS_MIN, RETRY_NANOS_MAX));
         }
 
-        private void log(Level level) {
+        private void log(Consumer<String> level) {
             if (!problem.isEmpty() && !problem.equals(logged)) {
-                LOG.atLevel(level).log("{}", problem);
+                level.accept(problem);
             }
             logged = problem;
         }
@@ -444,7 +446,7 @@ public final class Supervisor {
                 running.member.leadIfAlone();
             } else {
                 problem = PrintableText.of(why);
-                log(Level.WARN);
+                log(LOG::warn);
             }
             hasAsked = true;
             running.member.health().setFindings(problem, running.log.dropped());

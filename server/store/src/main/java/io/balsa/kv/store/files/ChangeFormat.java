@@ -19,8 +19,8 @@ import java.util.zip.CRC32C;
 ///                keySize, key, the new version if it is a put, the previous one if any
 ///
 /// A *gap* stands for changes that are lost. In place of the key, it has the revision and the sub
-/// revision after them. The checksum of the metadata is mixed with the record's place, so that neither a
-/// part of a value nor another file can pass for it.
+/// revision after them. The checksum of the metadata is mixed with the record's place, so that
+/// neither a part of a value nor another file can pass for it.
 ///
 /// Other numbers and the versions are in [VersionFormat]. The value has a checksum of its own, so
 /// that a reader can skip it, and so that a put computes only one.

@@ -17,7 +17,7 @@ import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.kv.store.model.WorkLimits;
 import io.balsa.kv.store.mvcc.MvccStore;
 import io.balsa.kv.store.mvcc.WorkBudget;
-import io.balsa.raft.node.StateUnavailableException;
+import io.balsa.raft.node.StateMachine.UnavailableException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ public final class WriteExecution {
 
     /// The caller must commit the changes.
     ///
-    /// @throws StateUnavailableException if a value that it needs is damaged; nothing has changed
+    /// @throws UnavailableException if a value that it needs is damaged; nothing has changed
     public LazyResult run(Operation command) {
         var result = checkAndRun(command);
         store.counters().addTransaction(compares);
@@ -57,7 +57,7 @@ public final class WriteExecution {
         try {
             plan = check.plan(command);
         } catch (ValueUnavailableException damage) {
-            throw new StateUnavailableException(String.valueOf(damage.getMessage()), damage);
+            throw new UnavailableException(String.valueOf(damage.getMessage()), damage);
         }
         var problem = plan.problem();
         if (problem != null) {

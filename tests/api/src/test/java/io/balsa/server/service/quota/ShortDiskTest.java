@@ -81,7 +81,9 @@ class ShortDiskTest {
 
     private static void takeAllSpace(SimulatedServer server) throws IOException {
         var other = server.disk().directory("other");
-        other.create("file-" + other.list().size(), other.freeBytes()).close();
+        if (other.freeBytes() > 0) {
+            other.create("file-" + other.list().size(), other.freeBytes()).close();
+        }
     }
 
     private void assertDeletingFreesSpace(SimulatedServer server) {

@@ -77,6 +77,7 @@ class LastCopyTest {
         members.advance(Duration.ofMinutes(1));
 
         assertThat(damaged.storeDisk().list()).containsAll(intact);
+        assertThat(damaged.running().replica().upkeep().isDamaged()).isTrue();
         servers.forEach(SimulatedServer::start);
         awaitRecovery(damaged);
     }
@@ -125,7 +126,6 @@ class LastCopyTest {
     }
 
     private void awaitRecovery(SimulatedServer server) {
-        assertThat(server.running().replica().upkeep().isDamaged()).isTrue();
         members.await(() -> !server.running().replica().upkeep().isDamaged());
         var client = new StoreClient(members, server);
         for (var key = 0; key < KEYS; key++) {

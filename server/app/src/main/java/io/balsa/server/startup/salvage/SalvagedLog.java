@@ -1,4 +1,4 @@
-package io.balsa.server.startup;
+package io.balsa.server.startup.salvage;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,4 +1,4 @@
-package io.balsa.server.startup;
+package io.balsa.server.startup.salvage;
 
 import static java.util.Objects.requireNonNull;
 
@@ -254,7 +254,8 @@ public final class Salvage {
             }
             files.changedAfter(before).forEach(this::write);
             missing.add(
-                    "%s. The revision files have made up for the writes up to revision %d; later entries may have had other results"
+                    ("%s. The revision files have made up for the writes up to revision %d;"
+                                    + " later entries may have had other results")
                             .formatted(entries, Math.max(before, files.revision())));
         }
     }

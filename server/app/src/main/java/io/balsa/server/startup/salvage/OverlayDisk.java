@@ -1,4 +1,4 @@
-package io.balsa.server.startup;
+package io.balsa.server.startup.salvage;
 
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;

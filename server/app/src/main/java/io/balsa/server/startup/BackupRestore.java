@@ -1,4 +1,4 @@
-package io.balsa.server.startup.restore;
+package io.balsa.server.startup;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -17,11 +17,7 @@ import io.balsa.server.service.backup.snapshot.SnapshotFile;
 import io.balsa.server.service.backup.snapshot.SnapshotFile.Checksum;
 import io.balsa.server.service.lifecycle.Intent;
 import io.balsa.server.service.membership.RevisionBump;
-import io.balsa.server.startup.ClusterId;
-import io.balsa.server.startup.IntentReader;
-import io.balsa.server.startup.SnapshotRestore;
 import io.balsa.server.startup.SnapshotRestore.InitialMember;
-import io.balsa.server.startup.StartException;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
