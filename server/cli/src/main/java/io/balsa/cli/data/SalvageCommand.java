@@ -9,7 +9,6 @@ import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
 import io.balsa.raft.log.disk.DataDirectory;
-import io.balsa.raft.node.runtime.OpenResources;
 import io.balsa.server.startup.directory.Subdirectories;
 import io.balsa.server.startup.salvage.Salvage;
 import io.balsa.server.telemetry.logging.TerminalSafeText;
@@ -71,10 +70,12 @@ final class SalvageCommand implements Callable<Integer> {
     }
 
     private List<String> writeTo(OutputStream out, FileProgress progress) throws IOException {
-        try (var opened = new OpenResources()) {
+        var opened = new ArrayList<DataCommand.Disks>();
+        try {
             var sources = new ArrayList<Salvage.Source>();
             for (var path : paths.subList(0, paths.size() - 1)) {
-                var disks = opened.add(DataCommand.Disks.open(path));
+                var disks = DataCommand.Disks.open(path);
+                opened.add(disks);
                 sources.add(
                         new Salvage.Source(
                                 DataDirectory.ownerOf(disks.directory().path())
@@ -87,6 +88,10 @@ final class SalvageCommand implements Callable<Integer> {
             }
             var scratch = requireNonNull(paths.getLast().toAbsolutePath().getParent());
             return Salvage.write(sources, scratch, out, progress);
+        } finally {
+            for (var disks : opened) {
+                disks.close();
+            }
         }
     }
 }

@@ -426,7 +426,7 @@ final class HealthAssessment {
             add(
                     Kind.VALUES_LOST,
                     member,
-                    "has %d keys whose value no member can read".formatted(report.getLostKeys()),
+                    "has keys whose value no member can read (%d)".formatted(report.getLostKeys()),
                     "Its log lists them. Overwrite or delete them.");
         }
         if (report.getDamagedFiles() > 0 || report.getWaitsForValue()) {

@@ -479,7 +479,7 @@ record Rules(Intent intent, Survey survey) {
     private Decision ofRunning(Running member) {
         var self = member.identity();
         var state = member.state();
-        var committed = survey.committed(self.cluster());
+        var committed = survey.committed(self);
         if (survey.action() == Action.ADD) {
             return survey.responses().stream()
                     .<Decision>map(added ->

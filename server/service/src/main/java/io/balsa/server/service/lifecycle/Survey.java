@@ -111,15 +111,23 @@ record Survey(
     }
 
     /// Whether `newer` has a committed entry of a later term in the place of one that `older` knows
-    /// to be committed. Raft rules that out, unless a voter has lost what it had acknowledged.
+    /// to be committed. Raft rules that out, unless a voter has lost what it had acknowledged. A
+    /// copy from before `older` joined does not count: that one is outgrown.
     static boolean hasOverwritten(JoinResponse newer, JoinResponse older) {
         return newer.getCluster() == older.getCluster()
+                && lists(newer, older.getMemberId())
                 && knownCommitted(older)
                         .anyMatch(old ->
                                 knownCommitted(newer)
                                         .anyMatch(later ->
                                                 later.term() > old.term()
                                                         && later.index() <= old.index()));
+    }
+
+    /// An older copy from before a member joined may have gone on alone. What it has committed
+    /// since says nothing about that member's history.
+    private static boolean lists(JoinResponse response, long member) {
+        return response.getMembersList().stream().anyMatch(each -> each.getId() == member);
     }
 
     private static Stream<EntryId> knownCommitted(JoinResponse member) {
@@ -225,9 +233,10 @@ record Survey(
     }
 
     /// The latest entry that a member of this cluster has ever shown to be committed.
-    EntryId committed(long cluster) {
+    EntryId committed(Identity self) {
         return Stream.concat(responses.stream(), earlier.stream())
-                .filter(each -> each.getCluster() == cluster)
+                .filter(each ->
+                        each.getCluster() == self.cluster() && lists(each, self.member().value()))
                 .map(each -> id(each.getCommitted()))
                 .reduce(EntryId.NONE, BinaryOperator.maxBy(Comparator.naturalOrder()));
     }

@@ -1,5 +1,6 @@
 package io.balsa.simulator.property.storage;
 
+import io.balsa.raft.node.Consistency;
 import io.balsa.simulator.cluster.SimulatedCluster;
 import io.balsa.simulator.cluster.SimulatedServer;
 import io.balsa.simulator.property.Property;
@@ -7,6 +8,7 @@ import io.balsa.simulator.world.World;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 
 /// Unless its disk was corrupted, a member starts with all revision files that its snapshot needs.
 /// It would otherwise fetch them from the others, which hides the loss until all crash together.
@@ -18,8 +20,19 @@ public record FilesSurviveCrashes(World world) implements Property {
         return property;
     }
 
+    /// A local read runs as soon as the snapshot is restored.
     private void onStart(SimulatedServer member) {
-        var damaged = member.running().replica().upkeep().statistics().damaged();
+        var _ =
+                member.running()
+                        .member()
+                        .store()
+                        .queryAsCluster(
+                                replica -> replica.upkeep().statistics().damaged(),
+                                Consistency.LOCAL)
+                        .thenAccept(damaged -> onRestored(member, damaged));
+    }
+
+    private void onRestored(SimulatedServer member, List<String> damaged) {
         if (!damaged.isEmpty()) {
             world.count("storage: a start finds a damaged file");
             if (!member.hadCorruption() && !member.hadBadReads() && !hasMadeRoom(member)) {

@@ -216,7 +216,8 @@ class EveryStartTest {
                 return "it has not healed: %s %s".formatted(reads, advice);
             }
             var hasRemedy =
-                    advice.matches("(?s).*(balsa |etcdctl |force_new|directory|[Ss]tart).*");
+                    advice.matches(
+                            "(?s).*(balsa |etcdctl |force_new|directory|Overwrite|[Ss]tart).*");
             return isHealed || hasRemedy ? "" : "it names no remedy: " + advice;
         }
 

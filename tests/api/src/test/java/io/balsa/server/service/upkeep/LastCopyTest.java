@@ -126,7 +126,7 @@ class LastCopyTest {
     }
 
     private void awaitRecovery(SimulatedServer server) {
-        members.await(() -> !server.running().replica().upkeep().isDamaged());
+        members.await(() -> server.running().member().upkeep().progress().repairedFiles() > 0);
         var client = new StoreClient(members, server);
         for (var key = 0; key < KEYS; key++) {
             assertThat(client.get("key-" + key, 0)).isEqualTo(value(key));
