@@ -56,7 +56,7 @@ public final class LeaderPresence {
                 () -> {
                     if (hasLeader()) {
                         failedChecks.set(0);
-                    } else if (failedChecks.incrementAndGet() > CHECKS) {
+                    } else if (failedChecks.incrementAndGet() >= CHECKS) {
                         task.run();
                     }
                 },
