@@ -137,10 +137,8 @@ class RecoveryIT {
         var first = cluster.member(1);
         for (var id : List.of(2, 3)) {
             var added = cluster.add(id).usePeers(List.of(first)).set("cluster.join", true);
-            balsa("cluster", "add-learner", id + "=" + added.peerAddress());
             added.start();
-            awaitValues(added, 0, 1);
-            balsa("cluster", "promote", "" + id);
+            balsa("cluster", "add-learner", id + "=" + added.peerAddress(), "--promote");
         }
         first.kill();
         FileDisk.deleteDirectory(first.dataDirectory());

@@ -60,6 +60,8 @@ public final class IntentReader {
         return discovery != null && !discovery.joinAddresses().isEmpty();
     }
 
+    /// Reads the settings of a member.
+    ///
     /// @param random for the id of a cluster that the member founds
     public Intent intent(RandomGenerator random) {
         var cluster = ClusterId.of(config);

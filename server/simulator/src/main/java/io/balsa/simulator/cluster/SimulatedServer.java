@@ -353,6 +353,8 @@ public final class SimulatedServer implements FaultTarget {
         restore(backup, voters, null);
     }
 
+    /// Fills its empty disk with the successor of a cluster.
+    ///
     /// @param predecessor a member of the cluster that the backup comes from
     public void restore(
             SnapshotRestore backup,

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -112,7 +113,7 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
 
     private static Membership membership(
             List<MembershipEntry> ofLog, @Nullable SnapshotMetadata snapshot) {
-        var ofSnapshot = Stream.ofNullable(snapshot).map(SnapshotMetadata::membership);
+        var ofSnapshot = Optional.ofNullable(snapshot).map(SnapshotMetadata::membership).stream();
         return Stream.concat(ofSnapshot, ofLog.stream())
                 .max(comparingLong(MembershipEntry::index))
                 .map(MembershipEntry::membership)

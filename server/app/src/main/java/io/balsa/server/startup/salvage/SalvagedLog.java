@@ -20,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// The most up-to-date of several members' logs, any of which may be corrupt. Where it is, its
 /// entries come from another log that is known to match it (Raft §5.3). Not thread-safe.
@@ -62,7 +61,7 @@ final class SalvagedLog implements Closeable {
             if (store == null
                     || first <= store.recovery().log().previous().index()
                     || first > last().index()) {
-                return Stream.ofNullable(intact.get(first)).toList();
+                return List.copyOf(intact.subMap(first, true, first, true).values());
             }
             return store.read(first, Math.min(last, last().index()), BATCH_BYTES);
         }

@@ -57,12 +57,12 @@ final class Opened {
             intact.repairs().forEach(LOG::warn);
             var last = intact.lastEntry();
             var ballot = intact.log().recovery().ballot();
-            var what = "The log ends at entry %d, but this member had entry %d.";
             var damage =
                     last.index() < committed.index() && !ballot.repairing()
                             ? new Damage(
                                     Kind.SHORT,
-                                    what.formatted(last.index(), committed.index()),
+                                    "The log ends at entry %d, but this member had entry %d."
+                                            .formatted(last.index(), committed.index()),
                                     Ballot.UNKNOWN)
                             : null;
             var isBlank = last.index() == 0 && ballot.equals(Ballot.NONE) && damage == null;

@@ -414,7 +414,7 @@ record Rules(Intent intent, Survey survey) {
             var addresses =
                     damage == null ? new HashSet<Address>() : others(self, disk.membership());
             if (hasMoved && survey.waitedNanos() == 0) { // Later, it could reach itself there.
-                addresses.add(Address.parse(stored));
+                addresses.add(Address.parse(requireNonNull(stored)));
             }
             return new Ask(addresses, DESCRIBE);
         }
@@ -436,6 +436,26 @@ record Rules(Intent intent, Survey survey) {
                                 : self.cluster() == intent.cluster())
                 ? new Start(self, way.members(), "")
                 : new Start(self, "");
+    }
+
+    /// The first request of a member that starts with a history; null if it has none, or no peers.
+    static @Nullable Ask greeting(
+            Intent intent, Stopped disk, EntryId committed, List<EntryId> milestones) {
+        var self = disk.identity();
+        var addresses = new Rules(intent, Survey.NONE).others(self, disk.membership());
+        var caller =
+                JoinResponse.newBuilder()
+                        .setCluster(self.cluster())
+                        .setMemberId(self.member().value())
+                        .setCommitted(Survey.entry(committed))
+                        .addAllMilestones(milestones.stream().map(Survey::entry).toList());
+        disk.membership()
+                .addresses()
+                .forEach((id, address) ->
+                        caller.addMembersBuilder().setId(id.value()).setPeerAddress(address));
+        return committed.index() <= 1 || addresses.isEmpty()
+                ? null
+                : new Ask(addresses, JoinRequest.newBuilder().setCaller(caller).build());
     }
 
     private Decision ofDamaged(Stopped disk, Damage damage) {
@@ -645,8 +665,12 @@ record Rules(Intent intent, Survey survey) {
                     !other.getIsForming()
                             || state.membership().isEmpty()
                             || other.getCluster() < cluster;
-            var reason = "its cluster has not formed, and cluster %x prevails";
-            return prevails ? new Discard(reason.formatted(other.getCluster()), false) : null;
+            return prevails
+                    ? new Discard(
+                            "its cluster has not formed, and cluster %x prevails"
+                                    .formatted(other.getCluster()),
+                            false)
+                    : null;
         }
         var isHopeless =
                 state.membership().isEmpty()

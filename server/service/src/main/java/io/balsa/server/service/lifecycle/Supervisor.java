@@ -332,7 +332,7 @@ public final class Supervisor {
                 case Yield(var reason) -> {
                     var refusal = new Refusal(reason);
                     try {
-                        requireNonNull(opened).files().setSuperseded(refusal.getMessage());
+                        requireNonNull(opened).files().setSuperseded(PrintableText.of(reason));
                     } catch (IOException failure) {
                         refusal.addSuppressed(failure);
                     }
@@ -350,7 +350,10 @@ public final class Supervisor {
         private void ask(Ask ask) throws Exception {
             var running = member;
             askedTerm = running == null ? 0 : running.files.committed().term();
-            var nanosMax = member != null && !hasAsked ? intent.electionNanos() : SURVEY_NANOS_MAX;
+            ask(ask, running != null && !hasAsked ? intent.electionNanos() : SURVEY_NANOS_MAX);
+        }
+
+        private void ask(Ask ask, long nanosMax) throws Exception {
             var _ =
                     Survey.take(machine.network(), ask, clock, nanosMax)
                             .thenAccept(survey -> step(this, () -> decide(survey)));
@@ -401,6 +404,12 @@ public final class Supervisor {
             var predecessors = files.predecessors();
             var stores = directory.release();
             var log = (GuardedLog) stores.log();
+            // Before a leader can reach it, which may stop a member whose entries were overwritten.
+            var greeting = Rules.greeting(intent, stopped(), files.committed(), files.milestones());
+            if (greeting != null) {
+                askedTerm = files.committed().term();
+                ask(greeting, intent.electionNanos());
+            }
             var running = machine.start(identity, start.initialMembers(), stores);
             log.follow(running.node()::state);
             var started =
@@ -417,7 +426,9 @@ public final class Supervisor {
                 running.node().trigger().requireEntry(Ballot.UNKNOWN);
             }
             tick(started);
-            decide(Survey.NONE);
+            if (greeting == null) {
+                decide(Survey.NONE);
+            }
         }
 
         private void tick(Started running) {
