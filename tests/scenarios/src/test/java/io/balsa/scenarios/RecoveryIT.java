@@ -151,7 +151,8 @@ class RecoveryIT {
         awaitValues(cluster.member(2), 0, KEYS);
     }
 
-    /// The former leader may have them in a snapshot, and the others may have purged their log.
+    /// The former leader may have them in a snapshot, and the others may have purged their log. If
+    /// both histories have used the same term, it shows as a divergence.
     @ParameterizedTest
     @CsvSource({"20, 1", "100, 1", "20, 200"})
     void writesThatAnOlderCopyHasLostAreKeptAndReported(int lost, int later) throws Exception {
@@ -173,7 +174,7 @@ class RecoveryIT {
         cluster.member(1).start();
 
         assertThat(cluster.member(1).awaitExit()).isNotZero();
-        cluster.awaitResponse(cluster.member(3), "/cluster/health", 200, "WRITES_LOST");
+        cluster.awaitResponse(cluster.member(3), "/cluster/health", 200, "acknowledged writes");
     }
 
     @Test

@@ -60,7 +60,7 @@ public final class IntentReader {
         return discovery != null && !discovery.joinAddresses().isEmpty();
     }
 
-    /// Reads the settings of a member.
+    /// What the settings ask for.
     ///
     /// @param random for the id of a cluster that the member founds
     public Intent intent(RandomGenerator random) {

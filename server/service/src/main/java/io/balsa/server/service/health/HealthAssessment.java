@@ -409,7 +409,10 @@ final class HealthAssessment {
                         Kind.MEMBERS_DIVERGED,
                         member,
                         "has diverged from member " + other,
-                        "Compare their data, and replace the member that is wrong.");
+                        "Compare their data, and replace the member that is wrong. If a"
+                                + " member was started with an older copy of its data,"
+                                + " acknowledged writes are lost: first save the data of the"
+                                + " one that has stopped with 'balsa data salvage'.");
             }
         }
         for (var file : report.getDroppedEntriesList()) {

@@ -16,6 +16,7 @@ import io.balsa.simulator.cluster.SimulatedServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -138,6 +139,36 @@ class RemediesTest {
         deployment.first.forceNewCluster();
 
         assertServesAll(deployment, deployment.first);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 1", "100, 1", "20, 200"})
+    void aMemberWhoseWritesWereOverwrittenStopsAndTheClusterSaysSo(int lost, int later) {
+        members.cluster().expectRefusals();
+        var servers =
+                members.three(
+                        Map.of("snapshot.entries_max", "50", "raft.log_retention_entries", "10"));
+        var leader = members.leader(servers);
+        var others = members.followers(servers);
+        members.advance(Duration.ofSeconds(1));
+        others.getLast().crash();
+        var olderCopy = others.getFirst().copyData();
+        IntStream.range(0, lost)
+                .forEach(i -> new StoreClient(members, leader).put("lost" + i, "v"));
+        members.advance(Duration.ofSeconds(2));
+        servers.forEach(SimulatedServer::crash);
+        olderCopy.run();
+        others.forEach(SimulatedServer::start);
+        var next = members.leader(others);
+        IntStream.range(0, later)
+                .forEach(i -> new StoreClient(members, next).put("later" + i, "v"));
+        members.advance(Duration.ofSeconds(2));
+
+        leader.start();
+        members.advance(A_WHILE);
+
+        assertThat(leader.refusal()).contains("acknowledged writes are lost", "salvage");
+        assertThat(next.running().member().health().verdict().toString()).contains("WRITES_LOST");
     }
 
     @Test
