@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /// A message between two members: a Raft protocol message, or one for forwarded proposals and
 /// changes, transfers of snapshots and files, or digests.
@@ -34,8 +33,6 @@ public sealed interface PeerMessage {
             }
             case Proposal proposal ->
                     NodeLimits.ENTRY_BYTES * proposal.count() + proposal.commandBytes();
-            case SnapshotChunk chunk -> chunk.contentBytes();
-            case FileChunk chunk -> chunk.content.remaining();
             case Block block -> block.content == null ? 0 : block.content.remaining();
             case Application message -> message.content.remaining();
             case Routed routed -> routed.message.bytes();
@@ -43,8 +40,9 @@ public sealed interface PeerMessage {
                     ProposalRejected _,
                     ChangeRequest _,
                     ChangeResponse _,
+                    SnapshotProbe _,
+                    SnapshotOffer _,
                     SnapshotAck _,
-                    FileAck _,
                     BlockRequest _,
                     SnapshotRequest _,
                     Activity _,
@@ -214,165 +212,58 @@ public sealed interface PeerMessage {
     /// A message of a transfer of a snapshot or of files. These bypass the event loop.
     sealed interface Transfer extends PeerMessage {}
 
-    /// A chunk of a snapshot from the leader of `term`. Every chunk identifies the snapshot,
-    /// because the receiver may have restarted since the previous one. An empty chunk probes for
-    /// the receiver's position.
+    /// The leader of `term` has a snapshot for the receiver, and asks what that has already.
+    record SnapshotProbe(long term) implements Transfer {}
+
+    /// The leader of `term` keeps a snapshot ready for the receiver's [BlockRequest]s. It repeats
+    /// the offer while the receiver is silent.
     ///
-    /// @param position its offset in the snapshot's content
-    /// @param content must not be modified afterwards
-    /// @param checksum the CRC32C of `content`
-    record SnapshotChunk(
+    /// @param manifest lists the files that the snapshot refers to; null if the state machine has
+    ///   none
+    /// @param blockBytesMax the most that one request may ask for
+    record SnapshotOffer(
             long term,
             SnapshotId id,
             SnapshotMetadata metadata,
-            long position,
-            ByteBuffer content,
-            int checksum)
+            StateFiles.@Nullable File manifest,
+            int blockBytesMax)
             implements Transfer {
-        public SnapshotChunk {
-            if (position < 0 || position + content.remaining() > id.bytes()) {
-                throw new IllegalArgumentException(
-                        "%,d bytes at offset %,d are outside snapshot %s"
-                                .formatted(content.remaining(), position, id));
-            }
+        public SnapshotOffer {
             if (!metadata.last().equals(id.last())) {
                 throw new IllegalArgumentException(
                         "snapshot %s does not match the metadata %s".formatted(id, metadata));
             }
-            content = content.asReadOnlyBuffer();
-        }
-
-        /// An independent read-only view.
-        @Override
-        public ByteBuffer content() {
-            return content.duplicate();
-        }
-
-        /// The length of the content.
-        public int contentBytes() {
-            return content.remaining();
-        }
-
-        /// A chunk with the checksum of its content.
-        public static SnapshotChunk of(
-                long term,
-                SnapshotId id,
-                SnapshotMetadata metadata,
-                long position,
-                ByteBuffer content) {
-            return new SnapshotChunk(term, id, metadata, position, content, crc32c(content));
-        }
-
-        public boolean isIntact() {
-            return checksum == crc32c(content);
+            if (blockBytesMax <= 0) {
+                throw new IllegalArgumentException("invalid block size: " + blockBytesMax);
+            }
         }
     }
 
-    /// The response to a [SnapshotChunk].
+    /// The response to a [SnapshotProbe] or a [SnapshotOffer], and the progress of the transfer.
     ///
-    /// @param term the term of the chunk
-    /// @param received how many bytes of the content the receiver has
     /// @param latestIndex the last index in the receiver's latest complete snapshot; 0 if it has
-    ///   none. It needs only the deltas after that index
-    record SnapshotAck(long term, SnapshotId id, long received, Outcome outcome, long latestIndex)
-            implements Transfer {
-        /// What happened to a chunk.
-        public enum Outcome {
-            /// The receiver has everything up to `received`.
-            RECEIVED,
-            /// There is a gap before the chunk.
-            MISSING,
-            /// The receiver needs the snapshot's files first. Never the response to a [FileChunk].
-            FILES_MISSING,
-            /// The receiver has the whole snapshot, or a newer one.
-            COMPLETE,
-            /// The receiver is out of disk space or does not accept snapshots.
-            REJECTED
-        }
-    }
+    ///   none. It needs only the deltas after that index, and nothing once that reaches `id`
+    /// @param id the offered snapshot; null in response to a probe
+    /// @param receivedBytes how much the receiver has of the manifest, the files and the snapshot
+    /// @param hasFailed whether it has given up: its disk is full, or it cannot get valid content
+    record SnapshotAck(
+            long term,
+            long latestIndex,
+            @Nullable SnapshotId id,
+            long receivedBytes,
+            boolean hasFailed)
+            implements Transfer {}
 
-    /// Identifies files that a member offers ([StateFiles]). They are sent as one stream: their
-    /// list, then the content of each.
+    /// Requests a part of a state file from any member, or of what the leader has offered.
     ///
-    /// @param term the term of the leader that sends `snapshot`
-    /// @param snapshot the snapshot that needs the files
-    /// @param listBytes the size of the list
-    /// @param bytes the size of the stream
-    /// @param listChecksum the CRC32C of the list
-    record FileOffer(long term, SnapshotId snapshot, int listBytes, long bytes, int listChecksum) {
-        /// The receiver holds the list in memory. This is enough for 100,000 of the longest names.
-        public static final int LIST_BYTES_MAX = 32 << 20;
-
-        public FileOffer {
-            if (listBytes < 0 || listBytes > Math.min(bytes, LIST_BYTES_MAX)) {
-                throw new IllegalArgumentException(
-                        "invalid offer: a list of %,d in %,d bytes".formatted(listBytes, bytes));
-            }
-        }
-    }
-
-    /// A chunk of the stream of offered files. An empty chunk probes for the receiver's position.
-    ///
-    /// @param content must not be modified afterwards
-    /// @param checksum the CRC32C of `content`
-    record FileChunk(FileOffer offer, long position, ByteBuffer content, int checksum)
+    /// @param isBulk whether it is for a snapshot, and waits for the rate limit
+    record BlockRequest(String file, long position, int length, boolean isBulk)
             implements Transfer {
-        public FileChunk {
-            if (position < 0 || position > offer.bytes() - content.remaining()) {
-                throw new IllegalArgumentException(
-                        "%,d bytes at offset %,d are outside %s"
-                                .formatted(content.remaining(), position, offer));
-            }
-            content = content.slice().asReadOnlyBuffer();
-        }
-
-        /// A chunk with the checksum of its content.
-        public static FileChunk of(FileOffer offer, long position, ByteBuffer content) {
-            return new FileChunk(offer, position, content, crc32c(content));
-        }
-
-        /// An independent read-only view.
-        @Override
-        public ByteBuffer content() {
-            return content.duplicate();
-        }
-
-        /// The position after its content.
-        public long end() {
-            return position + content.remaining();
-        }
-
-        public boolean isIntact() {
-            return checksum == crc32c(content);
-        }
-    }
-
-    /// The response to a [FileChunk].
-    ///
-    /// @param received the first position in the stream that the receiver lacks
-    /// @param lackingBytes how many consecutive bytes it lacks from there on
-    record FileAck(FileOffer offer, long received, SnapshotAck.Outcome outcome, long lackingBytes)
-            implements Transfer {
-        public FileAck {
-            if (received < 0 || lackingBytes < 0 || received > offer.bytes() - lackingBytes) {
-                throw new IllegalArgumentException(
-                        "%,d bytes at offset %,d are outside %s"
-                                .formatted(lackingBytes, received, offer));
-            }
-        }
-
-        /// The receiver does not want the files, or cannot write them.
-        public static FileAck rejecting(FileOffer offer) {
-            return new FileAck(offer, 0, SnapshotAck.Outcome.REJECTED, 0);
-        }
-    }
-
-    /// Requests a part of a state file from any member ([StateFiles#read]).
-    record BlockRequest(String file, long position, int length) implements Transfer {
         public BlockRequest {
-            if (position < 0 || length < 0 || length > StateFiles.BLOCK_BYTES_MAX) {
+            if (position < 0 || length < 0 || file.length() > StateFiles.NAME_BYTES_MAX) {
                 throw new IllegalArgumentException(
-                        "invalid block: %,d bytes at offset %,d".formatted(length, position));
+                        "invalid block: %,d bytes at offset %,d, with a name of %,d characters"
+                                .formatted(length, position, file.length()));
             }
         }
     }
@@ -398,12 +289,6 @@ public sealed interface PeerMessage {
 
     /// Requests the latest snapshot from the leader of `term` ([Trigger#fetchSnapshot]).
     record SnapshotRequest(long term) implements Transfer {}
-
-    private static int crc32c(ByteBuffer content) {
-        var sum = new CRC32C();
-        sum.update(content.duplicate());
-        return (int) sum.getValue();
-    }
 
     /// A digest of what the sender has applied, up to `lastIndex`. Members compare it with their
     /// own.

@@ -156,7 +156,7 @@ public record RaftState(
     /// The progress of a snapshot that is being sent to another member.
     ///
     /// @param fileBytes the size of the files that the snapshot refers to ([StateFiles]), with
-    ///   their list
+    ///   their manifest
     /// @param arrivedBytes how much of [#bytes] the other member has, including files that it
     ///   already had
     public record SnapshotTransfer(long fileBytes, SnapshotId id, long arrivedBytes) {

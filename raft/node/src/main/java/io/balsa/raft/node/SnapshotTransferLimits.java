@@ -16,10 +16,11 @@ import java.time.Duration;
 /// ([Trigger#purge]), and when a new term begins. Received data is kept if the latest snapshot has
 /// the same [io.balsa.raft.log.snapshot.SnapshotId].
 ///
-/// @param chunkBytes the size of a chunk
-/// @param windowBytes the maximum unacknowledged bytes in flight to one member
+/// @param chunkBytes the size of the blocks that a receiver requests; the smaller setting of the
+///   two members counts
+/// @param windowBytes the maximum bytes that a receiver has requested and not yet written
 /// @param bytesPerSecondMax the rate limit, shared by all transfers
-/// @param chunkTimeoutNanos how long to wait for an acknowledgement before probing the receiver;
+/// @param chunkTimeoutNanos how long the other member may be silent before a message is repeated;
 ///   not a limit for the whole transfer
 /// @param attemptsMax the number of consecutive timeouts after which the transfer is aborted
 /// @param transfersMax the maximum number of concurrent transfers, not counting those to

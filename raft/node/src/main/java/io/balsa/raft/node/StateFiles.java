@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /// The files of a state machine that keeps most of its state on disk. Its snapshots refer to these
-/// files instead of containing their bytes, and a member that needs a snapshot is sent only the
+/// files instead of containing their bytes, and a member that needs a snapshot fetches only the
 /// files that it lacks, before the snapshot itself.
 ///
 /// The state machine must fsync the files in [StateView#writeTo], and keep whatever its latest
@@ -13,12 +13,15 @@ import java.util.List;
 ///
 /// Implementations must be thread-safe: transfers run concurrently with commands and snapshots.
 public interface StateFiles {
-    /// The most that one [#read] returns.
+    /// The most that one [Trigger#readFile] may ask for.
     int BLOCK_BYTES_MAX = 64 << 10;
+
+    /// The longest name of a file, in UTF-8.
+    int NAME_BYTES_MAX = 255;
 
     /// An immutable file. On all members of a group, the same name means the same content.
     ///
-    /// @param name at most 255 bytes of UTF-8. It comes from another member, so validate it before
+    /// @param name does not begin with a slash. It comes from another member, so validate it before
     ///   using it as a path
     /// @param bytes the size of the file
     record File(String name, long bytes) {}
@@ -30,16 +33,16 @@ public interface StateFiles {
     /// received while the log still had its entries, applied those.
     Outgoing open() throws IOException;
 
-    /// Serves another member's [Trigger#readFile]: fills `target` from `position` on, until it is
-    /// full or the file ends. The other member verifies the content.
+    /// Serves another member, which repairs a file ([Trigger#readFile]) or cannot get it from its
+    /// leader: fills `target` from `position` on, until it is full or the file ends. The other
+    /// member verifies the content.
     ///
     /// @param file comes from another member, so validate it before using it as a path
     /// @throws IOException if there is no such file, or it cannot be read
     void read(String file, long position, ByteBuffer target) throws IOException;
 
     /// Starts or resumes receiving the files that another member has offered. Only one transfer is
-    /// open at a time, so partial files of any other can be deleted. An abandoned transfer stays
-    /// open until the next one begins or the member stops.
+    /// open at a time, so partial files of any other can be deleted.
     ///
     /// The offer belongs to a snapshot that is newer than this member's latest one.
     ///
@@ -61,7 +64,7 @@ public interface StateFiles {
     /// Files that are being received. Used by one thread at a time.
     interface Incoming extends AutoCloseable {
         /// How many leading bytes of `file` need not be sent: all of them if this member has the
-        /// file or does not need it. Called repeatedly; only [#write] may change the result.
+        /// file or does not need it. May be called before earlier files are complete.
         long received(File file) throws IOException;
 
         /// Appends the remaining bytes of `bytes` to `file`, at [#received]. Files are written in

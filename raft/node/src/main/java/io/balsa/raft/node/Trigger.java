@@ -88,7 +88,12 @@ public final class Trigger {
     /// @param bytes at most [StateFiles#BLOCK_BYTES_MAX]
     public CompletableFuture<ByteBuffer> readFile(
             MemberId from, String file, long position, int bytes) {
-        return runningMember.readFile(from, new PeerMessage.BlockRequest(file, position, bytes));
+        if (bytes > StateFiles.BLOCK_BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "the block is too large: %,d bytes".formatted(bytes));
+        }
+        return runningMember.readFile(
+                from, new PeerMessage.BlockRequest(file, position, bytes, false));
     }
 
     /// Makes a follower request its leader's latest snapshot, although it has the log. It restores

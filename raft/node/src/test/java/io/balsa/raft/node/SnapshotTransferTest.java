@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Role;
 import io.balsa.raft.node.GroupMembership.CatchUpProgress;
-import io.balsa.raft.node.PeerMessage.SnapshotAck;
-import io.balsa.raft.node.PeerMessage.SnapshotChunk;
+import io.balsa.raft.node.PeerMessage.Block;
 import io.balsa.raft.node.RaftState.FollowerStatus;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
 
@@ -258,14 +257,13 @@ class SnapshotTransferTest {
     /// pass.
     private static void stopOnTheWayToMemberThree(DurableGroup group) throws Exception {
         leaveMemberThreeBehind(group);
-        group.network()
-                .lose(message -> message instanceof SnapshotChunk chunk && reaches(chunk, STOP));
+        group.network().lose(message -> message instanceof Block block && reaches(block, STOP));
         group.start(3);
         awaitTransfer(group.node(1), STOP - (4 << 10));
     }
 
-    private static boolean reaches(SnapshotChunk chunk, long position) {
-        return chunk.position() + chunk.content().remaining() > position;
+    private static boolean reaches(Block block, long position) {
+        return block.request().position() + block.bytes() > position;
     }
 
     /// Lets chunks pass again, and returns all snapshot messages from now on.
@@ -279,14 +277,14 @@ class SnapshotTransferTest {
         var said = new LinkedBlockingQueue<PeerMessage>();
         group.network()
                 .listen(message -> {
-                    if (message instanceof SnapshotChunk || message instanceof SnapshotAck) {
+                    if (message instanceof PeerMessage.Transfer) {
                         said.add(message);
                     }
                 });
         return said;
     }
 
-    /// Waits until the receiver was probed this many times without a response.
+    /// Waits until this many messages of the transfer were sent in vain.
     private static void awaitProbes(DurableGroup group, int count) throws Exception {
         var said = hearOfSnapshots(group);
         for (var attempt = 0; attempt < count; attempt++) {
@@ -296,17 +294,9 @@ class SnapshotTransferTest {
 
     /// The receiver keeps at least whole blocks, and the leader sends nothing of them again.
     private static void assertIsTheRest(Collection<PeerMessage> said) {
-        var received =
-                said.stream()
-                        .filter(SnapshotAck.class::isInstance)
-                        .map(SnapshotAck.class::cast)
-                        .mapToLong(SnapshotAck::received)
-                        .findFirst()
-                        .orElseThrow();
-        assertThat(received).isBetween(100_000L, (long) STOP);
         assertThat(said)
-                .filteredOn(at -> at instanceof SnapshotChunk next && next.content().hasRemaining())
+                .filteredOn(Block.class::isInstance)
                 .isNotEmpty()
-                .allMatch(at -> ((SnapshotChunk) at).position() >= received);
+                .allMatch(block -> ((Block) block).request().position() >= 100_000);
     }
 }

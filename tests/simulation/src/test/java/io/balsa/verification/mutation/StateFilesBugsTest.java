@@ -20,23 +20,21 @@ class StateFilesBugsTest {
                 bug(
                         "a snapshot is installed without its files",
                         "SnapshotReceiver",
-                        new Change("!files.hasFilesOf(chunk.term(), chunk.id())", "false")),
+                        new Change("local.files() == null ?", "true ?")),
                 bug(
                         "a snapshot is installed before its files are durable",
-                        "IncomingFiles",
-                        new Change("target.files().finish();", "")),
+                        "Download",
+                        new Change(
+                                "target.finish();",
+                                "if (file.name().startsWith(\"/\")) { target.finish(); }")),
                 bug(
-                        "the files of an earlier snapshot count for a later one",
-                        "FileReceiver",
-                        new Change("&& snapshot.equals(incoming.offer().snapshot())", "")),
-                bug(
-                        "a chunk after a gap is written",
-                        "IncomingFiles",
-                        new Change("chunk.position() > position || ", "")),
+                        "a file is resumed from its start",
+                        "Download",
+                        new Change("position = target.received(file);", "position = 0;")),
                 bug(
                         "two transfers of files are open at once",
-                        "FileReceiver",
-                        new Change("close();\n            incoming = new", "incoming = new")));
+                        "SnapshotReceiver",
+                        new Change("ended.download.close();", "")));
     }
 
     private static PlantedBug bug(String name, String type, Change... changes) {

@@ -79,9 +79,8 @@ record Lanes<R>(
     void onTransfer(MemberId from, PeerMessage.Transfer message) {
         if (snapshots != null) {
             snapshots.traffic().receive(from, message);
-        } else if (message instanceof PeerMessage.SnapshotChunk(var term, var id, _, _, _, _)) {
-            var rejected = PeerMessage.SnapshotAck.Outcome.REJECTED;
-            link.send(from, new PeerMessage.SnapshotAck(term, id, 0, rejected, 0));
+        } else if (message instanceof PeerMessage.SnapshotProbe(var term)) {
+            link.send(from, new PeerMessage.SnapshotAck(term, 0, null, 0, true));
         }
     }
 

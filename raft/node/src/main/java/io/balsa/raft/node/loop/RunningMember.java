@@ -87,7 +87,8 @@ public final class RunningMember<R> {
         var snapshotLanes =
                 snapshots == null
                         ? null
-                        : new SnapshotLanes(setup, snapshots, link, this::report, apply);
+                        : new SnapshotLanes(
+                                setup, snapshots, link, this::report, () -> state().term(), apply);
         lanes = new Lanes<>(link, applier, divergence, writer, reader, snapshotLanes);
         loop = new EventLoop<>(setup, restoredState, inbox, lanes, metrics);
         loopLane = environment.runtime().nonBlockingLane("loop", this::runIteration);
@@ -386,11 +387,10 @@ public final class RunningMember<R> {
             }
         }
 
-        /// A chunk of a later term would make the receiver ignore all leaders before that term.
+        /// An offer of a later term would make the receiver ignore all leaders before that term.
         private boolean isSnapshotOfOtherLeader(MemberId from, PeerMessage message) {
             return switch (message) {
-                case PeerMessage.SnapshotChunk chunk -> !isLeader(from, chunk.term());
-                case PeerMessage.FileChunk(var offer, _, _, _) -> !isLeader(from, offer.term());
+                case PeerMessage.SnapshotOffer offer -> !isLeader(from, offer.term());
                 case PeerMessage.SnapshotRequest(var term) ->
                         !isLeader(setup.member(), term)
                                 || !state().followers().containsKey(from)

@@ -3,120 +3,106 @@ package io.balsa.raft.node.snapshot;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.PeerMessage.Block;
 import io.balsa.raft.node.PeerMessage.BlockRequest;
-import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.node.Transport;
-import io.balsa.raft.node.hosting.RateLimiter;
-
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
-/// Reads blocks of other members' state files, and serves theirs of this member's. Neither side
-/// keeps anything but the requests in flight. Runs on the transfer lane only, except for [#read].
+/// Reads blocks of other members' files, for a repair and for a snapshot. Thread-safe.
+///
+/// A read times out when its member has sent no block at all for a while, so a slow link is not
+/// loaded with repetitions.
 final class BlockReads {
-    private final @Nullable StateFiles files;
     private final Transport.Link link;
-    private final RateLimiter rateLimiter;
     private final long timeoutNanos;
-    private final Queue<Read> unsent = new ConcurrentLinkedQueue<>();
 
-    private final AtomicInteger expectedBlocks = new AtomicInteger();
+    // Guarded by this. Futures are completed outside the lock.
+    private final Set<Read> pending = new LinkedHashSet<>();
 
-    /// In the order of their deadlines.
-    private final Map<Read, Long> deadlines = new LinkedHashMap<>();
+    /// The request or its response may have been lost.
+    static final class NoResponseException extends IOException {
+        private static final long serialVersionUID = 1;
 
-    private record Read(
-            MemberId from, BlockRequest request, CompletableFuture<ByteBuffer> result) {}
+        NoResponseException(MemberId from) {
+            super("member %s is not responding".formatted(from));
+        }
+    }
 
-    /// @param files null if the state machine has none
-    BlockReads(
-            @Nullable StateFiles files,
-            Transport.Link link,
-            RateLimiter rateLimiter,
-            long timeoutNanos) {
-        this.files = files;
+    private static final class Read {
+        final MemberId from;
+        final BlockRequest request;
+        final CompletableFuture<ByteBuffer> content = new CompletableFuture<>();
+        long deadline;
+
+        Read(MemberId from, BlockRequest request, long deadline) {
+            this.from = from;
+            this.request = request;
+            this.deadline = deadline;
+        }
+    }
+
+    BlockReads(Transport.Link link, long timeoutNanos) {
         this.link = link;
-        this.rateLimiter = rateLimiter;
         this.timeoutNanos = timeoutNanos;
     }
 
-    /// The lane must be woken afterwards.
-    CompletableFuture<ByteBuffer> read(MemberId from, BlockRequest request) {
-        var read = new Read(from, request, new CompletableFuture<>());
-        expectedBlocks.incrementAndGet();
-        unsent.add(read);
-        return read.result;
-    }
-
-    /// A repair is small and urgent, so it does not wait for the rate limit, but counts towards it.
-    void serve(MemberId to, BlockRequest request) {
-        var content = ByteBuffer.allocate(request.length());
-        try {
-            if (files == null) {
-                throw new IOException("the state machine has no files");
-            }
-            files.read(request.file(), request.position(), content);
-            rateLimiter.take(content.position());
-            link.send(to, new Block(request, content.flip()));
-        } catch (IOException _) {
-            link.send(to, new Block(request, null));
+    /// The read times out only if [#expire] is called afterwards.
+    CompletableFuture<ByteBuffer> read(MemberId from, BlockRequest request, long now) {
+        var read = new Read(from, request, now + timeoutNanos);
+        synchronized (this) {
+            pending.add(read);
         }
+        link.send(from, request);
+        return read.content;
     }
 
-    /// Whether to queue a block that has arrived: at most one for each request. Thread-safe.
-    boolean admitsBlock() {
-        return expectedBlocks.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
-    }
-
-    void onBlock(MemberId from, Block block) {
-        for (var read : List.copyOf(deadlines.keySet())) {
-            if (read.from.equals(from) && read.request.equals(block.request())) {
-                var content = block.content();
-                if (content == null) {
-                    fail(read, "cannot read " + read.request.file());
-                } else {
-                    deadlines.remove(read);
-                    read.result.complete(content);
-                }
+    /// Ignores a block that was not requested.
+    void onBlock(MemberId from, Block block, long now) {
+        var reads = take(read -> read.from.equals(from) && read.request.equals(block.request()));
+        for (var read : reads) {
+            var content = block.content();
+            if (content == null) {
+                var message = "member %s cannot read %s".formatted(from, read.request.file());
+                read.content.completeExceptionally(new IOException(message));
+            } else {
+                extend(from, now);
+                read.content.complete(content);
             }
         }
     }
 
-    private void fail(Read read, String why) {
-        deadlines.remove(read);
-        read.result.completeExceptionally(
-                new IOException("member %s %s".formatted(read.from, why)));
-    }
-
-    /// Sends the new requests, and fails the overdue ones. Returns the time of the next call.
-    long run(long now) {
-        for (var read = unsent.poll(); read != null; read = unsent.poll()) {
-            deadlines.put(read, now + timeoutNanos);
-            link.send(read.from, read.request);
-        }
-        while (!deadlines.isEmpty()) {
-            var first = deadlines.entrySet().iterator().next();
-            if (now < first.getValue()) {
-                return first.getValue();
+    private synchronized void extend(MemberId from, long now) {
+        for (var read : pending) {
+            if (read.from.equals(from)) {
+                read.deadline = now + timeoutNanos;
             }
-            fail(first.getKey(), "is not responding");
         }
-        return Long.MAX_VALUE;
     }
 
-    /// Call it after the lane has stopped, on any thread.
-    synchronized void failAll(Exception reason) {
-        deadlines.keySet().forEach(read -> read.result.completeExceptionally(reason));
-        for (var read = unsent.poll(); read != null; read = unsent.poll()) {
-            read.result.completeExceptionally(reason);
-        }
+    private synchronized List<Read> take(Predicate<Read> condition) {
+        var taken = pending.stream().filter(condition).toList();
+        taken.forEach(pending::remove);
+        return taken;
+    }
+
+    /// Fails the overdue reads.
+    void expire(long now) {
+        take(read -> now >= read.deadline)
+                .forEach(read ->
+                        read.content.completeExceptionally(new NoResponseException(read.from)));
+    }
+
+    /// When the next read is overdue.
+    synchronized long deadline() {
+        return pending.stream().mapToLong(read -> read.deadline).min().orElse(Long.MAX_VALUE);
+    }
+
+    void failAll(Exception reason) {
+        take(_ -> true).forEach(read -> read.content.completeExceptionally(reason));
     }
 }

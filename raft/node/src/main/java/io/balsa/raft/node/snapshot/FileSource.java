@@ -1,5 +1,6 @@
 package io.balsa.raft.node.snapshot;
 
+import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.log.snapshot.SnapshotStore;
 import io.balsa.raft.node.SnapshotTransferLimits;
@@ -10,27 +11,29 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.function.LongPredicate;
 
-/// Opens the state machine's files for sending, at a time when they match the latest snapshot.
+/// What a member sends from and receives into.
 ///
 /// @param files null if the state machine has none
 /// @param hasReached whether the state machine knows of the snapshot that ends at an index. A
 ///   snapshot becomes the latest before it is restored, or before its view is told
 record FileSource(
+        MemberId member,
         @Nullable StateFiles files,
         SnapshotStore store,
         LongPredicate hasReached,
         SnapshotTransferLimits limits) {
+
     /// The files for `snapshot`, which was the latest when it was opened. Null if there are none.
     ///
     /// @throws SnapshotChangingException if they might not match it
-    @Nullable OutgoingFiles openFor(long term, SnapshotId snapshot) throws IOException {
+    StateFiles.@Nullable Outgoing openFor(SnapshotId snapshot) throws IOException {
         if (files == null) {
             return null;
         }
         if (!hasReached.test(snapshot.last().index())) {
             throw new SnapshotChangingException();
         }
-        var opened = OutgoingFiles.open(files, term, snapshot, limits);
+        var opened = files.open();
         if (latestIndex() != snapshot.last().index()) {
             opened.close(); // The files of the older snapshot may already be deleted.
             throw new SnapshotChangingException();
@@ -38,7 +41,8 @@ record FileSource(
         return opened;
     }
 
-    private long latestIndex() {
+    /// The last entry in the latest snapshot; 0 if there is none.
+    long latestIndex() {
         var latest = store.latest();
         return latest == null ? 0 : latest.last().index();
     }

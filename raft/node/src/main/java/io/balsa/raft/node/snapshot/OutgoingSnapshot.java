@@ -1,139 +1,118 @@
 package io.balsa.raft.node.snapshot;
 
-import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.snapshot.SnapshotFile;
 import io.balsa.raft.log.snapshot.SnapshotId;
-import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerMessage.FileAck;
-import io.balsa.raft.node.PeerMessage.SnapshotAck;
-import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
-import io.balsa.raft.node.PeerMessage.SnapshotChunk;
+import io.balsa.raft.node.PeerMessage.SnapshotOffer;
 import io.balsa.raft.node.RaftState.SnapshotTransfer;
-import io.balsa.raft.node.SnapshotTransferLimits;
+import io.balsa.raft.node.StateFiles;
+import io.balsa.raft.node.StateFiles.File;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 
-/// A snapshot transfer to one member. Runs on the transfer lane only.
-///
-/// It begins with a probe. Whenever the receiver responds that it lacks the snapshot's files, at
-/// first or after a restart, it offers those, and then continues with the snapshot.
+/// A snapshot, its [Manifest] and its files, which stay readable while they are offered to a
+/// member. Not thread-safe.
 final class OutgoingSnapshot implements AutoCloseable {
-    private final MemberId to;
-    private final long term;
-    private final SnapshotFile file;
-    private final @Nullable OutgoingFiles files;
-    private final SendWindow window;
+    private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshot.class);
 
-    /// The files while it is their turn.
-    private @Nullable OutgoingFiles offered;
+    private final SnapshotFile snapshot;
+    private final Map<String, Content> contents = new HashMap<>();
+    private StateFiles.@Nullable Outgoing files;
+    private @Nullable File manifest;
+    private long fileBytes;
 
-    /// How much of the files the receiver has, while it is not their turn.
-    private long finishedFileBytes;
-
-    /// @param files null if the snapshot is self-contained
-    OutgoingSnapshot(
-            MemberId to,
-            long term,
-            SnapshotFile file,
-            @Nullable OutgoingFiles files,
-            SnapshotTransferLimits limits) {
-        this.to = to;
-        this.term = term;
-        this.file = file;
-        this.files = files;
-        window = new SendWindow(limits);
+    /// Fills a buffer from a position of a file on, until it is full or the file ends.
+    @FunctionalInterface
+    interface Content {
+        void read(long position, ByteBuffer target) throws IOException;
     }
 
-    MemberId to() {
-        return to;
+    /// Closes `snapshot` if it fails.
+    OutgoingSnapshot(SnapshotFile snapshot, FileSource source) throws IOException {
+        this.snapshot = snapshot;
+        add(Manifest.fileOf(snapshot.id()), snapshot::read);
+        try {
+            files = source.openFor(snapshot.id());
+            if (files != null) {
+                addAll(files);
+            }
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
     }
 
-    long term() {
-        return term;
+    private void addAll(StateFiles.Outgoing open) throws IOException {
+        for (var file : open.files()) {
+            fileBytes += file.bytes();
+            add(file, (position, target) -> readOrWithdraw(open, file, position, target));
+        }
+        var list = Manifest.encode(open.files());
+        manifest = Manifest.fileOf(list);
+        fileBytes += list.remaining();
+        add(
+                manifest,
+                (position, target) -> target.put(list.slice((int) position, target.remaining())));
+    }
+
+    private void add(File file, Content content) {
+        contents.put(
+                file.name(),
+                (position, target) -> {
+                    if (position > file.bytes() - target.remaining()) {
+                        throw new IOException("the block is outside " + file);
+                    }
+                    content.read(position, target);
+                });
+    }
+
+    /// Each attempt may verify the whole file.
+    private void readOrWithdraw(
+            StateFiles.Outgoing open, File file, long position, ByteBuffer target)
+            throws IOException {
+        try {
+            open.read(file, position, target);
+        } catch (IOException e) {
+            LOG.warn("cannot send {}, so other members must: {}", file.name(), e.getMessage());
+            add(
+                    file,
+                    (_, _) -> {
+                        throw e;
+                    });
+            throw e;
+        }
     }
 
     SnapshotId id() {
-        return file.id();
+        return snapshot.id();
     }
 
-    /// The last entry in the snapshot.
-    long lastIndex() {
-        return file.id().last().index();
+    SnapshotOffer offer(long term, int blockBytesMax) {
+        return new SnapshotOffer(term, snapshot.id(), snapshot.metadata(), manifest, blockBytesMax);
     }
 
-    /// The window of what is being sent: the files or the snapshot.
-    SendWindow window() {
-        return offered == null ? window : offered.window();
+    SnapshotTransfer progress(long arrivedBytes) {
+        return new SnapshotTransfer(fileBytes, snapshot.id(), arrivedBytes);
     }
 
-    SnapshotTransfer progress() {
-        var fileBytes = files == null ? 0 : files.offer().bytes();
-        var arrived = offered == null ? finishedFileBytes : offered.window().arrived();
-        return new SnapshotTransfer(fileBytes, file.id(), arrived + window.arrived());
-    }
-
-    boolean hasFiles() {
-        return files != null;
-    }
-
-    boolean isSendingFiles() {
-        return offered != null;
-    }
-
-    /// Whether `ack` is the first position report of a receiver that may need only deltas.
-    boolean isFirst(SnapshotAck ack) {
-        return !window.isKnown() && !file.id().isDelta() && ack.latestIndex() > 0;
-    }
-
-    boolean isAbout(SnapshotAck ack) {
-        return ack.term() == term && ack.id().equals(file.id());
-    }
-
-    boolean isAbout(FileAck ack) {
-        return offered != null && offered.offer().equals(ack.offer());
-    }
-
-    void onAck(SnapshotAck ack, long now) {
-        if (ack.outcome() == Outcome.FILES_MISSING) {
-            offered = files;
-            window().restart();
-        } else {
-            var lacking = new SendWindow.Range(ack.received(), file.id().bytes());
-            window.onAck(lacking, ack.outcome() == Outcome.MISSING, now);
-        }
-    }
-
-    void onAck(FileAck ack, long now) {
-        if (ack.outcome() == Outcome.COMPLETE) {
-            finishedFileBytes = ack.offer().bytes();
-            offered = null;
-            window.restart();
-        } else if (offered != null) {
-            offered.onAck(ack, now);
-        }
-    }
-
-    /// The next chunk or probe.
-    PeerMessage next(long now) throws IOException {
-        if (offered != null) {
-            return offered.next(now);
-        }
-        var range = window.next(now);
-        var content = ByteBuffer.allocate((int) range.bytes());
-        if (content.hasRemaining()) {
-            file.read(range.position(), content);
-        }
-        return SnapshotChunk.of(term, file.id(), file.metadata(), range.position(), content.flip());
+    /// Null if no such file is offered.
+    @Nullable Content content(String name) {
+        return contents.get(name);
     }
 
     @Override
-    public void close() throws IOException {
-        if (files != null) {
-            files.close();
+    public void close() {
+        try (snapshot;
+                var _ = files) {
+            contents.clear();
+        } catch (IOException e) {
+            LOG.warn("could not close a snapshot: {}", e.getMessage());
         }
-        file.close();
     }
 }

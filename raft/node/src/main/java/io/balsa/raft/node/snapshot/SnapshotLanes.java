@@ -31,11 +31,13 @@ public final class SnapshotLanes {
 
     /// @param link the link to other members
     /// @param report receives events for the core
+    /// @param term the member's current term
     public SnapshotLanes(
             RaftSetup<?> setup,
             SnapshotBuilder builder,
             Transport.Link link,
             Consumer<Event> report,
+            LongSupplier term,
             ApplyLane apply) {
         this.builder = builder;
         consider = apply.considerSnapshot();
@@ -45,11 +47,12 @@ public final class SnapshotLanes {
         lane = runtime.lane("snapshot", this::run);
         var source =
                 new FileSource(
+                        setup.member(),
                         setup.machine().files(),
                         builder.store(),
                         index -> apply.appliedIndex().getAsLong() >= index && !builder.isStoring(),
                         setup.snapshots().transfer());
-        traffic = new SnapshotTransferLane(source, link, report, setup.environment());
+        traffic = new SnapshotTransferLane(source, link, report, term, setup.environment());
     }
 
     private @Nullable BackgroundMerge merge(RaftSetup<?> setup) {

@@ -2,14 +2,12 @@ package io.balsa.raft.node.snapshot;
 
 import io.balsa.raft.core.Event;
 import io.balsa.raft.core.MemberId;
-import io.balsa.raft.node.NodeLimits;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerMessage.Block;
 import io.balsa.raft.node.PeerMessage.BlockRequest;
-import io.balsa.raft.node.PeerMessage.FileAck;
-import io.balsa.raft.node.PeerMessage.FileChunk;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
-import io.balsa.raft.node.PeerMessage.SnapshotChunk;
+import io.balsa.raft.node.PeerMessage.SnapshotOffer;
+import io.balsa.raft.node.PeerMessage.SnapshotProbe;
 import io.balsa.raft.node.PeerMessage.SnapshotRequest;
 import io.balsa.raft.node.RaftException;
 import io.balsa.raft.node.RaftSetup;
@@ -25,25 +23,24 @@ import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// The transfer lane. It sends and receives snapshots and files, so that the other lanes stay fast.
 public final class SnapshotTransferLane {
-    /// At most this many windows of chunks may wait for the disk. Further chunks are dropped and
-    /// retransmitted.
-    private static final int WINDOWS_MAX = 4;
+    /// At most this many messages may wait for the lane. Further ones are dropped, and repeated.
+    private static final int MESSAGES_MAX = 4_096;
 
     private final Queue<Runnable> work = new ConcurrentLinkedQueue<>();
-    private final AtomicLong waitingBytes = new AtomicLong();
+    private final Semaphore room = new Semaphore(MESSAGES_MAX);
+    private final LongSupplier term;
     private final Transport.Link link;
-    private final FileReceiver files;
     private final BlockReads blocks;
     private final SnapshotSender sender;
     private final SnapshotReceiver receiver;
     private final Lane lane;
     private final NodeRuntime runtime;
-    private final long waitingBytesMax;
     private boolean hasFailed;
     private volatile boolean isClosed;
 
@@ -51,12 +48,14 @@ public final class SnapshotTransferLane {
             FileSource source,
             Transport.Link link,
             Consumer<Event> report,
+            LongSupplier term,
             RaftSetup.Environment environment) {
         runtime = environment.runtime();
         lane = runtime.lane("transfer", this::run);
         var observer = environment.observer();
         var host = environment.hosting();
         this.link = link;
+        this.term = term;
         var limits = source.limits();
         var rateLimiter =
                 host == null
@@ -66,11 +65,14 @@ public final class SnapshotTransferLane {
         if (host != null) {
             sender.share(host.transfers().permit(lane::wake));
         }
-        blocks = new BlockReads(source.files(), link, rateLimiter, limits.chunkTimeoutNanos());
-        files = new FileReceiver(source.files());
-        receiver = new SnapshotReceiver(source.store(), files, link, report, observer);
-        var chunks = 1 + limits.windowBytes() / limits.chunkBytes();
-        waitingBytesMax = WINDOWS_MAX * (limits.windowBytes() + chunks * NodeLimits.ENTRY_BYTES);
+        blocks = new BlockReads(link, limits.chunkTimeoutNanos());
+        receiver =
+                new SnapshotReceiver(
+                        source,
+                        link,
+                        (from, request) -> blocks.read(from, request, runtime.now()),
+                        report,
+                        observer);
     }
 
     public void send(MemberId to, long term) {
@@ -91,7 +93,7 @@ public final class SnapshotTransferLane {
     }
 
     public CompletableFuture<ByteBuffer> read(MemberId from, BlockRequest request) {
-        var content = blocks.read(from, request);
+        var content = blocks.read(from, request, runtime.now());
         lane.wake();
         if (isClosed) {
             failReads();
@@ -102,28 +104,26 @@ public final class SnapshotTransferLane {
     /// Called on transport threads.
     public void receive(MemberId from, PeerMessage.Transfer message) {
         switch (message) {
-            case SnapshotChunk chunk -> addChunk(chunk, () -> receiver.onChunk(from, chunk));
-            case FileChunk chunk -> addChunk(chunk, () -> receiver.onChunk(from, chunk));
-            case SnapshotAck ack -> add(() -> sender.onAck(from, ack, runtime.now()));
-            case FileAck ack -> add(() -> sender.onAck(from, ack, runtime.now()));
-            case SnapshotRequest(var term) -> send(from, term);
-            case BlockRequest request -> addChunk(request, () -> blocks.serve(from, request));
-            case Block block when blocks.admitsBlock() -> add(() -> blocks.onBlock(from, block));
-            case Block _ -> {}
+            case SnapshotRequest request -> queue(() -> sender.begin(from, request.term()));
+            case SnapshotProbe probe -> queue(() -> receiver.onProbe(from, probe.term()));
+            case SnapshotOffer offer -> queue(() -> receiver.onOffer(from, offer));
+            case SnapshotAck ack -> queue(() -> sender.onAck(from, ack, runtime.now()));
+            case BlockRequest request ->
+                    queue(() -> sender.onRequest(from, request, runtime.now()));
+            case Block block -> {
+                blocks.onBlock(from, block, runtime.now());
+                lane.wake();
+            }
         }
     }
 
-    /// Queues a chunk for writing, or drops it if the queue is full.
-    private void addChunk(PeerMessage chunk, Runnable write) {
-        var bytes = NodeLimits.ENTRY_BYTES + chunk.bytes();
-        if (waitingBytes.addAndGet(bytes) > waitingBytesMax) {
-            waitingBytes.addAndGet(-bytes);
-            return;
+    private void queue(Runnable handling) {
+        if (room.tryAcquire()) {
+            add(() -> {
+                room.release();
+                handling.run();
+            });
         }
-        add(() -> {
-            waitingBytes.addAndGet(-bytes);
-            write.run();
-        });
     }
 
     private void add(Runnable task) {
@@ -154,7 +154,10 @@ public final class SnapshotTransferLane {
 
     /// Sends what is due. Returns the time of the next run.
     private long sendDue(long now) {
-        return Math.min(sender.run(now), blocks.run(now));
+        blocks.expire(now);
+        receiver.onTerm(term.getAsLong());
+        receiver.run();
+        return Math.min(sender.run(runtime.now()), blocks.deadline());
     }
 
     private void failReads() {
@@ -165,7 +168,6 @@ public final class SnapshotTransferLane {
         lane.close();
         sender.close();
         receiver.close();
-        files.close();
         isClosed = true;
         failReads();
     }

@@ -1,5 +1,5 @@
-/// Takes snapshots, sends them to members that are behind, and receives them. The state machine's
-/// files are sent ahead of a snapshot that refers to them, or alone for a repair.
+/// Takes snapshots, and moves data in bulk. There is one way to do that: the member that lacks data
+/// requests it block by block, for a snapshot as for a repair.
 @NullMarked
 package io.balsa.raft.node.snapshot;
 

@@ -2,6 +2,7 @@ package io.balsa.raft.node.snapshot;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.raft.log.DiskFullException;
 import io.balsa.raft.node.StateFiles;
 
 import java.io.File;
@@ -15,6 +16,8 @@ import java.util.Map;
 final class MemoryFiles implements StateFiles {
     final Map<File, ByteBuffer> contents = new LinkedHashMap<>();
     Runnable onOpen = () -> {};
+    boolean isReadable = true;
+    long freeBytes = Long.MAX_VALUE;
     int open;
     int finished;
 
@@ -34,7 +37,9 @@ final class MemoryFiles implements StateFiles {
 
     @Override
     public void read(String file, long position, ByteBuffer target) throws IOException {
-        throw new IOException("no such file");
+        var found = contents.keySet().stream().filter(each -> each.name().equals(file)).findAny();
+        new Transfer()
+                .read(found.orElseThrow(() -> new IOException("no such file")), position, target);
     }
 
     @Override
@@ -59,7 +64,10 @@ final class MemoryFiles implements StateFiles {
         }
 
         @Override
-        public void read(File file, long position, ByteBuffer target) {
+        public void read(File file, long position, ByteBuffer target) throws IOException {
+            if (!isReadable) {
+                throw new IOException("it is damaged");
+            }
             var content = bufferOf(file);
             var bytes = Math.min(target.remaining(), content.position() - (int) position);
             target.put(content.slice((int) position, bytes));
@@ -71,7 +79,11 @@ final class MemoryFiles implements StateFiles {
         }
 
         @Override
-        public void write(File file, ByteBuffer bytes) {
+        public void write(File file, ByteBuffer bytes) throws IOException {
+            freeBytes -= bytes.remaining();
+            if (freeBytes < 0) {
+                throw new DiskFullException("no space in this test");
+            }
             bufferOf(file).put(bytes);
         }
 

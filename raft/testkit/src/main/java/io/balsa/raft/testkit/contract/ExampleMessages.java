@@ -16,8 +16,10 @@ import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
-import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
 import io.balsa.raft.node.StateDigest;
+import io.balsa.raft.node.StateFiles;
+
+import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -135,9 +137,6 @@ public final class ExampleMessages {
                 new PeerMessage.ProposalRejected(13, new Rejection.Transferring(MemberId.of(3))),
                 new PeerMessage.ProposalRejected(14, new Rejection.DiskFull()),
                 new PeerMessage.ProposalRejected(14, new Rejection.DiskStalled()),
-                chunk(1_000, bytes("a chunk of it")),
-                chunk(0, bytes("")),
-                deltas(),
                 new PeerMessage.AppliedDigest(1_025, 2_048, -7, new StateDigest(1, -8), false),
                 new PeerMessage.AppliedDigest(8, 7, 0, StateDigest.NONE, true),
                 new PeerMessage.Application(ByteBuffer.wrap(new byte[] {1, -2, 3})),
@@ -148,46 +147,35 @@ public final class ExampleMessages {
                         new GroupId(1L << 40),
                         MemberId.of(1_000_002),
                         MemberId.of(3),
-                        deltas(),
-                        -7),
-                new PeerMessage.SnapshotAck(6, snapshot(), 1_013, Outcome.RECEIVED, 0),
-                new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.MISSING, 1L << 40),
-                new PeerMessage.SnapshotAck(6, snapshot(), 1L << 40, Outcome.COMPLETE, 70),
-                new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.REJECTED, 0));
+                        offer(snapshot(), null),
+                        -7));
     }
 
     private static List<PeerMessage> ofFiles() {
-        var ofSnapshot = new PeerMessage.FileOffer(6, snapshot(), 300, 1L << 41, 0xcafebabe);
-        var block = new PeerMessage.BlockRequest("a file", 1L << 40, 100);
+        var block = new PeerMessage.BlockRequest("a file", 1L << 40, 100, false);
         return List.of(
-                new PeerMessage.SnapshotAck(6, snapshot(), 0, Outcome.FILES_MISSING, 70),
-                PeerMessage.FileChunk.of(ofSnapshot, 1L << 40, bytes("a chunk of a file")),
-                PeerMessage.FileChunk.of(ofSnapshot, 0, bytes("")),
-                new PeerMessage.FileAck(ofSnapshot, 1L << 39, Outcome.MISSING, 1L << 40),
-                PeerMessage.FileAck.rejecting(ofSnapshot),
+                new PeerMessage.SnapshotRequest(6),
+                new PeerMessage.SnapshotProbe(6),
+                offer(snapshot(), new StateFiles.File("/manifest-cafebabe", 300)),
+                offer(new SnapshotId(65, new EntryId(5, 70), 100, -1), null),
+                new PeerMessage.SnapshotAck(6, 0, null, 0, true),
+                new PeerMessage.SnapshotAck(6, 1L << 39, snapshot(), 1L << 40, false),
                 block,
+                new PeerMessage.BlockRequest("ü", 0, 1 << 20, true),
                 new PeerMessage.Block(block, bytes("its end")),
                 new PeerMessage.Block(block, bytes("")),
-                new PeerMessage.Block(block, null),
-                new PeerMessage.SnapshotRequest(6));
+                new PeerMessage.Block(block, null));
     }
 
     private static SnapshotId snapshot() {
         return new SnapshotId(new EntryId(5, 70), 1L << 40, 0xdeadbeef);
     }
 
-    private static PeerMessage deltas() {
-        var whole = (PeerMessage.SnapshotChunk) chunk(0, bytes("a chunk of it"));
-        var id = new SnapshotId(65, new EntryId(5, 70), 100, -1);
-        return PeerMessage.SnapshotChunk.of(6, id, whole.metadata(), 0, whole.content());
-    }
-
-    private static PeerMessage chunk(long position, ByteBuffer content) {
+    private static PeerMessage offer(SnapshotId id, StateFiles.@Nullable File manifest) {
         var addresses = new TreeMap<MemberId, String>();
         addresses.put(MemberId.of(1), "one:2380");
         var membership = new MembershipEntry(new EntryId(4, 66), Membership.ofVoters(addresses));
         var metadata = new SnapshotMetadata(new EntryId(5, 70), membership);
-        return new PeerMessage.SnapshotChunk(
-                6, snapshot(), metadata, position, content, 0x12345678);
+        return new PeerMessage.SnapshotOffer(6, id, metadata, manifest, 1 << 18);
     }
 }

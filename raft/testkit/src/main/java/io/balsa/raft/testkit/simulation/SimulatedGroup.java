@@ -217,7 +217,9 @@ final class SimulatedGroup<R> implements FaultTarget.Cluster<SimulatedMember<R>>
             checker().onSent(from, to, protocol);
         } else if (message instanceof PeerMessage.AppliedDigest) {
             coverage().count("digests of what was applied");
-        } else if (message instanceof PeerMessage.FileChunk chunk && chunk.bytes() > 0) {
+        } else if (message instanceof PeerMessage.Block block
+                && block.request().isBulk()
+                && !block.request().file().startsWith("/")) {
             coverage().count("chunks of files for a snapshot");
         }
     }

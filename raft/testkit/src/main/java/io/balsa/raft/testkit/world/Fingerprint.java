@@ -57,8 +57,9 @@ public final class Fingerprint {
                     PeerMessage.ProposalRejected _,
                     PeerMessage.ChangeRequest _,
                     PeerMessage.ChangeResponse _,
-                    PeerMessage.SnapshotChunk _,
-                    PeerMessage.FileChunk _,
+                    PeerMessage.SnapshotProbe _,
+                    PeerMessage.SnapshotOffer _,
+                    PeerMessage.SnapshotAck _,
                     PeerMessage.BlockRequest _,
                     PeerMessage.Block _,
                     PeerMessage.SnapshotRequest _,
@@ -67,10 +68,6 @@ public final class Fingerprint {
                     PeerMessage.AppliedDigest _ ->
                     of((Record) message);
             case PeerMessage.Routed routed -> mix(routed.group().value(), of(routed.message()));
-            case PeerMessage.FileAck(var offer, var received, var outcome, var lacking) ->
-                    mix(mix(mix(of(offer), received), lacking), outcome.name().hashCode());
-            case PeerMessage.SnapshotAck(var term, var id, var received, var outcome, _) ->
-                    mix(mix(mix(term, of(id)), received), outcome.name().hashCode());
         };
     }
 }

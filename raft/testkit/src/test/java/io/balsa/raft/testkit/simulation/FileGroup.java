@@ -131,13 +131,13 @@ final class FileGroup {
     }
 
     private void onSent(MemberId from, MemberId to, PeerMessage message) {
-        if (message instanceof PeerMessage.FileChunk chunk) {
-            var first = Math.max(chunk.position(), chunk.offer().listBytes());
-            sentFileBytes += Math.max(0, chunk.end() - first);
+        if (message instanceof PeerMessage.Block block
+                && block.request().file().endsWith(".block")) {
+            sentFileBytes += block.bytes();
         }
     }
 
-    /// The bytes of files that were sent since the last call, without their lists.
+    /// The bytes of files that were sent since the last call.
     long takeSentFileBytes() {
         var bytes = sentFileBytes;
         sentFileBytes = 0;

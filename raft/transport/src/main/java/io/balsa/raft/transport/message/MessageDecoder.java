@@ -16,9 +16,8 @@ import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
-import io.balsa.raft.node.PeerMessage.SnapshotAck.Outcome;
-import io.balsa.raft.node.PeerMessage.SnapshotChunk;
 import io.balsa.raft.node.StateDigest;
+import io.balsa.raft.node.StateFiles;
 import io.balsa.raft.transport.protocol.MalformedFrame;
 import io.balsa.raft.transport.v1.Wire;
 import io.balsa.raft.transport.v1.Wire.Envelope;
@@ -85,10 +84,10 @@ public final class MessageDecoder {
             case PROPOSAL_REJECTED -> rejected(envelope.getProposalRejected());
             case CHANGE_REQUEST -> ChangeDecoder.request(envelope.getChangeRequest());
             case CHANGE_RESPONSE -> ChangeDecoder.response(envelope.getChangeResponse());
-            case SNAPSHOT_CHUNK -> snapshotChunk(envelope.getSnapshotChunk());
+            case SNAPSHOT_PROBE ->
+                    new PeerMessage.SnapshotProbe(term(envelope.getSnapshotProbe().getTerm()));
+            case SNAPSHOT_OFFER -> snapshotOffer(envelope.getSnapshotOffer());
             case SNAPSHOT_ACK -> snapshotAck(envelope.getSnapshotAck());
-            case FILE_CHUNK -> fileChunk(envelope.getFileChunk());
-            case FILE_ACK -> fileAck(envelope.getFileAck());
             case BLOCK_REQUEST -> blockRequest(envelope.getBlockRequest());
             case BLOCK -> block(envelope.getBlock());
             case SNAPSHOT_REQUEST ->
@@ -284,69 +283,39 @@ public final class MessageDecoder {
         return new PeerMessage.ProposalRejected(rejected.getProposal(), reason);
     }
 
-    private PeerMessage snapshotChunk(Wire.SnapshotChunk chunk) throws MalformedFrame {
-        var id = snapshotId(chunk.getId());
+    private static PeerMessage snapshotOffer(Wire.SnapshotOffer offer) throws MalformedFrame {
+        var id = snapshotId(offer.getId());
         var membership =
                 new MembershipEntry(
-                        entryId(chunk.getMembershipEntry()),
-                        MembershipFormat.decode(chunk.getMembership().asReadOnlyByteBuffer()));
-        return new SnapshotChunk(
-                term(chunk.getTerm()),
+                        entryId(offer.getMembershipEntry()),
+                        MembershipFormat.decode(offer.getMembership().asReadOnlyByteBuffer()));
+        var manifest = offer.getManifest();
+        require(
+                manifest.getName().length() <= StateFiles.NAME_BYTES_MAX,
+                "a file has a short name");
+        return new PeerMessage.SnapshotOffer(
+                term(offer.getTerm()),
                 id,
                 new SnapshotMetadata(id.last(), membership),
-                nonNegative(chunk.getPosition(), "position"),
-                payloads.take(chunk.getContentBytes()),
-                chunk.getContentChecksum());
+                offer.hasManifest()
+                        ? new StateFiles.File(
+                                manifest.getName(), nonNegative(manifest.getBytes(), "bytes"))
+                        : null,
+                offer.getBlockBytesMax());
     }
 
     private static PeerMessage snapshotAck(Wire.SnapshotAck ack) throws MalformedFrame {
         return new SnapshotAck(
                 term(ack.getTerm()),
-                snapshotId(ack.getId()),
-                nonNegative(ack.getReceived(), "received"),
-                ack.getFilesMissing() ? Outcome.FILES_MISSING : outcome(ack.getOutcome()),
-                nonNegative(ack.getNewestIndex(), "newest_index"));
-    }
-
-    private static Outcome outcome(Wire.SnapshotAck.Outcome outcome) throws MalformedFrame {
-        return switch (outcome) {
-            case RECEIVED -> Outcome.RECEIVED;
-            case MISSING -> Outcome.MISSING;
-            case COMPLETE -> Outcome.COMPLETE;
-            case REJECTED -> Outcome.REJECTED;
-            case OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
-                    throw new MalformedFrame("unknown outcome of a snapshot chunk");
-        };
-    }
-
-    private PeerMessage fileChunk(Wire.FileChunk chunk) throws MalformedFrame {
-        return new PeerMessage.FileChunk(
-                offer(chunk.getOffer()),
-                chunk.getPosition(),
-                payloads.take(chunk.getContentBytes()),
-                chunk.getContentChecksum());
-    }
-
-    private static PeerMessage fileAck(Wire.FileAck ack) throws MalformedFrame {
-        return new PeerMessage.FileAck(
-                offer(ack.getOffer()),
-                ack.getReceived(),
-                outcome(ack.getOutcome()),
-                ack.getLackingBytes());
-    }
-
-    private static PeerMessage.FileOffer offer(Wire.FileOffer offer) throws MalformedFrame {
-        return new PeerMessage.FileOffer(
-                term(offer.getTerm()),
-                snapshotId(offer.getSnapshot()),
-                offer.getListBytes(),
-                nonNegative(offer.getBytes(), "bytes"),
-                offer.getListChecksum());
+                nonNegative(ack.getLatestIndex(), "latest_index"),
+                ack.hasId() ? snapshotId(ack.getId()) : null,
+                nonNegative(ack.getReceivedBytes(), "received_bytes"),
+                ack.getFailed());
     }
 
     private static PeerMessage.BlockRequest blockRequest(Wire.BlockRequest request) {
         return new PeerMessage.BlockRequest(
-                request.getFile(), request.getPosition(), request.getLength());
+                request.getFile(), request.getPosition(), request.getLength(), request.getBulk());
     }
 
     private PeerMessage block(Wire.Block block) throws MalformedFrame {

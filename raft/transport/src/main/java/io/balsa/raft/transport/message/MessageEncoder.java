@@ -11,7 +11,6 @@ import io.balsa.raft.log.MembershipFormat;
 import io.balsa.raft.log.snapshot.SnapshotId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.PeerMessage.SnapshotAck;
-import io.balsa.raft.node.PeerMessage.SnapshotChunk;
 import io.balsa.raft.transport.protocol.OutboundFrame;
 import io.balsa.raft.transport.protocol.ScratchBuffer;
 import io.balsa.raft.transport.v1.Wire;
@@ -79,16 +78,10 @@ public final class MessageEncoder {
 
     private void add(Envelope.Builder envelope, PeerMessage.Transfer transfer) {
         switch (transfer) {
-            case SnapshotChunk chunk -> {
-                envelope.setSnapshotChunk(wire(chunk));
-                payloads.add(chunk.content());
-            }
+            case PeerMessage.SnapshotProbe(var term) ->
+                    envelope.getSnapshotProbeBuilder().setTerm(term);
+            case PeerMessage.SnapshotOffer offer -> envelope.setSnapshotOffer(wire(offer));
             case SnapshotAck ack -> envelope.setSnapshotAck(wire(ack));
-            case PeerMessage.FileChunk chunk -> {
-                envelope.setFileChunk(wire(chunk));
-                payloads.add(chunk.content());
-            }
-            case PeerMessage.FileAck ack -> envelope.setFileAck(wire(ack));
             case PeerMessage.BlockRequest request -> envelope.setBlockRequest(wire(request));
             case PeerMessage.Block(var request, var content) -> {
                 var block = envelope.getBlockBuilder().setRequest(wire(request));
@@ -271,69 +264,41 @@ public final class MessageEncoder {
         return rejected;
     }
 
-    /// Everything except the content, which is sent as a payload.
-    private static Wire.SnapshotChunk.Builder wire(SnapshotChunk chunk) {
-        var membership = chunk.metadata().membership();
-        return Wire.SnapshotChunk.newBuilder()
-                .setTerm(chunk.term())
-                .setId(wire(chunk.id()))
-                .setMembershipEntry(wire(membership.id()))
-                .setMembership(
-                        ByteString.copyFrom(MembershipFormat.encode(membership.membership())))
-                .setPosition(chunk.position())
-                .setContentBytes(chunk.content().remaining())
-                .setContentChecksum(chunk.checksum());
+    private static Wire.SnapshotOffer.Builder wire(PeerMessage.SnapshotOffer offer) {
+        var membership = offer.metadata().membership();
+        var wire =
+                Wire.SnapshotOffer.newBuilder()
+                        .setTerm(offer.term())
+                        .setId(wire(offer.id()))
+                        .setMembershipEntry(wire(membership.id()))
+                        .setMembership(
+                                ByteString.copyFrom(
+                                        MembershipFormat.encode(membership.membership())))
+                        .setBlockBytesMax(offer.blockBytesMax());
+        var manifest = offer.manifest();
+        if (manifest != null) {
+            wire.getManifestBuilder().setName(manifest.name()).setBytes(manifest.bytes());
+        }
+        return wire;
     }
 
     private static Wire.SnapshotAck.Builder wire(SnapshotAck ack) {
-        return Wire.SnapshotAck.newBuilder()
-                .setTerm(ack.term())
-                .setId(wire(ack.id()))
-                .setReceived(ack.received())
-                .setNewestIndex(ack.latestIndex())
-                .setOutcome(wire(ack.outcome()))
-                .setFilesMissing(ack.outcome() == SnapshotAck.Outcome.FILES_MISSING);
-    }
-
-    private static Wire.SnapshotAck.Outcome wire(SnapshotAck.Outcome outcome) {
-        return switch (outcome) {
-            case RECEIVED -> Wire.SnapshotAck.Outcome.RECEIVED;
-            case MISSING, FILES_MISSING -> Wire.SnapshotAck.Outcome.MISSING;
-            case COMPLETE -> Wire.SnapshotAck.Outcome.COMPLETE;
-            case REJECTED -> Wire.SnapshotAck.Outcome.REJECTED;
-        };
-    }
-
-    private static Wire.FileChunk.Builder wire(PeerMessage.FileChunk chunk) {
-        return Wire.FileChunk.newBuilder()
-                .setOffer(wire(chunk.offer()))
-                .setPosition(chunk.position())
-                .setContentBytes(chunk.content().remaining())
-                .setContentChecksum(chunk.checksum());
-    }
-
-    private static Wire.FileAck.Builder wire(PeerMessage.FileAck ack) {
-        return Wire.FileAck.newBuilder()
-                .setOffer(wire(ack.offer()))
-                .setReceived(ack.received())
-                .setOutcome(wire(ack.outcome()))
-                .setLackingBytes(ack.lackingBytes());
-    }
-
-    private static Wire.FileOffer.Builder wire(PeerMessage.FileOffer offer) {
-        return Wire.FileOffer.newBuilder()
-                .setTerm(offer.term())
-                .setSnapshot(wire(offer.snapshot()))
-                .setListBytes(offer.listBytes())
-                .setBytes(offer.bytes())
-                .setListChecksum(offer.listChecksum());
+        var id = ack.id();
+        var wire =
+                Wire.SnapshotAck.newBuilder()
+                        .setTerm(ack.term())
+                        .setLatestIndex(ack.latestIndex())
+                        .setReceivedBytes(ack.receivedBytes())
+                        .setFailed(ack.hasFailed());
+        return id == null ? wire : wire.setId(wire(id));
     }
 
     private static Wire.BlockRequest.Builder wire(PeerMessage.BlockRequest request) {
         return Wire.BlockRequest.newBuilder()
                 .setFile(request.file())
                 .setPosition(request.position())
-                .setLength(request.length());
+                .setLength(request.length())
+                .setBulk(request.isBulk());
     }
 
     private static Wire.SnapshotId.Builder wire(SnapshotId id) {

@@ -84,7 +84,7 @@ final class FileTransfer implements StateFiles {
     private final class Sender implements Outgoing {
         private final Pin pin = files.pin();
         private final Map<File, RevisionFile> offered = new LinkedHashMap<>();
-        private @Nullable File verified;
+        private final Set<File> verified = new HashSet<>();
 
         Sender(List<RevisionFile> finished) {
             finished.forEach(
@@ -100,9 +100,9 @@ final class FileTransfer implements StateFiles {
         @Override
         public void read(File file, long position, ByteBuffer target) throws IOException {
             var source = requireNonNull(offered.get(file));
-            if (!file.equals(verified)) {
+            if (!verified.contains(file)) {
                 source.verify();
-                verified = file;
+                verified.add(file);
             }
             source.read(position, target);
         }
