@@ -35,6 +35,9 @@ public final class OtherFiles {
     /// Enough for a block table, and for the window of a scan with its read-ahead.
     private static final int CACHED_BLOCKS_MIN = 32;
 
+    /// About 40,000 files. A longer one would evict its own first blocks, and never be complete.
+    private static final int MANIFEST_BYTES_MAX = CACHED_BLOCKS_MIN * BLOCK_BYTES_MAX;
+
     private final Reader reader;
     private final Map<Block, CompletableFuture<ByteBuffer>> blocks = new LinkedHashMap<>();
 
@@ -126,6 +129,9 @@ public final class OtherFiles {
     Map<FileName, DiskFile> overlapping(FileName range) throws IOException {
         var text = new StringBuilder();
         for (var isFull = true; isFull; ) {
+            if (text.length() >= MANIFEST_BYTES_MAX) {
+                throw new IOException("its list of files is too long");
+            }
             var block = new Block(range.with(MANIFEST), text.length());
             var content = content(List.of(request(block))).getFirst();
             isFull = content.remaining() == BLOCK_BYTES_MAX;
