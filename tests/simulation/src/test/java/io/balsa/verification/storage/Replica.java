@@ -7,6 +7,7 @@ import io.balsa.kv.store.StoreOptions;
 import io.balsa.kv.store.codec.CommandFormat;
 import io.balsa.kv.store.command.Command;
 import io.balsa.kv.store.files.OtherFiles;
+import io.balsa.kv.store.files.Rebuild;
 import io.balsa.kv.store.model.Bytes;
 import io.balsa.kv.store.model.Compare;
 import io.balsa.kv.store.model.KeyChange;
@@ -29,6 +30,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// A store on a simulated disk, with what a Raft node would keep for it: a log, and the latest
@@ -40,6 +43,9 @@ final class Replica {
     final SimulatedDisk disk;
     KvStore store;
 
+    /// See [ObservedDisk].
+    ObjIntConsumer<String> beforeRead = (_, _) -> {};
+
     private final List<Command> log;
     private int applied;
     private byte[] snapshot = {};
@@ -48,7 +54,12 @@ final class Replica {
     Replica(List<Command> log, long seed) {
         this.log = log;
         this.disk = new SimulatedDisk(new SplittableRandom(seed));
-        this.store = new KvStore(disk, OPTIONS);
+        this.store = newStore();
+    }
+
+    private KvStore newStore() {
+        return new KvStore(
+                new ObservedDisk(disk, (name, bytes) -> beforeRead.accept(name, bytes)), OPTIONS);
     }
 
     /// Writes to hot and cold keys, some of which depend on values, and compactions.
@@ -138,34 +149,35 @@ final class Replica {
 
     /// Tries once to repair each damaged file. Returns what is still unreadable.
     List<ValueAddress.Range> repair(Replica... others) throws IOException {
-        var unreadable = new ArrayList<ValueAddress.Range>();
+        Supplier<List<OtherFiles>> files =
+                () -> Stream.of(others).map(other -> new OtherFiles(other::serve)).toList();
+        return rebuildEach(files).stream().flatMap(each -> each.unreadable().stream()).toList();
+    }
+
+    /// The same, with the outcome of each attempt.
+    List<Rebuild.Outcome> rebuildEach(Supplier<List<OtherFiles>> others) throws IOException {
+        var outcomes = new ArrayList<Rebuild.Outcome>();
         var tried = new HashSet<String>();
         for (var names = store.upkeep().recheck();
                 !tried.containsAll(names);
                 names = store.upkeep().recheck()) {
             var name = names.stream().filter(tried::add).findFirst().orElseThrow();
-            try (var rebuild =
-                    requireNonNull(
-                            store.upkeep()
-                                    .rebuild(
-                                            name,
-                                            Stream.of(others).map(Replica::files).toList()))) {
-                unreadable.addAll(requireNonNull(rebuild.advance(Integer.MAX_VALUE)).unreadable());
+            try (var rebuild = requireNonNull(store.upkeep().rebuild(name, others.get()))) {
+                outcomes.add(requireNonNull(rebuild.advance(Integer.MAX_VALUE)));
             }
         }
-        return unreadable;
+        return outcomes;
     }
 
-    private OtherFiles files() {
-        return new OtherFiles((file, position, bytes) -> {
-            try {
-                var content = ByteBuffer.allocate(bytes);
-                store.files().read(file, position, content);
-                return CompletableFuture.completedFuture(content.flip());
-            } catch (IOException failure) {
-                return CompletableFuture.failedFuture(failure);
-            }
-        });
+    /// See [OtherFiles.Reader].
+    CompletableFuture<ByteBuffer> serve(String file, long position, int bytes) {
+        try {
+            var content = ByteBuffer.allocate(bytes);
+            store.files().read(file, position, content);
+            return CompletableFuture.completedFuture(content.flip());
+        } catch (IOException failure) {
+            return CompletableFuture.failedFuture(failure);
+        }
     }
 
     /// Marks all files that are damaged.
@@ -203,7 +215,7 @@ final class Replica {
 
     /// Starts again after `kill -9`, which loses buffers but nothing that was written.
     void restartProcess() throws IOException {
-        store = new KvStore(disk, OPTIONS);
+        store = newStore();
         restore();
     }
 
