@@ -27,7 +27,7 @@ autopilot-seeds | | ./balsa simulate --autopilot --seed $seed --seeds $((200 * s
 backup-seeds    | | ./balsa simulate --backup --seed $seed --seeds $((200 * scale))
 races           | | tests tests/simulation RacesTest -Drace.interleavings=$((1000 * scale))
 mutants         | | tests tests/simulation MutantsTest -Pmutants -Dsim.first=$seed -Dmutants.every=$((20 / scale))
-fuzz            | | tests server/app "Mutated*Test,Malformed*Test" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
+fuzz            | | tests server/app,tests/simulation "Mutated*Test,Malformed*Test" -Dmutations.seed=$seed -Dmutations.seconds=$((5 * scale))
 model-seeds     | | tests server/store,raft/testkit ChurnTest,ModelTest,CrashPointsTest,SharedLogFaultsTest -Dsim.first=$seed
 exhaustive      | | tests tests/simulation ExhaustiveSoakTest -Psoak -Dsim.first=$seed -Dsim.seeds=$scale
 chaos           | root ip nft mkfs go | chaos -Dchaos.members=5 -Dchaos.seed=$seed -Dchaos.storage=$(pick same mixed) -Dchaos.seconds=$((90 * scale))
