@@ -172,7 +172,7 @@ class CorruptDataIT {
     }
 
     @Test
-    void aMemberWithoutOthersStartsWithDamagedRevisionFiles() throws Exception {
+    void aMemberWithoutOthersServesTheValuesBehindADamagedRecord() throws Exception {
         var settings = new HashMap<>(TestMembers.settings(members.directory()));
         takeSnapshotsOften(settings);
         var server = members.start(settings);
@@ -187,5 +187,9 @@ class CorruptDataIT {
 
         TestMembers.awaitLeader(restarted);
         put(restarted, "b");
+        var behind = allKeys().toBuilder().setKey(ByteString.copyFromUtf8("a1")).build();
+        assertThat(KVGrpc.newBlockingStub(members.channel(restarted)).range(behind).getKvsList())
+                .hasSize(2 * KEYS - 1)
+                .allMatch(keyValue -> keyValue.getValue().equals(VALUE));
     }
 }
