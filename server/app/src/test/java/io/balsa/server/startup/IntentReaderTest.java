@@ -42,17 +42,6 @@ class IntentReaderTest {
         return new IntentReader(config, null).intent(new SplittableRandom());
     }
 
-    @ParameterizedTest
-    @CsvSource({"production, true", "balsa, true", "staging, false"})
-    void joinsNoClusterWithAnotherNameUnlessItWasGivenNone(String name, boolean joins)
-            throws Exception {
-        var cluster = intent(config("a", "cluster.name=production")).newCluster();
-        var joining = intent(config("b", "cluster.join_addrs=127.0.0.1:1 cluster.name=" + name));
-
-        var joinsAny = ((Intent.Discovery) joining.way()).joinsAnyName();
-        assertThat(joinsAny || joining.hasNameOf(cluster)).isEqualTo(joins);
-    }
-
     @Test
     void initialMembersAgreeWhateverTheOrderOfTheirLists() throws Exception {
         var a = initial("a", LIST);

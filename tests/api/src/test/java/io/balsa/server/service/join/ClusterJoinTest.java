@@ -24,6 +24,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
 import java.io.IOException;
@@ -50,11 +53,15 @@ class ClusterJoinTest {
 
     /// Starts a process without data and without an id.
     private SimulatedServer start(String name, Address own, Map<String, String> way) {
+        return members.start(settings(name, own, way));
+    }
+
+    private static Map<String, String> settings(String name, Address own, Map<String, String> way) {
         var settings = new HashMap<>(way);
         settings.put("node.name", name);
         settings.put("node.listen_addr", own.toString());
         settings.put("http.listen_addr", own.withPort(own.port() + 10_000).toString());
-        return members.start(settings);
+        return settings;
     }
 
     private SimulatedServer listed(List<SimulatedServer> servers, Address own, boolean isAdded) {
@@ -205,6 +212,62 @@ class ClusterJoinTest {
         assertFails(asAdded(servers.subList(0, 1), lost), error);
         assertFails(add(servers, "c", lost, ""), error);
         assertFails(listed(servers.subList(0, 2), lost, false), error);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"production, true", "balsa, true", "staging, false"})
+    void joinsNoClusterWithAnotherNameUnlessItWasGivenNone(String name, boolean joins) {
+        var server = members.alone(Map.of("cluster.name", "production"));
+        var peer = SimulatedCluster.peerAddress(1);
+
+        var process = start("d", OWN, Map.of("cluster.join_addrs", peer, "cluster.name", name));
+        members.advance(Duration.ofSeconds(10));
+
+        assertThat(server.state().membership().members()).hasSize(joins ? 2 : 1);
+        assertThat(process.reasonForWaiting().contains("another name")).isEqualTo(!joins);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cluster.initial_members=nonsense",
+                "cluster.initial_members=d=http://10.0.0.4:2380",
+                "cluster.initial_members=x=https://x:1 cluster.join=true",
+                "cluster.join_addrs=127.0.0.1:1",
+                "cluster.bootstrap=true cluster.name=another"
+            })
+    void aMemberWithDataTakesItsIdsFromThereAndBootstrapsNothing(String changed) {
+        var server = members.alone();
+        var member = add(List.of(server), "d", OWN, "");
+        members.await(() -> member.isUp() && member.state().appliedIndex() > 0);
+        members.stop(member);
+        var way = new HashMap<String, String>();
+        for (var setting : changed.split(" ", -1)) {
+            way.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
+        }
+        member.configure(settings("d", OWN, way));
+
+        member.start();
+
+        members.await(() -> member.isUp() && server.id().equals(member.state().leader()));
+        assertThat(member.identity()).isEqualTo(identity(server, 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void theFirstMemberStillBootstrapsAfterACrashDuringItsFirstStart(int size) {
+        for (var operations = 0; operations < 8; operations++) {
+            var others = new VirtualMembers(operations);
+            var first = others.add(VirtualMembers.settings(1, size, Map.of()));
+            first.startAndFail(operations);
+
+            first.start();
+            for (var id = 2; id <= size; id++) {
+                others.start(VirtualMembers.settings(id, size, Map.of()));
+            }
+
+            others.awaitLeader(first);
+        }
     }
 
     @Test
