@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -51,6 +52,10 @@ class DataCommandIT {
     }
 
     private Server start(String log) throws Exception {
+        return start(log, 1_000);
+    }
+
+    private Server start(String log, int retainedEntries) throws Exception {
         var settings =
                 Map.of(
                         "node.data_dir",
@@ -63,6 +68,8 @@ class DataCommandIT {
                         "true",
                         "snapshot.entries_max",
                         "" + SNAPSHOT_ENTRIES,
+                        "raft.log_retention_entries",
+                        "" + retainedEntries,
                         "storage.log",
                         log);
         return cluster.keep(Server.start(ConfigReader.withoutFile(settings)));
@@ -177,13 +184,10 @@ class DataCommandIT {
     /// The member's last revision file must be cut back to its snapshot, and its log replayed.
     @Test
     void savesAMemberWithoutChangingItsRevisionFiles() throws Exception {
-        var server = start("segmented");
+        var server = start("segmented", 0);
         var address = TestCluster.endpoint(server);
-        TestCluster.await(() -> TestCluster.leads(server));
-        for (var i = 0; i < SNAPSHOT_ENTRIES; i++) {
-            assertThat(CliRunner.run("put", "shape", "" + i, "-e", address).exitCode()).isZero();
-        }
-        TestCluster.await(() -> server.state().log().snapshot().index() > 0);
+        putUntilASnapshot(server);
+        TestCluster.await(() -> server.state().log().purged().index() > 0);
         var large = "x".repeat(100_000);
         assertThat(CliRunner.run("put", "size", large, "-e", address).exitCode()).isZero();
         server.close();
@@ -196,6 +200,15 @@ class DataCommandIT {
         assertThat(Files.readString(file, ISO_8859_1)).contains("blue", large);
         assertThat(revisionFiles()).isNotEmpty().isEqualTo(before);
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("data", "saved.db");
+    }
+
+    private static void putUntilASnapshot(Server server) throws Exception {
+        var address = TestCluster.endpoint(server);
+        TestCluster.await(() -> TestCluster.leads(server));
+        for (var i = 0; i < SNAPSHOT_ENTRIES; i++) {
+            assertThat(CliRunner.run("put", "shape", "" + i, "-e", address).exitCode()).isZero();
+        }
+        TestCluster.await(() -> server.state().log().snapshot().index() > 0);
     }
 
     private Map<Path, String> revisionFiles() throws IOException {
@@ -313,6 +326,48 @@ class DataCommandIT {
         assertThat(saved.err()).contains("missing: log entries");
         assertThat(Files.readString(directory.resolve("b.db"), ISO_8859_1))
                 .contains("color", "blue");
+    }
+
+    @Test
+    void salvagesTheValuesOfAMissingFileFromALogThatHasAllEntries() throws Exception {
+        var server = start("segmented");
+        putUntilASnapshot(server);
+        server.close();
+        FileDisk.deleteDirectory(Path.of(data, "revisions"));
+
+        assertThat(salvage(data)).doesNotContain("missing");
+        assertThat(salvaged()).contains("color", "blue");
+    }
+
+    @Test
+    void salvagesAValueThatWasDeclaredLostFromTheEntryThatWroteIt() throws Exception {
+        var server = start("segmented");
+        putUntilASnapshot(server);
+        server.close();
+        var file = revisionFiles().keySet().iterator().next();
+        flipABit(file, Files.readString(file, ISO_8859_1).indexOf("blue"));
+        server = start("segmented");
+        var address = TestCluster.endpoint(server);
+        TestCluster.await(
+                () -> CliRunner.run("get", "color", "-e", address).err().contains("value is lost"));
+        server.close();
+
+        assertThat(salvage(data)).doesNotContain("missing");
+        assertThat(salvaged()).contains("color", "blue");
+    }
+
+    /// Returns the standard error.
+    private String salvage(String... directories) throws IOException {
+        var file = directory.resolve("salvaged.db");
+        Files.deleteIfExists(file);
+        var arguments = new ArrayList<>(List.of("data", "salvage"));
+        arguments.addAll(List.of(directories));
+        arguments.add(file.toString());
+        return CliRunner.run(arguments.toArray(String[]::new)).err();
+    }
+
+    private String salvaged() throws IOException {
+        return Files.readString(directory.resolve("salvaged.db"), ISO_8859_1);
     }
 
     private String copyOfData() throws IOException {

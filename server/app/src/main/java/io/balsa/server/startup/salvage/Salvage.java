@@ -47,8 +47,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// Saves all that is readable in the data of stopped members: the latest intact snapshot, each
-/// value from any member that has it, and then the [SalvagedLog]. Without a snapshot, and without a
-/// log that needs none, it saves the [LatestInFiles].
+/// value from any member that has it, and then the [SalvagedLog]. A log that has all entries
+/// replaces the snapshot and the revision files. With neither, it saves the [LatestInFiles].
 ///
 /// The last entries may never have been committed. If the other members are permanently lost there
 /// is no way to tell, and keeping them loses no acknowledged write.
@@ -86,7 +86,9 @@ public final class Salvage {
         }
         try (var parts = new OpenResources()) {
             progress.report("reading the index for", 0);
-            var base = latestSnapshot(sources, parts);
+            var log = parts.add(new SalvagedLog(sources.stream().map(Source::log).toList()));
+            var snapshot = latestSnapshot(sources, parts);
+            var base = snapshot == null || log.hasAllUpTo(snapshot.last) ? null : snapshot;
             var salvage =
                     new Salvage(
                             temporaryStore(
@@ -96,12 +98,13 @@ public final class Salvage {
             if (base != null) {
                 salvage.restore(base, sources);
             }
-            var logs = sources.stream().map(Source::log).toList();
-            var log = parts.add(new SalvagedLog(logs, salvage.last.index()));
-            if (base == null && log.needsSnapshot()) {
+            if (snapshot == null && log.needsSnapshot()) {
                 salvage.restoreFromFiles(sources, parts.add(new LatestInFiles()));
             } else {
+                var unreadable = salvage.store.upkeep().lost();
                 salvage.replay(log, sources, progress);
+                // What these entries have declared lost was found, or they have written it again.
+                salvage.store.upkeep().setLost(unreadable);
             }
             salvage.listLostKeys();
             new SnapshotWriter(salvage.store.content(), cluster, salvage.last, progress)

@@ -1,7 +1,5 @@
 package io.balsa.server.startup.salvage;
 
-import static java.util.Objects.requireNonNull;
-
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.Entry;
@@ -67,8 +65,7 @@ final class SalvagedLog implements Closeable {
         }
     }
 
-    /// @param covered the entries up to this index are not needed
-    SalvagedLog(List<LogFiles> members, long covered) throws IOException {
+    SalvagedLog(List<LogFiles> members) throws IOException {
         for (var files : members) {
             try {
                 if (files.exists()) {
@@ -78,7 +75,7 @@ final class SalvagedLog implements Closeable {
                     isProven |= !store.recovery().ballot().unproven();
                 }
             } catch (CorruptLogException _) {
-                logs.add(new Log(null, intactEntries(files, covered)));
+                logs.add(new Log(null, intactEntries(files)));
                 isProven |= logs.getLast().last().equals(files.lastEntry());
             }
         }
@@ -87,21 +84,18 @@ final class SalvagedLog implements Closeable {
                         .thenComparingLong(log -> -log.last().index()));
     }
 
-    private static NavigableMap<Long, Entry> intactEntries(LogFiles files, long covered)
-            throws IOException {
+    private static NavigableMap<Long, Entry> intactEntries(LogFiles files) throws IOException {
         var entries = new TreeMap<Long, Entry>();
         if (files instanceof SegmentFiles segments) {
             IntactEntries.scan(
                     segments.disk(),
                     entry -> {
                         entries.tailMap(entry.id().index()).clear(); // It has replaced them.
-                        if (entry.id().index() >= covered) {
-                            var payload =
-                                    ByteBuffer.allocate(entry.payloadBytes()).put(entry.payload());
-                            entries.put(
-                                    entry.id().index(),
-                                    new Entry(entry.id(), entry.kind(), payload.flip()));
-                        }
+                        var payload =
+                                ByteBuffer.allocate(entry.payloadBytes()).put(entry.payload());
+                        entries.put(
+                                entry.id().index(),
+                                new Entry(entry.id(), entry.kind(), payload.flip()));
                     });
         }
         return entries;
@@ -118,6 +112,18 @@ final class SalvagedLog implements Closeable {
         return lastIndex() == 0 || (store != null && store.recovery().log().previous().index() > 0);
     }
 
+    /// Whether it has every entry from the first one to `last`, and so can replace that snapshot.
+    boolean hasAllUpTo(EntryId last) throws IOException {
+        for (var entries = from(1);
+                !entries.isEmpty();
+                entries = from(entries.getLast().id().index() + 1)) {
+            if (entries.getLast().id().index() >= last.index()) {
+                return entries.stream().anyMatch(entry -> entry.id().equals(last));
+            }
+        }
+        return false;
+    }
+
     long lastIndex() {
         return logs.isEmpty() ? 0 : logs.getFirst().last().index();
     }
@@ -126,15 +132,24 @@ final class SalvagedLog implements Closeable {
     /// end.
     List<Entry> after(long index) throws IOException {
         for (var next = index + 1; next <= lastIndex(); next++) {
-            var anchor = requireNonNull(logs.getFirst().knownFrom(next));
-            for (var i = 0; i < logs.size(); i++) {
-                var log = logs.get(i);
-                var entries = log.read(next, i == 0 ? lastIndex() : anchor.index());
-                if (!entries.isEmpty()
-                        && (anchor.equals(log.knownFrom(anchor.index()))
-                                || entries.getFirst().id().term() == anchor.term())) {
-                    return entries;
-                }
+            var entries = from(next);
+            if (!entries.isEmpty()) {
+                return entries;
+            }
+        }
+        return List.of();
+    }
+
+    /// Some consecutive entries; empty if no log has `next`.
+    private List<Entry> from(long next) throws IOException {
+        var anchor = logs.isEmpty() ? null : logs.getFirst().knownFrom(next);
+        for (var i = 0; anchor != null && i < logs.size(); i++) {
+            var log = logs.get(i);
+            var entries = log.read(next, i == 0 ? lastIndex() : anchor.index());
+            if (!entries.isEmpty()
+                    && (anchor.equals(log.knownFrom(anchor.index()))
+                            || entries.getFirst().id().term() == anchor.term())) {
+                return entries;
             }
         }
         return List.of();

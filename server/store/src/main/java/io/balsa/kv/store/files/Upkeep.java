@@ -234,6 +234,11 @@ public final class Upkeep implements Closeable {
         return files.lost();
     }
 
+    /// Revokes all other declarations, in a salvaged store that applies no more commands.
+    public void setLost(LostChanges unreadable) {
+        files.setLost(unreadable);
+    }
+
     /// Whether a file is known to be damaged or missing. Thread-safe.
     public boolean isDamaged() {
         return files.isDamaged();
