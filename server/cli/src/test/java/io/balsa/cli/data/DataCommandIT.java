@@ -6,12 +6,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.balsa.cli.CliRunner;
 import io.balsa.cli.terminal.ExitCode;
+import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.core.Membership;
 import io.balsa.raft.core.MembershipEntry;
 import io.balsa.raft.core.SnapshotMetadata;
+import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.disk.FileDisk;
+import io.balsa.raft.log.repair.SegmentFiles;
+import io.balsa.raft.log.segment.SegmentedLog;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.server.Server;
 import io.balsa.server.config.ConfigReader;
@@ -354,6 +358,19 @@ class DataCommandIT {
 
         assertThat(salvage(data)).doesNotContain("missing");
         assertThat(salvaged()).contains("color", "blue");
+    }
+
+    @Test
+    void warnsOfMissingWritesIfNoMemberHasCaughtUpSinceItsRepair() throws IOException {
+        var copy = copyOfData();
+        var segments = FileDisk.open(Path.of(data, "log"));
+        try (var log = new SegmentFiles(segments, SegmentedLog.SEGMENT_BYTES).open()) {
+            var ballot = log.recovery().ballot().withCorruption(Ballot.UNKNOWN);
+            log.write(new LogWrite(ballot, log.recovery().log().lastIndex(), List.of()));
+        }
+
+        assertThat(salvage(data)).contains("missing: perhaps the latest writes");
+        assertThat(salvage(data, copy)).doesNotContain("missing");
     }
 
     /// Returns the standard error.
