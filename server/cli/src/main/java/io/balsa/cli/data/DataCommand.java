@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -63,10 +64,22 @@ public final class DataCommand {
             DataDirectory directory, LogDirectories logs, FileDisk snapshots, FileDisk revisions)
             implements AutoCloseable {
         static Disks open(Path path) throws IOException {
+            return of(DataDirectory.openExisting(root(path)));
+        }
+
+        static Path root(Path path) {
             var inEtcdLayout = new EtcdDataDirectory(path, null).data();
-            var directory =
-                    DataDirectory.openExisting(
-                            DataDirectory.exists(inEtcdLayout) ? inEtcdLayout : path);
+            return hasData(inEtcdLayout) ? inEtcdLayout : path;
+        }
+
+        /// Whether it is a data directory, even one that has lost its FORMAT file.
+        static boolean hasData(Path root) {
+            return DataDirectory.exists(root)
+                    || Files.isDirectory(root.resolve(Subdirectories.SNAPSHOTS))
+                    || Files.isDirectory(root.resolve(Subdirectories.REVISIONS));
+        }
+
+        static Disks of(DataDirectory directory) throws IOException {
             var logs = new LogDirectories(directory, SegmentedLog.SEGMENT_BYTES);
             return new Disks(
                     directory,

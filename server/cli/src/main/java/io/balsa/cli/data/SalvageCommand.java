@@ -2,12 +2,14 @@ package io.balsa.cli.data;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.cli.data.DataCommand.Disks;
 import io.balsa.cli.snapshot.FileProgress;
 import io.balsa.cli.snapshot.SnapshotSummary;
 import io.balsa.cli.terminal.ExitCode;
 import io.balsa.cli.terminal.OutputFormat;
 import io.balsa.cli.terminal.OutputOption;
 import io.balsa.cli.terminal.ProgressBar;
+import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.disk.DataDirectory;
 import io.balsa.server.startup.directory.Subdirectories;
 import io.balsa.server.startup.salvage.Salvage;
@@ -46,7 +48,7 @@ final class SalvageCommand implements Callable<Integer> {
 
     @Mixin private OutputOption output = new OutputOption();
 
-    private List<String> missing = List.of();
+    private final List<String> missing = new ArrayList<>();
 
     @Override
     public Integer call() {
@@ -64,23 +66,26 @@ final class SalvageCommand implements Callable<Integer> {
 
     private void writeWithProgress(OutputStream out) throws IOException {
         var progress = new FileProgress(paths.getLast());
-        missing =
+        missing.addAll(
                 ProgressBar.to(spec.commandLine().getErr())
-                        .during(progress::step, () -> writeTo(out, progress));
+                        .during(progress::step, () -> writeTo(out, progress)));
     }
 
     private List<String> writeTo(OutputStream out, FileProgress progress) throws IOException {
-        var opened = new ArrayList<DataCommand.Disks>();
+        var opened = new ArrayList<Disks>();
         try {
             var sources = new ArrayList<Salvage.Source>();
             for (var path : paths.subList(0, paths.size() - 1)) {
-                var disks = DataCommand.Disks.open(path);
+                var root = Disks.root(path);
+                var cluster = clusterOf(root);
+                var disks =
+                        Disks.hasData(root)
+                                ? Disks.of(DataDirectory.openUnchecked(root))
+                                : Disks.open(root);
                 opened.add(disks);
                 sources.add(
                         new Salvage.Source(
-                                DataDirectory.ownerOf(disks.directory().path())
-                                        .orElseThrow()
-                                        .cluster(),
+                                cluster,
                                 disks.logs().files(disks.kind()),
                                 disks.snapshots(),
                                 disks.revisions(),
@@ -93,5 +98,22 @@ final class SalvageCommand implements Callable<Integer> {
                 disks.close();
             }
         }
+    }
+
+    /// Returns 0, and says so, if the directory no longer tells.
+    private long clusterOf(Path root) throws IOException {
+        try {
+            var owner = DataDirectory.ownerOf(root);
+            if (owner.isPresent()) {
+                return owner.get().cluster();
+            }
+        } catch (CorruptLogException _) {
+            // As if it were missing.
+        }
+        missing.add(
+                ("the cluster ID of %s, whose FORMAT file is missing or damaged: make sure that all"
+                                + " directories are of one cluster, and keep its members stopped")
+                        .formatted(root));
+        return 0;
     }
 }

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -358,6 +360,32 @@ class DataCommandIT {
 
         assertThat(salvage(data)).doesNotContain("missing");
         assertThat(salvaged()).contains("color", "blue");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void salvagesADirectoryWithoutAnIntactFormatFileAndSaysSo(boolean isDeleted)
+            throws IOException {
+        var copy = copyOfData();
+        Files.writeString(Path.of(data, "FORMAT"), "damaged");
+        if (isDeleted) {
+            Files.delete(Path.of(data, "FORMAT"));
+        }
+
+        assertThat(salvage(data)).contains("missing: the cluster ID of " + data);
+        assertThat(salvaged()).contains("color", "blue");
+        assertThat(salvage(data, copy)).contains("cluster ID of " + data).doesNotContain(copy);
+        assertThat(salvage(directory.toString())).contains("not a data directory");
+    }
+
+    @Test
+    void salvagesNoDirectoriesOfDifferentClusters() throws IOException {
+        var unknown = data;
+        var copy = copyOfData();
+        restore();
+        Files.delete(Path.of(unknown, "FORMAT"));
+
+        assertThat(salvage(unknown, copy, data)).contains("different clusters");
     }
 
     @Test

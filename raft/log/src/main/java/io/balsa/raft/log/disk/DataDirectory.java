@@ -115,7 +115,14 @@ public final class DataDirectory implements AutoCloseable {
             throw new IOException("it has no file " + FORMAT + ", so it is not a data directory");
         }
         checkVersion(path, Identity.parse(file, Files.readAllBytes(file)));
-        return new DataDirectory(path, lock(path), false);
+        return openUnchecked(path);
+    }
+
+    /// Opens an existing directory without reading its FORMAT file, which may be missing.
+    ///
+    /// @throws IOException when it is in use
+    public static DataDirectory openUnchecked(Path root) throws IOException {
+        return new DataDirectory(root.toAbsolutePath().normalize(), lock(root), false);
     }
 
     /// Whether a member has ever used `root` as its data directory.

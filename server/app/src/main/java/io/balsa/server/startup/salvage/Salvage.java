@@ -63,6 +63,8 @@ public final class Salvage {
     private boolean isBridged;
 
     /// The data directory of one member.
+    ///
+    /// @param cluster 0 if it is not known
     public record Source(
             long cluster, LogFiles log, Disk snapshots, Disk revisions, Disk recovery) {}
 
@@ -80,8 +82,13 @@ public final class Salvage {
     public static List<String> write(
             List<Source> sources, Path scratch, OutputStream out, Progress progress)
             throws IOException {
-        var cluster = sources.getFirst().cluster;
-        if (sources.stream().anyMatch(source -> source.cluster != cluster)) {
+        var cluster =
+                sources.stream()
+                        .mapToLong(Source::cluster)
+                        .filter(id -> id != 0)
+                        .findAny()
+                        .orElse(0);
+        if (sources.stream().anyMatch(source -> source.cluster != cluster && source.cluster != 0)) {
             throw new IOException("the directories belong to different clusters");
         }
         try (var parts = new OpenResources()) {
