@@ -58,10 +58,10 @@ class DataCommandIT {
     }
 
     private Server start(String log) throws Exception {
-        return start(log, 1_000);
+        return start(log, "cluster.force_new", "false");
     }
 
-    private Server start(String log, int retainedEntries) throws Exception {
+    private Server start(String log, String setting, String value) throws Exception {
         var settings =
                 Map.of(
                         "node.data_dir",
@@ -74,8 +74,8 @@ class DataCommandIT {
                         "true",
                         "snapshot.entries_max",
                         "" + SNAPSHOT_ENTRIES,
-                        "raft.log_retention_entries",
-                        "" + retainedEntries,
+                        setting,
+                        value,
                         "storage.log",
                         log);
         return cluster.keep(Server.start(ConfigReader.withoutFile(settings)));
@@ -190,7 +190,7 @@ class DataCommandIT {
     /// The member's last revision file must be cut back to its snapshot, and its log replayed.
     @Test
     void savesAMemberWithoutChangingItsRevisionFiles() throws Exception {
-        var server = start("segmented", 0);
+        var server = start("segmented", "raft.log_retention_entries", "0");
         var address = TestCluster.endpoint(server);
         putUntilASnapshot(server);
         TestCluster.await(() -> server.state().log().purged().index() > 0);
@@ -399,6 +399,29 @@ class DataCommandIT {
 
         assertThat(salvage(data)).contains("missing: perhaps the latest writes");
         assertThat(salvage(data, copy)).doesNotContain("missing");
+    }
+
+    @Test
+    void salvagesWhatAForcedMemberHadOnlyInItsRevisionFiles() throws Exception {
+        var server = start("segmented");
+        putUntilASnapshot(server);
+        var put = CliRunner.run("put", "size", "large", "-e", TestCluster.endpoint(server));
+        assertThat(put.exitCode()).isZero();
+        server.close();
+        FileDisk.deleteDirectory(Path.of(data, "log"));
+
+        var forced = start("segmented", "cluster.force_new", "true");
+        TestCluster.await(() -> TestCluster.leads(forced));
+        forced.close();
+
+        var kept = Files.createDirectories(directory.resolve("kept/revisions"));
+        try (var files = Files.newDirectoryStream(Path.of(data, "recovery"), "*.{rev,tail}")) {
+            for (var file : files) {
+                Files.move(file, kept.resolve(file.getFileName()));
+            }
+        }
+        assertThat(salvage(directory.resolve("kept").toString())).doesNotContain("cannot");
+        assertThat(salvaged()).contains("size", "large");
     }
 
     /// Returns the standard error.

@@ -2,11 +2,14 @@ package io.balsa.server.service.lifecycle;
 
 import static java.util.Objects.requireNonNull;
 
+import io.balsa.kv.store.files.Checkpoint;
+import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.raft.core.Ballot;
 import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.repair.MemberStores;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
+import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.transport.Identity;
 import io.balsa.server.service.lifecycle.Holdings.Damage;
 import io.balsa.server.service.lifecycle.Holdings.Damage.Kind;
@@ -21,12 +24,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /// The data directory of a member that has not started yet: what it holds, and the two ways to
 /// change that. Not thread-safe.
 final class Opened {
     private static final Logger LOG = LoggerFactory.getLogger(Opened.class);
+
+    private static final int COPY_BYTES = 1 << 20;
 
     private final Storage storage;
     private final RecoveryFiles files;
@@ -136,6 +142,9 @@ final class Opened {
     /// last, and the steps before it can be repeated.
     Identity force(Intent intent, Stopped disk, Machine machine) throws IOException {
         var self = disk.identity();
+        if (disk.damage() != null) {
+            keepLaterRevisions();
+        }
         var opened = stores != null ? stores : open(false);
         var forced = ForcedMembership.prepare(opened.log(), opened.snapshots()).orElse(null);
         if (forced == null) {
@@ -158,6 +167,45 @@ final class Opened {
                 Long.toHexString(cluster),
                 forced.last());
         return new Identity(cluster, self.member());
+    }
+
+    /// The start cuts the revision files back to the snapshot, and a short log cannot replay the
+    /// rest. This must precede [#open], which replaces a missing log and may so hide the damage.
+    private void keepLaterRevisions() throws IOException {
+        close();
+        Checkpoint checkpoint;
+        try (var snapshots = DiskSnapshots.open(storage.snapshots());
+                var latest = snapshots.open()) {
+            checkpoint =
+                    latest == null
+                            ? Checkpoint.NONE
+                            : StateRestoration.checkpointOf(latest.stream());
+        }
+        for (var name : checkpoint.filesBeyond(storage.revisions())) {
+            if (!storage.recovery().exists(name)) {
+                copyToRecovery(name);
+            }
+            LOG.warn(
+                    "kept recovery/{}, which may have writes that the log lacks. To read it, move"
+                            + " it to DIR/revisions/ in a new DIR, and run 'balsa data salvage' on"
+                            + " that. Otherwise delete it",
+                    name);
+        }
+    }
+
+    private void copyToRecovery(String name) throws IOException {
+        var unfinished = name + ".new";
+        try (var source = storage.revisions().open(name);
+                var target = storage.recovery().grow(unfinished)) {
+            target.truncate(0);
+            var buffer = ByteBuffer.allocate(COPY_BYTES);
+            while (target.size() < source.size()) {
+                source.read(target.size(), buffer.clear());
+                target.append(buffer.flip());
+            }
+            target.sync();
+        }
+        storage.recovery().rename(unfinished, name);
     }
 
     /// Hands the stores over to the member, with a [GuardedLog].
