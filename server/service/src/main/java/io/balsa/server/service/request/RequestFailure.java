@@ -80,7 +80,8 @@ public final class RequestFailure extends Exception {
         }
         return dropped(
                 FailureCategory.VALUE_UNAVAILABLE,
-                "this member cannot read a value (%s): use another member"
+                ("this member cannot read a value (%s): retry, on another member if there is one."
+                                + " If that keeps failing, 'balsa status' names the remedy")
                         .formatted(failure.getMessage()));
     }
 

@@ -262,6 +262,17 @@ class DamagedValuesTest {
     }
 
     @Test
+    void aFailedReadOnASoleMemberNamesARemedyThatItHas() throws IOException {
+        var server = filled(1).getFirst();
+        damage(server, 7);
+
+        assertThatThrownBy(() -> get(server, 7)).hasMessageContaining("'balsa status'");
+
+        members.advance(Duration.ofSeconds(20));
+        assertThat(problems(server)).containsExactly(Kind.VALUES_LOST);
+    }
+
+    @Test
     void aWatchThatNeedsALostValueEndsAsCompacted() throws IOException {
         var server = withALostValue();
         var watches = WatchClient.open(members, server);
