@@ -5,6 +5,8 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.Bytes;
+import io.balsa.client.ClientOptions;
 import io.balsa.server.StoreClient;
 import io.balsa.server.VirtualMembers;
 import io.balsa.server.api.etcd.WatchClient;
@@ -270,6 +272,18 @@ class DamagedValuesTest {
 
         members.advance(Duration.ofSeconds(20));
         assertThat(problems(server)).containsExactly(Kind.VALUES_LOST);
+    }
+
+    @Test
+    void aPutOfTheJavaClientOverALostValueNamesTheCallThatWorks() throws IOException {
+        var server = withALostValue();
+        var keys = members.client().javaClient(ClientOptions.of(server.address())).asyncKeys();
+
+        assertThatThrownBy(() -> members.await(keys.put(key(7), "again")))
+                .hasMessageContainingAll("value is lost", "prev_kv", "Keys.overwrite");
+
+        members.await(keys.overwrite(Bytes.of(key(7)), Bytes.of("again"), 0));
+        assertThat(get(server, 7)).isEqualTo("again");
     }
 
     @Test
