@@ -1,6 +1,7 @@
 package io.balsa.scenarios.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
@@ -18,10 +19,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
@@ -48,6 +51,11 @@ class FaultyDiskIT {
     /// merge lasts long enough to be caught, and does not fit on a nearly full disk.
     private static final int LARGE_KEYS = 600;
 
+    /// Of the size of [#LARGE_KEY].
+    private static final int VALUES = 120;
+
+    private static final int FILE_BYTES = 2 << 20;
+
     private static final String KEY_PADDING = randomText(40_000);
     private static final String LARGE_KEY = randomText(400_000);
     private static final Pattern MERGED = Pattern.compile("merged the latest snapshot");
@@ -72,7 +80,7 @@ class FaultyDiskIT {
 
     @Test
     void survivesAHungDiskAndAFullDisk() throws Exception {
-        start(USES_ROCKSDB ? 384 : 64, _ -> {});
+        start(3, USES_ROCKSDB ? 384 : 64, _ -> {});
 
         hangTheLeadersDisk();
         fillTheLeadersDisk();
@@ -83,6 +91,7 @@ class FaultyDiskIT {
     void survivesDiskFaultsDuringASnapshotMerge() throws Exception {
         // A snapshot after a few writes, and a merge after each delta.
         start(
+                3,
                 768,
                 member ->
                         member.set("snapshot.entries_max", 20).set("snapshot.max_delta_chain", 1));
@@ -104,10 +113,94 @@ class FaultyDiskIT {
         turnReadOnlyDuringAMerge();
     }
 
+    @Test
+    void aPausedFollowerCatchesUpAlthoughOldAndNewDataDoNotFitOnItsDisk() throws Exception {
+        var leader = startMostlyFull(3);
+        var follower = cluster.without(leader).getFirst();
+        assertValues(follower, "old");
+
+        follower.pause();
+        putValues(leader, "new");
+        follower.resume();
+
+        assertValues(follower, "new");
+        cluster.put(leader, "key", "second");
+        for (var member : cluster.members()) {
+            cluster.awaitResponse(member, "/health", 200, "\"health\":\"true\"");
+        }
+    }
+
+    @Test
+    void deletingAndCompactingFreesSpaceAfterAnotherFileTookTheLastByte() throws Exception {
+        var member = startMostlyFull(1);
+        var reserve = member.dataDirectory().resolve("revisions/reserve").toFile();
+        cluster.await("it holds its reserve", () -> reserve.length() >= 3 * FILE_BYTES);
+        disk(member).takeTheLastByte();
+        cluster.awaitResponse(member, "/health", 503, "NOSPACE");
+
+        var delete =
+                "{\"key\":\"%s\",\"range_end\":\"%s\"}"
+                        .formatted(MemberHttpClient.base64("v"), MemberHttpClient.base64("w"));
+        cluster.await("it deletes", () -> member.http().post("/v3/kv/deleterange", delete).isOk());
+        compact(member);
+
+        cluster.put(member, "key", LARGE_KEY);
+        cluster.awaitResponse(member, "/health", 200, "\"health\":\"true\"");
+    }
+
+    /// Fills more than half of each disk with values. Returns the leader.
+    private MemberProcess startMostlyFull(int size) throws Exception {
+        assumeFalse(USES_ROCKSDB, "RocksDB needs a larger disk");
+        start(
+                size,
+                96,
+                member ->
+                        member.set("storage.file_bytes", FILE_BYTES)
+                                .set("snapshot.bytes_max", 2 * FILE_BYTES)
+                                .set("raft.log_retention_bytes", FILE_BYTES));
+        var leader = cluster.awaitLeader();
+        putValues(leader, "old");
+        assertThat(Files.getFileStore(leader.dataDirectory()).getTotalSpace())
+                .isLessThan(2L * VALUES * LARGE_KEY.length());
+        return leader;
+    }
+
+    private void putValues(MemberProcess member, String version) throws Exception {
+        for (var i = 0; i < VALUES; i++) {
+            cluster.put(member, "value" + i, version + i + LARGE_KEY);
+            if (i % 10 == 9) {
+                compact(member);
+            }
+        }
+    }
+
+    private void assertValues(MemberProcess member, String version) throws Exception {
+        for (var i = 0; i < VALUES; i++) {
+            var key = "value" + i;
+            var expected = Optional.of(version + i + LARGE_KEY);
+            cluster.await(
+                    "member %d has the %s %s".formatted(member.id(), version, key),
+                    () -> member.http().value(key).equals(expected));
+        }
+    }
+
+    private void compact(MemberProcess member) throws Exception {
+        var read = "{\"key\":\"%s\"}".formatted(MemberHttpClient.base64("key"));
+        var response =
+                Polling.until("a read", () -> member.http().post("/v3/kv/range", read).json());
+        var compaction = "{\"revision\":%s}".formatted(response.at("/header/revision"));
+        cluster.await(
+                "it compacts",
+                () -> {
+                    var result = member.http().post("/v3/kv/compaction", compaction);
+                    return result.isOk() || result.body().contains("has been compacted");
+                });
+    }
+
     /// Small log segments make a full disk noticeable soon, and no snapshot frees space.
-    private void start(int diskMebibytes, Cluster.Setup setup) throws Exception {
+    private void start(int size, int diskMebibytes, Cluster.Setup setup) throws Exception {
         cluster.start(
-                3,
+                size,
                 member -> {
                     var disk = new LoopDisk(member.dataDirectory());
                     disks.put(member.id(), disk);

@@ -67,6 +67,11 @@ final class LoopDisk implements AutoCloseable {
         }
     }
 
+    /// Unlike [#fill], leaves nothing: ext4 rejects buffered writes while a few MiB are free.
+    void takeTheLastByte() throws IOException {
+        ShellCommand.run(List.of("sh", "-c", "! fallocate -l 1G \"$0\"", "" + ballast()));
+    }
+
     void fillExcept(long freeBytes) throws IOException {
         var usable = Files.getFileStore(mountPoint).getUsableSpace();
         run("fallocate -l " + (usable - freeBytes), ballast());
