@@ -27,6 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /// A member with a heap of 256 MB and a quota of 4 GiB never runs out of memory.
 @Tag("nightly")
 @Isolated
@@ -48,6 +51,7 @@ class SmallHeapIT {
                 it ->
                         it.useCommand(launcher)
                                 .set("raft.check_contracts", false)
+                                .set("autopilot.enabled", true)
                                 // Extends the request timeout, for deleting all keys at once.
                                 .set("raft.election_timeout_ms", 20_000)
                                 .set("raft.election_timeout_max_ms", 40_000)
@@ -84,6 +88,26 @@ class SmallHeapIT {
 
         assertThat(count()).isZero();
         assertThat(member.terminate()).isZero();
+    }
+
+    @Test
+    void aJoinerWhoseHeapIsTooSmallStopsAndIsNotPromoted() throws Exception {
+        putKeys(250_000);
+        var joiner = cluster.add(2);
+        var command = new ArrayList<>(MemberCommand.installLauncher(joiner.home(), "-Xmx90m"));
+        command.addAll(List.of("serve", "--exit-on-stdin-eof", "--name=small"));
+        command.add("--set=cluster.name=scenario");
+        command.add("--join=" + member.peerAddress());
+        command.add("--data-dir=" + joiner.dataDirectory());
+        command.add("--listen-addr=" + joiner.peerAddress());
+        command.add("--http-port=" + joiner.clientPort());
+
+        joiner.start(command);
+
+        assertThat(joiner.awaitExit()).isNotZero();
+        assertThat(joiner.log()).contains("this learner cannot hold the store");
+        putKeys(TXN_KEYS);
+        cluster.awaitResponse(member, "/health", 200, "\"health\":\"true\"");
     }
 
     private void putKeys(int keys) {
