@@ -134,6 +134,11 @@ final class FileScan {
     private ByteBuffer load(long at, int bytes) throws IOException {
         var wanted = Math.min(bytes, end - at);
         if (at < windowPosition || at + wanted > windowPosition + window.limit()) {
+            if (wanted > WINDOW_BYTES) {
+                // The record's length and the size of another member's file may both be false.
+                // This fails unless the bytes exist, before memory is allocated for them.
+                file.read(at + wanted - 1, ByteBuffer.allocate(1));
+            }
             var loaded =
                     ByteBuffer.allocate((int) Math.min(Math.max(wanted, WINDOW_BYTES), end - at));
             file.read(at, loaded);
