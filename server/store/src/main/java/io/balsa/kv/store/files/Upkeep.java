@@ -216,7 +216,8 @@ public final class Upkeep implements Closeable {
     /// Repairs all files of a store that has just been restored, and whose member is not running.
     /// What is in none of `others` is lost from then on.
     ///
-    /// @param others must not have to wait
+    /// @param others [directories][OtherFiles#on], including its own: a read error ends the use of
+    ///   the damaged file itself, whereas they retry, and go on behind an unreadable page
     public void salvage(List<OtherFiles> others) throws IOException {
         files.list().forEach(RevisionFile::recheck);
         for (var damaged = transfer.damaged(); !damaged.isEmpty(); damaged = transfer.damaged()) {
