@@ -79,7 +79,7 @@ public sealed interface Event {
     /// This member's disk stopped accepting writes, or accepts them again.
     record DiskChanged(DiskState disk) implements Event {}
 
-    /// Enables or disables automatic elections and heartbeats.
+    /// Enables or disables automatic elections, heartbeats and promotions.
     record SwitchesSet(Switches switches) implements Event {}
 
     /// A snapshot of this member's state is on its disk. Entries up to it may be purged, except

@@ -40,7 +40,8 @@ final class FollowerReplication {
                                 state.term(),
                                 entries.lastIndex(),
                                 message.stamp(),
-                                state.unprovenId()));
+                                state.unprovenId(),
+                                !state.switches().promote()));
     }
 
     /// Committed entries agree with every leader's log (§5.4), so they need no comparison.
@@ -64,7 +65,8 @@ final class FollowerReplication {
                                 matched,
                                 message.stamp(),
                                 state.unprovenId(),
-                                state.disk()));
+                                state.disk(),
+                                !state.switches().promote()));
     }
 
     void onCommitNotice(MemberId leader, Message.CommitNotice message) {

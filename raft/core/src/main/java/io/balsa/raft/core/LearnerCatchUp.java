@@ -83,15 +83,20 @@ final class LearnerCatchUp {
                 && leaderState.followers().isHealthy(learner);
     }
 
-    /// The promotable learners that have been ready for the promotion delay. Call it regularly: it
-    /// notices an interruption only while that lasts.
+    /// The promotable learners that have been ready and willing for the promotion delay. Call it
+    /// regularly: it notices an interruption only while that lasts.
     SortedSet<MemberId> stable(SortedSet<MemberId> promotable) {
         var ready = new TreeSet<>(promotable);
-        ready.removeIf(learner -> !isReady(learner));
+        ready.removeIf(learner -> !isReady(learner) || declinesPromotion(learner));
         readySince.keySet().retainAll(ready);
         var since = state.now() - state.config().options().promotionDelayNanos();
         ready.removeIf(learner -> readySince.computeIfAbsent(learner, _ -> state.now()) > since);
         return ready;
+    }
+
+    private boolean declinesPromotion(MemberId learner) {
+        var follower = leaderState.followers().of(learner);
+        return follower != null && follower.declinesPromotion();
     }
 
     /// Whether the change has waited too long. The time does not run while learners catch up.

@@ -103,12 +103,20 @@ public sealed interface Message {
         /// 0, or the id that an unproven follower has chosen. Its responses do not count until it
         /// receives [Proven] with this id.
         long unprovenId();
+
+        /// Whether the follower has switched off its automatic promotion ([Switches#promote]).
+        boolean declinesPromotion();
     }
 
     /// The successful response to [AppendEntries]: the follower has the leader's log on disk up to
     /// `matched`.
-    record Appended(long term, long matched, long stamp, long unprovenId)
+    record Appended(long term, long matched, long stamp, long unprovenId, boolean declinesPromotion)
             implements Acknowledgement {
+        /// The response of a follower that may be promoted.
+        public Appended(long term, long matched, long stamp, long unprovenId) {
+            this(term, matched, stamp, unprovenId, false);
+        }
+
         /// The response of a proven follower.
         public Appended(long term, long matched, long stamp) {
             this(term, matched, stamp, NO_UNPROVEN_ID);
@@ -116,9 +124,13 @@ public sealed interface Message {
 
         @Override
         public String toString() {
-            return "Appended[term=%d, matched=%d, stamp=%d%s]"
+            return "Appended[term=%d, matched=%d, stamp=%d%s%s]"
                     .formatted(
-                            term, matched, stamp, unprovenId == NO_UNPROVEN_ID ? "" : ", unproven");
+                            term,
+                            matched,
+                            stamp,
+                            unprovenId == NO_UNPROVEN_ID ? "" : ", unproven",
+                            declinesPromotion ? ", declines promotion" : "");
         }
     }
 
@@ -160,8 +172,20 @@ public sealed interface Message {
     /// The response to [Heartbeat]. `matched` makes up for lost responses to [AppendEntries].
     ///
     /// @param disk whether the follower's disk accepts writes
-    record HeartbeatResponse(long term, long matched, long stamp, long unprovenId, DiskState disk)
+    record HeartbeatResponse(
+            long term,
+            long matched,
+            long stamp,
+            long unprovenId,
+            DiskState disk,
+            boolean declinesPromotion)
             implements Acknowledgement {
+        /// The response of a follower that may be promoted.
+        public HeartbeatResponse(
+                long term, long matched, long stamp, long unprovenId, DiskState disk) {
+            this(term, matched, stamp, unprovenId, disk, false);
+        }
+
         /// The response of a follower whose disk accepts writes.
         public HeartbeatResponse(long term, long matched, long stamp, long unprovenId) {
             this(term, matched, stamp, unprovenId, DiskState.WRITABLE);
@@ -174,13 +198,14 @@ public sealed interface Message {
 
         @Override
         public String toString() {
-            return "HeartbeatResponse[term=%d, matched=%d, stamp=%d%s%s]"
+            return "HeartbeatResponse[term=%d, matched=%d, stamp=%d%s%s%s]"
                     .formatted(
                             term,
                             matched,
                             stamp,
                             unprovenId == NO_UNPROVEN_ID ? "" : ", unproven",
-                            disk == DiskState.WRITABLE ? "" : ", disk=" + disk);
+                            disk == DiskState.WRITABLE ? "" : ", disk=" + disk,
+                            declinesPromotion ? ", declines promotion" : "");
         }
     }
 

@@ -52,7 +52,8 @@ final class Outbox {
                                 b.term(),
                                 Math.max(a.matched(), b.matched()),
                                 Math.max(a.stamp(), b.stamp()),
-                                b.unprovenId()));
+                                b.unprovenId(),
+                                b.declinesPromotion()));
     }
 
     /// Drops acknowledgements for a leader of an earlier term, because the entries may have been

@@ -39,6 +39,7 @@ final class Progress {
     private long lostStamp = Message.NO_STAMP;
 
     private boolean isReadmitted;
+    private boolean declinesPromotion;
     private DiskState disk = DiskState.WRITABLE;
 
     Progress(long next, long now) {
@@ -79,6 +80,9 @@ final class Progress {
         var lost = Math.max(needed, matched);
         var isAccepted =
                 accepts(response.stamp()) && unproven.onResponse(response, sentStamp, lost);
+        if (isAccepted && response.stamp() >= acknowledgedStamp) {
+            declinesPromotion = response.declinesPromotion();
+        }
         if (isAccepted && response.stamp() > acknowledgedStamp) {
             acknowledgedStamp = response.stamp();
             heardAt = now;
@@ -93,6 +97,11 @@ final class Progress {
     /// Whether this follower may have lost data. Its responses then count towards no quorum.
     boolean isUnproven() {
         return unproven.isActive();
+    }
+
+    /// Whether it declines an automatic promotion, according to its latest response.
+    boolean declinesPromotion() {
+        return declinesPromotion;
     }
 
     /// The follower reports whether its disk accepts writes.

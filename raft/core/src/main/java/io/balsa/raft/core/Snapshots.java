@@ -99,7 +99,8 @@ final class Snapshots {
                                 state.term(),
                                 state.commit(),
                                 Message.NO_STAMP,
-                                state.unprovenId()));
+                                state.unprovenId(),
+                                !state.switches().promote()));
     }
 
     private void discard(SnapshotMetadata snapshot) {

@@ -48,6 +48,20 @@ class LearnerCatchUpTest {
     }
 
     @Test
+    void areNotPromotedAutomaticallyWhileTheyDecline() {
+        var leader = leader();
+        change(leader, new AddLearners(at(FOUR), true));
+        leader.receive(TWO, new Appended(2, 3, 0));
+        leader.forget();
+
+        leader.receive(FOUR, new Appended(2, 3, leader.now() + 50, Message.NO_UNPROVEN_ID, true));
+        assertThat(configured(leader)).isEmpty();
+
+        respond(leader, FOUR, 3);
+        assertThat(configured(leader)).hasSize(1);
+    }
+
+    @Test
     void arePromotedOnlyAfterADelayWithoutAnInterruption() {
         var leader = memberOf(RaftOptions.DEFAULT.withPromotionDelayNanos(500), SELF, TWO, THREE);
         elect(leader, 2);

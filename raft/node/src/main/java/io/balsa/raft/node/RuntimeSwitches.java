@@ -21,13 +21,22 @@ public final class RuntimeSwitches {
     /// Sets whether this member campaigns when its election timeout expires. If no member does, a
     /// group that loses its leader stays leaderless. [Trigger#elect] still works.
     public synchronized void elect(boolean isOn) {
-        set(new Switches(isOn, switches.heartbeat()));
+        set(new Switches(isOn, switches.heartbeat(), switches.promote()));
     }
 
     /// Sets whether this member sends heartbeats as leader. Without them, followers elect another
     /// leader unless there is steady replication traffic. [Trigger#heartbeat] still works.
     public synchronized void heartbeat(boolean isOn) {
-        set(new Switches(switches.elect(), isOn));
+        set(new Switches(switches.elect(), isOn, switches.promote()));
+    }
+
+    /// Sets whether the leader may promote this member automatically while it is a learner. The
+    /// leader only knows that its log has caught up; turn this off right after the start to wait
+    /// for more, such as the state machine. An explicit promotion still works.
+    public synchronized void promote(boolean isOn) {
+        if (isOn != switches.promote()) {
+            set(new Switches(switches.elect(), switches.heartbeat(), isOn));
+        }
     }
 
     /// Sets whether this member measures stage latencies ([RaftNode#stages]). Off by default. The

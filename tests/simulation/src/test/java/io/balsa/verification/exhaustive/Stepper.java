@@ -254,8 +254,8 @@ final class Stepper {
                     checkVoteIsOnDisk(send.to(), term);
                     noteVote(term, send.to());
                 }
-                case Message.Appended(_, var matched, _, _) -> checkLogIsOnDisk(matched);
-                case Message.HeartbeatResponse(_, var matched, _, _, _) ->
+                case Message.Appended(_, var matched, _, _, _) -> checkLogIsOnDisk(matched);
+                case Message.HeartbeatResponse(_, var matched, _, _, _, _) ->
                         checkLogIsOnDisk(matched);
                 default -> {}
             }

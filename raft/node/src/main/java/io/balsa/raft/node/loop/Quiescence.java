@@ -193,7 +193,8 @@ final class Quiescence {
         return switch (event) {
             case Event.SwitchesSet(var switches) -> {
                 sendsHeartbeats = switches.heartbeat();
-                yield new Event.SwitchesSet(new Switches(switches.elect(), false));
+                yield new Event.SwitchesSet(
+                        new Switches(switches.elect(), false, switches.promote()));
             }
             case Event.Received(var from, Message.RequestPreVote _) -> {
                 confirmAfter = now;

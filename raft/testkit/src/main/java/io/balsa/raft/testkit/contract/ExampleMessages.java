@@ -111,6 +111,8 @@ public final class ExampleMessages {
                 protocol(new Message.HeartbeatResponse(6, 70, 11, 12)),
                 protocol(new Message.HeartbeatResponse(6, 70, 11, 12, DiskState.FULL)),
                 protocol(new Message.HeartbeatResponse(6, 70, 11, 12, DiskState.STALLED)),
+                protocol(new Message.HeartbeatResponse(6, 70, 11, 12, DiskState.WRITABLE, true)),
+                protocol(new Message.Appended(6, 70, 11, 12, true)),
                 protocol(new Message.CommitNotice(6, 70)),
                 protocol(new Message.RequestReadIndex(6, 12, true, false)),
                 protocol(new Message.RequestReadIndex(6, 12, false, true)),

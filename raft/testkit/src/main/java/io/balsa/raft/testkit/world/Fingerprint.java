@@ -43,6 +43,7 @@ public final class Fingerprint {
         return switch (message) {
             case PeerMessage.Protocol(Message.HeartbeatResponse response, _) -> {
                 var held = mix(mix(response.term(), response.matched()), response.stamp());
+                held = mix(held, response.declinesPromotion() ? 1 : 0);
                 yield mix(mix(held, response.unprovenId()), response.disk().name().hashCode());
             }
             case PeerMessage.Protocol(var inner, var entries) -> {

@@ -197,7 +197,8 @@ public final class MessageDecoder {
                 term(response.getTerm()),
                 nonNegative(response.getMatched(), "matched"),
                 response.getStamp(),
-                response.getUnprovenId());
+                response.getUnprovenId(),
+                response.getDeclinesPromotion());
     }
 
     private static Message heartbeatResponse(Wire.Appended response) throws MalformedFrame {
@@ -206,7 +207,8 @@ public final class MessageDecoder {
                 nonNegative(response.getMatched(), "matched"),
                 response.getStamp(),
                 response.getUnprovenId(),
-                disk(response.getDisk()));
+                disk(response.getDisk()),
+                response.getDeclinesPromotion());
     }
 
     private static DiskState disk(Wire.DiskState disk) throws MalformedFrame {

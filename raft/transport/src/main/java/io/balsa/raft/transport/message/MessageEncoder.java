@@ -115,8 +115,11 @@ public final class MessageEncoder {
             case Message.Vote vote -> envelope.setVote(wire(vote));
             case Message.AppendEntries append ->
                     envelope.setAppendEntries(columns(append, entries));
-            case Message.Appended(var term, var matched, var stamp, var unprovenId) ->
-                    envelope.setAppended(appended(term, matched, stamp).setUnprovenId(unprovenId));
+            case Message.Appended(var term, var matched, var stamp, var unprovenId, var declines) ->
+                    envelope.setAppended(
+                            appended(term, matched, stamp)
+                                    .setUnprovenId(unprovenId)
+                                    .setDeclinesPromotion(declines));
             case Message.Conflict conflict -> envelope.setConflict(wire(conflict));
             case Message.Heartbeat heartbeat -> envelope.setHeartbeat(wire(heartbeat));
             case Message.HeartbeatResponse response ->
@@ -224,7 +227,8 @@ public final class MessageEncoder {
     private static Wire.Appended.Builder wire(Message.HeartbeatResponse response) {
         return appended(response.term(), response.matched(), response.stamp())
                 .setUnprovenId(response.unprovenId())
-                .setDisk(wire(response.disk()));
+                .setDisk(wire(response.disk()))
+                .setDeclinesPromotion(response.declinesPromotion());
     }
 
     private static Wire.RequestVote.Builder requestVote(long term, EntryId lastEntry) {
