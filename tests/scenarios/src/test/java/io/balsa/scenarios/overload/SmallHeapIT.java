@@ -51,7 +51,6 @@ class SmallHeapIT {
                 it ->
                         it.useCommand(launcher)
                                 .set("raft.check_contracts", false)
-                                .set("autopilot.enabled", true)
                                 // Extends the request timeout, for deleting all keys at once.
                                 .set("raft.election_timeout_ms", 20_000)
                                 .set("raft.election_timeout_max_ms", 40_000)

@@ -163,7 +163,9 @@ public final class Member implements AutoCloseable {
         this.backups = startBackup(replica);
         this.compactions = core.compactions;
         this.upkeep = startUpkeep(replica);
-        this.quota = new QuotaReplication(store, () -> latest.quota(), upkeep.space(), scheduler);
+        this.quota =
+                new QuotaReplication(
+                        store, () -> latest.quota(), upkeep, node.switches(), scheduler);
         this.health = startHealth(core);
         this.autopilot = autopilot(raft);
     }
@@ -193,6 +195,7 @@ public final class Member implements AutoCloseable {
         replica.listenToCompactions(compactions);
         var reports = new ReportTransport(raft.environment().transport());
         var node = RaftNode.start(raft.withTransport(reports));
+        node.switches().promote(false); // Until QuotaReplication has seen that the store fits.
         try {
             var member =
                     new Member(

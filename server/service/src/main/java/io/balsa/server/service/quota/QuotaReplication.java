@@ -9,17 +9,19 @@ import io.balsa.kv.store.model.Quota;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.node.Consistency;
 import io.balsa.raft.node.RaftState;
+import io.balsa.raft.node.RuntimeSwitches;
 import io.balsa.server.service.runtime.Scheduler;
 import io.balsa.server.service.store.ReplicatedStore;
 import io.balsa.server.service.upkeep.DiskSpace;
+import io.balsa.server.service.upkeep.UpkeepTask;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,8 +34,9 @@ import java.util.stream.Stream;
 /// that has none, and removes those of former voters. A voter replicates its own only once all are
 /// counted, because it would otherwise stop the others.
 ///
-/// A learner has no quota that counts. If it cannot hold a store that the voters can, it fails,
-/// rather than become a voter that is short of space from the start.
+/// A learner has no quota that counts. It declines its automatic promotion until it has applied the
+/// store and found that it fits. If it cannot hold a store that the voters can, it fails, rather
+/// than become a voter that is short of space from the start.
 ///
 /// It compares what is replicated with what should be, so a command that is lost, or applied late,
 /// is corrected by a later check.
@@ -41,12 +44,18 @@ public final class QuotaReplication {
     private static final Logger LOG = LoggerFactory.getLogger(QuotaReplication.class);
 
     private static final long PERIOD_NANOS = MILLISECONDS.toNanos(100);
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(1);
 
     private final ReplicatedStore store;
     private final Supplier<Quota> settings;
+    private final UpkeepTask upkeep;
     private final DiskSpace disk;
+    private final RuntimeSwitches switches;
     private final Scheduler clock;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+
+    // Confined to the apply thread.
+    private boolean hasWarned;
 
     // Confined to the scheduler thread.
     private boolean isBusy;
@@ -55,10 +64,16 @@ public final class QuotaReplication {
 
     /// @param settings supplies the configured quota, whose `bytes` are 0 for the default
     public QuotaReplication(
-            ReplicatedStore store, Supplier<Quota> settings, DiskSpace disk, Scheduler clock) {
+            ReplicatedStore store,
+            Supplier<Quota> settings,
+            UpkeepTask upkeep,
+            RuntimeSwitches switches,
+            Scheduler clock) {
         this.store = store;
         this.settings = settings;
-        this.disk = disk;
+        this.upkeep = upkeep;
+        this.disk = upkeep.space();
+        this.switches = switches;
         this.clock = clock;
         this.loggedBytes = store.initialQuota().bytes();
     }
@@ -92,14 +107,7 @@ public final class QuotaReplication {
                                     .map(command -> store.executeInTerm(command, state.term()))
                                     .toArray(CompletableFuture<?>[]::new)));
         } else if (!state.membership().isVoter(state.member())) {
-            var awaitsPromotion = state.membership().promotable().contains(state.member());
-            track(
-                    store.queryAsCluster(
-                                    replica -> lacking(replica.space(), awaitsPromotion),
-                                    Consistency.LOCAL)
-                            .thenAccept(reason ->
-                                    reason.map(IllegalStateException::new)
-                                            .ifPresent(failure::complete)));
+            track(checkLearner(state.membership().promotable().contains(state.member())));
         } else if (quotas.keySet().containsAll(state.membership().voters())) {
             replicate(state.member(), quotas.getOrDefault(state.member(), Quota.NONE));
         }
@@ -119,26 +127,61 @@ public final class QuotaReplication {
         }
     }
 
-    /// Why this learner cannot hold the store. One that stays a learner outlasts a full disk.
-    private Optional<String> lacking(StoreSpace space, boolean awaitsPromotion) {
-        var limit = settings.get().indexBytes();
-        if (space.isFull()) {
-            return Optional.empty();
+    /// The store that counts is the leader's, so a promotion waits until this learner has applied
+    /// what is committed, and has measured its disk after that.
+    private CompletableFuture<?> checkLearner(boolean awaitsPromotion) {
+        var isCurrent =
+                awaitsPromotion
+                        ? store.confirm(CONFIRM_TIMEOUT)
+                                .thenCompose(_ -> upkeep.measureSpace())
+                                .handle((_, problem) -> problem == null)
+                        : CompletableFuture.completedFuture(false);
+        return isCurrent.thenCompose(mayPromote ->
+                store.queryAsCluster(
+                                replica -> checkFit(replica.space(), awaitsPromotion),
+                                Consistency.LOCAL)
+                        .thenAccept(fits -> switches.promote(mayPromote && fits)));
+    }
+
+    /// Whether this learner has as much space as the voters. It fails if it lacks heap or disk
+    /// space while they accept puts. One that stays a learner only needs the heap.
+    private boolean checkFit(StoreSpace space, boolean awaitsPromotion) {
+        var configured = settings.get();
+        var own =
+                new Quota(
+                        awaitsPromotion
+                                ? QuotaSizing.bytes(configured, disk.capacityBytes(), Quota.NONE)
+                                : 0,
+                        configured.indexBytes(),
+                        awaitsPromotion && disk.isFull());
+        var problem = own.problem(space.sizeBytes(), space.indexBytes());
+        if (problem == null || problem == space.noSpace()) {
+            return true;
         }
-        if (limit > 0 && space.indexBytes() >= limit) {
-            return Optional.of(
-                    ("this learner cannot hold the store: the index takes %,d bytes, but its"
-                                    + " limits.index_bytes_max is %,d. Restart it with a larger"
-                                    + " heap or limit")
-                            .formatted(space.indexBytes(), limit));
+        var reason = "this learner cannot hold the store: " + lacking(problem, space, own);
+        if (!space.isFull() && problem != Problem.STORE_FULL) {
+            failure.complete(new IllegalStateException(reason));
+        } else if (awaitsPromotion && !hasWarned) {
+            hasWarned = true;
+            LOG.warn("the promotion must wait, because {}", reason);
         }
-        if (awaitsPromotion && disk.isFull()) {
-            return Optional.of(
-                    ("this learner cannot hold the store: only %d MiB of disk space are free."
-                                    + " Restart it with a larger disk, or free disk space")
-                            .formatted(disk.freeBytes() >> 20));
+        return false;
+    }
+
+    private String lacking(Problem problem, StoreSpace space, Quota own) {
+        if (problem == Problem.INDEX_FULL) {
+            return ("the index takes %,d bytes, but its limits.index_bytes_max is %,d. Restart it"
+                            + " with a larger heap or limit")
+                    .formatted(space.indexBytes(), own.indexBytes());
         }
-        return Optional.empty();
+        if (problem == Problem.STORE_FULL) {
+            return ("data and history take %,d bytes, but its limits.store_bytes_max is %,d."
+                            + " Restart it with a larger disk or limit")
+                    .formatted(space.sizeBytes(), own.bytes());
+        }
+        return ("only %d MiB of disk space are free. Restart it with a larger disk, or free disk"
+                        + " space")
+                .formatted(disk.freeBytes() >> 20);
     }
 
     /// The commands that make `quotas` list exactly the voters.

@@ -53,6 +53,8 @@ public final class UpkeepTask implements AutoCloseable {
     private final Lane lane;
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
+    private volatile CompletableFuture<Void> nextMeasurement = new CompletableFuture<>();
+
     // Confined to the lane.
     private long pauseNanos = BUSY_PAUSE_NANOS;
     private long lastBytes;
@@ -94,11 +96,21 @@ public final class UpkeepTask implements AutoCloseable {
         return task;
     }
 
+    /// Completes once [#space] has been measured after this call. Thread-safe.
+    public CompletableFuture<Void> measureSpace() {
+        var measurement = nextMeasurement;
+        lane.wake();
+        return measurement;
+    }
+
     private void run() {
         try {
             var now = clock.nanoTime();
+            var measurement = nextMeasurement;
+            nextMeasurement = new CompletableFuture<>();
             var statistics = files.statistics();
             space.measure(statistics);
+            measurement.complete(null);
             var isBusy = adjustReserve(statistics);
             trimming.advance(statistics);
             sync(statistics, now);

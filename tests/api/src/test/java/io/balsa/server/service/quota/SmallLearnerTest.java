@@ -20,8 +20,7 @@ import java.util.TreeMap;
 
 /// A learner that cannot hold the store stops before it becomes a voter, and says what to raise.
 class SmallLearnerTest {
-    private static final Map<String, String> SETTINGS =
-            Map.of("storage.file_bytes", "65536", "autopilot.enabled", "true");
+    private static final Map<String, String> SETTINGS = Map.of("storage.file_bytes", "65536");
 
     /// Not an extension, which would fail a test in which a member stops.
     private final VirtualMembers members = new VirtualMembers();
@@ -50,6 +49,31 @@ class SmallLearnerTest {
         learner.disk().limitCapacity(learner.disk().usedBytes() + 200_000);
 
         assertStops(learner, leader, "larger disk");
+    }
+
+    @Test
+    void waitsUntilTheStoreFitsItsQuota() {
+        var leader = members.alone(SETTINGS);
+        fill(leader);
+
+        var learner = add(leader, Map.of("limits.store_bytes_max", "20000"));
+
+        members.advance(Duration.ofSeconds(30));
+        assertThat(leader.state().membership().isVoter(learner.id())).isFalse();
+        var client = new StoreClient(members, leader);
+        client.compact(client.deleteAll());
+        members.await(() -> leader.state().membership().isVoter(learner.id()));
+    }
+
+    @Test
+    void isNotPromotedWhileTheClusterRejectsPutsForAnotherReason() {
+        var leader = members.alone(with(Map.of("limits.store_bytes_max", "30000")));
+        assertThatThrownBy(() -> fill(leader)).hasMessageContaining("space exceeded");
+
+        var learner = add(leader, Map.of("limits.index_bytes_max", "20000"));
+
+        members.advance(Duration.ofSeconds(30));
+        assertThat(leader.state().membership().isVoter(learner.id())).isFalse();
     }
 
     /// Otherwise no member of a full cluster could be replaced.
