@@ -87,7 +87,7 @@ public sealed interface Effect {
     /// The commands of a proposal are in the log: the first is `first`, and the others follow it.
     record Accept(long proposal, EntryId first) implements Effect {}
 
-    /// The entry `id` is a new leader's no-op entry. It has no payload.
+    /// The entry `id` is a new leader's no-op entry. Its payload does not count towards any limit.
     record Blank(EntryId id) implements Effect {}
 
     /// The entry `id` contains this membership.

@@ -24,7 +24,8 @@ public record Entry(EntryId id, Kind kind, ByteBuffer payload) {
     public enum Kind {
         /// A command for the state machine.
         COMMAND,
-        /// A new leader's first entry. It commits the entries of earlier leaders (§5.4.2, §8).
+        /// A new leader's first entry. It commits the entries of earlier leaders (§5.4.2, §8). Its
+        /// payload is random, and tells two leaders of one term apart: see [#leadership].
         BLANK,
         /// A membership, encoded by [MembershipFormat].
         MEMBERSHIP
@@ -32,9 +33,20 @@ public record Entry(EntryId id, Kind kind, ByteBuffer payload) {
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
-    /// An entry without a payload: the first one of a new leader.
+    /// A no-op entry without a payload.
     public static Entry blank(EntryId id) {
         return new Entry(id, Kind.BLANK, NOTHING);
+    }
+
+    /// The first entry of a new leader.
+    public static Entry blank(EntryId id, long leadership) {
+        return new Entry(id, Kind.BLANK, ByteBuffer.allocate(Long.BYTES).putLong(0, leadership));
+    }
+
+    /// The random number in a leader's first entry; 0 for any other. A term has two leaders only if
+    /// a voter has forgotten its vote, and their entries cannot be told apart by their ids.
+    public long leadership() {
+        return kind == Kind.BLANK && payloadBytes() == Long.BYTES ? payload().getLong() : 0;
     }
 
     /// The length of the payload in bytes.

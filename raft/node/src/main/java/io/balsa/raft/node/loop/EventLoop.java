@@ -494,7 +494,7 @@ final class EventLoop<R> {
 
     private void beginTerm(EntryId blank) {
         firstLedTerm = Math.min(firstLedTerm, blank.term());
-        log.stage(Entry.blank(blank));
+        log.stage(Entry.blank(blank, setup.environment().random().nextLong()));
     }
 
     private void execute(Effect effect) {
