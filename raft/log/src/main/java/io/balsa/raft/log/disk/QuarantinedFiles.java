@@ -1,6 +1,7 @@
 package io.balsa.raft.log.disk;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Predicate;
 
 /// Corrupt files. They are kept under another name, so that an operator can salvage data from them,
@@ -23,6 +24,13 @@ public final class QuarantinedFiles {
                 disk.rename(name, name + SUFFIX);
             }
         }
+    }
+
+    /// The quarantined files whose former names `which` selects.
+    public static List<String> list(Disk disk, Predicate<String> which) throws IOException {
+        return disk.list().stream()
+                .filter(name -> name.endsWith(SUFFIX) && which.test(name.replace(SUFFIX, "")))
+                .toList();
     }
 
     /// Deletes all quarantined files.

@@ -4,10 +4,12 @@ import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.Entry;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
+import io.balsa.raft.log.disk.QuarantinedFiles;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.util.List;
 
 /// Reads what is intact in a corrupt log, in the order in which it was written. Changes nothing.
 public final class IntactEntries {
@@ -22,6 +24,9 @@ public final class IntactEntries {
 
         /// Entries may be missing here. After the last call, the log is complete up to its end.
         default void onGap() {}
+
+        /// The next entries are in this file.
+        default void onFile(String name) {}
     }
 
     private IntactEntries(Visitor visitor) {
@@ -30,8 +35,19 @@ public final class IntactEntries {
 
     /// Visits all segments on `disk`.
     public static void scan(Disk disk, Visitor visitor) throws IOException {
+        scan(disk, SegmentReport.files(disk), visitor);
+    }
+
+    /// The segments of an earlier log, which was corrupt.
+    public static List<String> quarantined(Disk disk) throws IOException {
+        return QuarantinedFiles.list(disk, Segment::isName);
+    }
+
+    /// Visits these segments.
+    public static void scan(Disk disk, List<String> names, Visitor visitor) throws IOException {
         var entries = new IntactEntries(visitor);
-        for (var name : SegmentReport.files(disk)) {
+        for (var name : names) {
+            visitor.onFile(name);
             try (var file = disk.open(name)) {
                 entries.scan(file);
             } catch (CorruptLogException _) {
@@ -51,6 +67,9 @@ public final class IntactEntries {
         }
         var scan = new SegmentScan(segment);
         for (var frame = nextFrame(scan); frame != null; frame = nextFrame(scan)) {
+            if (frame.base() != null) {
+                visitor.onGap();
+            }
             var offset = frame.entriesOffset();
             for (var record : frame.entries()) {
                 visitor.onEntry(

@@ -67,6 +67,11 @@ final class LogBaseFile implements AutoCloseable {
         return file.repair();
     }
 
+    /// Atomically replaces the file, even if it is corrupt.
+    static void replace(Disk disk, Base base) throws IOException {
+        TwoCopyFile.create(disk, DESCRIPTOR, encoded(base)).close();
+    }
+
     Base base() {
         return current;
     }

@@ -30,7 +30,11 @@ final class Segment {
     /// Creates a segment that continues after `lastEntry`, the last entry of the log. It is part of
     /// the log once the segment before is sealed.
     static Segment create(Disk disk, SegmentHeader header) throws IOException {
-        var file = disk.create(name(header.number()), header.bytes());
+        return create(disk, name(header.number()), header);
+    }
+
+    static Segment create(Disk disk, String name, SegmentHeader header) throws IOException {
+        var file = disk.create(name, header.bytes());
         try {
             file.write(0, header.encoded());
             return new Segment(header, file);
@@ -53,8 +57,10 @@ final class Segment {
         return name.compareTo(name(number)) < 0 && name.matches("\\d{10}\\" + SUFFIX);
     }
 
-    /// The header of the segment that follows this one.
-    SegmentHeader next(EntryId lastEntry, int bytes) {
+    /// The header of the segment that follows this one, with space for a frame of `frameBytes`.
+    SegmentHeader next(EntryId lastEntry, int segmentBytes, long frameBytes) {
+        var needed = Math.toIntExact(frameBytes + OVERHEAD_BYTES);
+        var bytes = Math.max(segmentBytes, LogFormat.alignedUp(needed, SegmentedLog.PAGE_BYTES));
         return new SegmentHeader(number() + 1, chain, lastEntry, bytes);
     }
 

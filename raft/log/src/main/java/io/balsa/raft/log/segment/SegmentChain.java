@@ -71,10 +71,8 @@ final class SegmentChain implements AutoCloseable {
 
     /// Rolls to a new segment with space for a frame of `frameBytes`.
     private void roll(long frameBytes, EntryId lastEntry) throws IOException {
-        var bytes = Math.toIntExact(frameBytes + Segment.OVERHEAD_BYTES);
-        var size = Math.max(segmentBytes, LogFormat.alignedUp(bytes, SegmentedLog.PAGE_BYTES));
         var full = last();
-        segments.add(Segment.create(disk, full.next(lastEntry, size)));
+        segments.add(Segment.create(disk, full.next(lastEntry, segmentBytes, frameBytes)));
         full.seal();
     }
 
