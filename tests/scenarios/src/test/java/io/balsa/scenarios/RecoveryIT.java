@@ -67,8 +67,8 @@ class RecoveryIT {
         }
     }
 
-    private static void damage(MemberProcess member, int key) throws IOException {
-        for (var file : files(member, "revisions", "")) {
+    private static void damage(MemberProcess member, String directory, int key) throws IOException {
+        for (var file : files(member, directory, "")) {
             var content = Files.readString(file, ISO_8859_1);
             Files.writeString(
                     file,
@@ -101,7 +101,7 @@ class RecoveryIT {
             cluster.member(id).kill();
         }
         stopAll();
-        damage(last, 0);
+        damage(last, "revisions", 0);
 
         last.start();
 
@@ -121,13 +121,40 @@ class RecoveryIT {
         stopAll();
 
         for (var member : cluster.members()) {
-            damage(member, member.id());
+            damage(member, "revisions", member.id());
             member.start();
         }
 
         for (var member : cluster.members()) {
             awaitValues(member, 0, KEYS);
             assertThat(member.log()).contains("repaired the revision file");
+        }
+    }
+
+    /// The third member stays down.
+    @Test
+    void membersWhoseLogsAndSnapshotsAreDamagedRestoreThemFromEachOther() throws Exception {
+        startAndFill(3);
+        put(KEYS, KEYS + 5);
+        var two = cluster.members().subList(0, 2);
+        for (var member : two) {
+            awaitValues(member, KEYS, KEYS + 5);
+        }
+        stopAll();
+
+        for (var member : two) {
+            damage(member, "log", KEYS + member.id());
+        }
+        for (var file : files(two.getFirst(), "snapshots", ".snapshot")) {
+            Files.writeString(file, "damaged");
+        }
+        for (var member : two) {
+            member.start();
+        }
+
+        for (var member : two) {
+            awaitValues(member, 0, KEYS + 5);
+            assertThat(member.log()).contains("Restoring that from what is intact");
         }
     }
 
@@ -151,8 +178,7 @@ class RecoveryIT {
         awaitValues(cluster.member(2), 0, KEYS);
     }
 
-    /// The former leader may have them in a snapshot, and the others may have purged their log. If
-    /// both histories have used the same term, it shows as a divergence.
+    /// The former leader may have them in a snapshot, and the others may have purged their log.
     @ParameterizedTest
     @CsvSource({"20, 1", "100, 1", "20, 200"})
     void writesThatAnOlderCopyHasLostAreKeptAndReported(int lost, int later) throws Exception {
@@ -174,7 +200,7 @@ class RecoveryIT {
         cluster.member(1).start();
 
         assertThat(cluster.member(1).awaitExit()).isNotZero();
-        cluster.awaitResponse(cluster.member(3), "/cluster/health", 200, "acknowledged writes");
+        cluster.awaitResponse(cluster.member(3), "/cluster/health", 200, "WRITES_LOST");
     }
 
     @Test

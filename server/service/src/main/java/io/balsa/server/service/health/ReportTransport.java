@@ -7,6 +7,8 @@ import io.balsa.raft.node.GroupId;
 import io.balsa.raft.node.PeerMessage;
 import io.balsa.raft.node.RaftState;
 import io.balsa.raft.node.Transport;
+import io.balsa.raft.node.Transport.Link;
+import io.balsa.raft.node.Transport.Receiver;
 import io.balsa.wire.v1.HealthReport;
 
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
-/// The transport of one Raft node, which also carries health reports. Thread-safe.
+/// The transport of one Raft node, which also carries health reports. It drops the node's messages
+/// until [#admit]. Thread-safe.
 public final class ReportTransport implements Transport {
     /// A report takes a few hundred bytes, and the leader's about as much for each problem.
     private static final int REPORT_BYTES_MAX = 256 << 10;
@@ -30,8 +33,14 @@ public final class ReportTransport implements Transport {
 
     private volatile @Nullable PeerReports reports;
 
+    private volatile boolean isAdmitted;
+
     public ReportTransport(Transport transport) {
         this.transport = transport;
+    }
+
+    public void admit() {
+        isAdmitted = true;
     }
 
     void deliverTo(PeerReports receiver) {
@@ -95,7 +104,7 @@ public final class ReportTransport implements Transport {
         public void onMessage(MemberId from, PeerMessage message) {
             if (message instanceof PeerMessage.Application(var content)) {
                 onReport(from, content);
-            } else {
+            } else if (isAdmitted) {
                 node.onMessage(from, message);
             }
         }

@@ -106,7 +106,7 @@ public final class JoinRequests {
                 switch (request.getAction()) {
                     case LIST -> current().thenApply(state -> list(state.membership()));
                     case ADD -> addExclusively(request, caller);
-                    case DESCRIBE, UNRECOGNIZED ->
+                    case DESCRIBE, READ, UNRECOGNIZED ->
                             failedFuture(RequestFailure.invalid("unknown request: upgrade Balsa"));
                 };
         return response.exceptionally(JoinRequests::error)

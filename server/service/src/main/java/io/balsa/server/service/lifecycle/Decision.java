@@ -35,6 +35,9 @@ sealed interface Decision {
     /// Quarantine what is damaged.
     record Repair() implements Decision {}
 
+    /// Restore the damaged log or snapshot from what is intact on any member.
+    record Assemble(LogPlan plan) implements Decision {}
+
     /// Change nothing, and decide again soon.
     record Wait(String reason) implements Decision {}
 
@@ -47,7 +50,7 @@ sealed interface Decision {
     /// @param problem what keeps it from serving; empty if nothing is known
     record Resume(EntryId committed, String problem) implements Decision {}
 
-    /// Let the member run, and raise an alarm until an operator has seen `reason`.
+    /// Raise an alarm until an operator has seen `reason`, and decide again.
     record ReportLoss(long member, String reason) implements Decision {}
 
     /// Stop the member, delete its data, and begin again.

@@ -6,6 +6,7 @@ import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.RecoveredLog;
 import io.balsa.raft.node.RaftState;
+import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +32,7 @@ final class GuardedLog implements LogStore {
     private volatile boolean hasDropped;
 
     /// The first entry that was written in the latest term.
-    private volatile EntryId termStart = EntryId.NONE;
+    private volatile JoinResponse.Entry termStart = Survey.entry(EntryId.NONE);
 
     // Guarded by this.
     private EntryId lastSeen = EntryId.NONE;
@@ -42,6 +43,10 @@ final class GuardedLog implements LogStore {
         this.log = log;
         this.files = files;
         this.hasDropped = !files.dropped().isEmpty();
+        var starts = log.recovery().log().termStarts();
+        if (!starts.isEmpty()) {
+            log.read(starts.getLast().index(), starts.getLast().index(), 1).forEach(this::note);
+        }
     }
 
     void follow(Supplier<RaftState> state) {
@@ -76,7 +81,8 @@ final class GuardedLog implements LogStore {
         try {
             if (entry.term() > files.committed().term()) {
                 var start = termStart;
-                files.addMilestones(List.of(start.term() == entry.term() ? start : entry));
+                files.addMilestones(
+                        List.of(start.getTerm() == entry.term() ? start : Survey.entry(entry)));
             }
             files.setCommitted(entry, syncs);
         } catch (IOException failure) {
@@ -118,14 +124,15 @@ final class GuardedLog implements LogStore {
         }
         log.write(write);
         if (!write.entries().isEmpty()
-                && write.entries().getLast().id().term() > termStart.term()) {
-            var term = write.entries().getLast().id().term();
+                && write.entries().getLast().id().term() > termStart.getTerm()) {
+            write.entries().forEach(this::note);
+        }
+    }
+
+    private void note(Entry entry) {
+        if (entry.id().term() > termStart.getTerm()) {
             termStart =
-                    write.entries().stream()
-                            .map(Entry::id)
-                            .filter(id -> id.term() == term)
-                            .findFirst()
-                            .orElseThrow();
+                    Survey.entry(entry.id()).toBuilder().setLeadership(entry.leadership()).build();
         }
     }
 

@@ -9,6 +9,8 @@ import io.balsa.wire.v1.JoinResponse;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Set;
+
 /// What the data directory holds.
 sealed interface Holdings {
     /// It has no owner.
@@ -17,6 +19,7 @@ sealed interface Holdings {
     /// The data of a member that is not running.
     ///
     /// @param membership the latest that can be read; empty if there is none
+    /// @param description what it tells others about its history
     /// @param isBlank whether the member has never stored anything but its identity
     /// @param damage null if the log and the snapshot are intact
     /// @param superseded why the member must not serve again; empty if it may
@@ -24,6 +27,7 @@ sealed interface Holdings {
     record Stopped(
             Identity identity,
             Membership membership,
+            JoinResponse description,
             boolean isBlank,
             @Nullable Damage damage,
             String superseded,
@@ -35,19 +39,28 @@ sealed interface Holdings {
     /// @param description what it tells others about itself
     /// @param hasAsked whether it has asked the others since it started
     /// @param wasInContact whether it has had a leader for a while, up to now or to its removal
+    /// @param reported the members whose conflicting histories it has raised an alarm for
     record Running(
             Identity identity,
             RaftState state,
             JoinResponse description,
             boolean hasAsked,
-            boolean wasInContact)
+            boolean wasInContact,
+            Set<Long> reported)
             implements Holdings {}
 
     /// A log or a snapshot that is corrupt, truncated or missing.
     ///
     /// @param what a sentence
     /// @param last the last entry that the member had, or [Ballot#UNKNOWN]
-    record Damage(Kind kind, String what, EntryId last) {
+    /// @param log what is intact; null if this kind of log cannot be read in parts
+    /// @param isRestorable whether it still has its ballot, and knows its last entry
+    record Damage(
+            Kind kind,
+            String what,
+            EntryId last,
+            JoinResponse.@Nullable Log log,
+            boolean isRestorable) {
         enum Kind {
             /// Only the snapshot is affected, and the log has all entries.
             REPLAYABLE,

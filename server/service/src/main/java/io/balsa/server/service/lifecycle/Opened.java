@@ -5,9 +5,12 @@ import static java.util.Objects.requireNonNull;
 import io.balsa.kv.store.files.Checkpoint;
 import io.balsa.kv.store.snapshot.StateRestoration;
 import io.balsa.raft.core.Ballot;
+import io.balsa.raft.core.EntryId;
+import io.balsa.raft.core.Membership;
 import io.balsa.raft.log.CorruptLogException;
 import io.balsa.raft.log.LogWrite;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.repair.SegmentFiles;
 import io.balsa.raft.log.snapshot.CorruptSnapshotException;
 import io.balsa.raft.log.snapshot.file.DiskSnapshots;
 import io.balsa.raft.transport.Identity;
@@ -16,6 +19,7 @@ import io.balsa.server.service.lifecycle.Holdings.Damage.Kind;
 import io.balsa.server.service.lifecycle.Holdings.Stopped;
 import io.balsa.server.service.lifecycle.Supervisor.Machine;
 import io.balsa.server.service.lifecycle.Supervisor.Storage;
+import io.balsa.server.service.membership.Address;
 import io.balsa.server.service.membership.ForcedMembership;
 import io.balsa.server.service.membership.RevisionBump;
 
@@ -27,8 +31,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// The data directory of a member that has not started yet: what it holds, and the two ways to
-/// change that. Not thread-safe.
+/// The data directory of a member that has not started yet: what it holds, and the ways to change
+/// that. Not thread-safe.
 final class Opened {
     private static final Logger LOG = LoggerFactory.getLogger(Opened.class);
 
@@ -40,7 +44,14 @@ final class Opened {
     /// Null unless they are open, and still belong to this object.
     private @Nullable MemberStores stores;
 
-    Opened(Storage storage) throws IOException {
+    /// Null if this kind of log cannot be read in parts.
+    final @Nullable LogRepair logRepair;
+
+    Opened(Storage storage, Address address) throws IOException {
+        this.logRepair =
+                storage.log() instanceof SegmentFiles segments
+                        ? new LogRepair(segments, storage.snapshots(), address)
+                        : null;
         this.storage = storage;
         this.files = new RecoveryFiles(storage.recovery());
     }
@@ -65,20 +76,14 @@ final class Opened {
             var ballot = intact.log().recovery().ballot();
             var damage =
                     last.index() < committed.index() && !ballot.repairing()
-                            ? new Damage(
+                            ? damage(
                                     Kind.SHORT,
                                     "The log ends at entry %d, but this member had entry %d."
                                             .formatted(last.index(), committed.index()),
                                     Ballot.UNKNOWN)
                             : null;
             var isBlank = last.index() == 0 && ballot.equals(Ballot.NONE) && damage == null;
-            return new Stopped(
-                    identity,
-                    intact.membership(),
-                    isBlank,
-                    damage,
-                    files.superseded(),
-                    files.wasForced());
+            return stopped(identity, intact.membership(), isBlank, damage);
         } catch (CorruptLogException corrupt) {
             if (corrupt.isUnusable()) {
                 throw corrupt;
@@ -102,14 +107,37 @@ final class Opened {
         var remains = MemberStores.remains(storage.log(), storage.snapshots());
         var isShort = remains.last().index() < files.committed().index();
         var damage =
-                new Damage(
+                damage(
                         remains.hasAllEntries() && !isShort ? Kind.REPLAYABLE : kind,
                         what.endsWith(".") ? what : what + ".",
                         isShort ? Ballot.UNKNOWN : remains.last());
+        return stopped(identity, remains.membership(), false, damage);
+    }
+
+    private Damage damage(Kind kind, String what, EntryId last) throws IOException {
+        return logRepair == null
+                ? new Damage(kind, what, last, null, false)
+                : new Damage(
+                        kind,
+                        what,
+                        last,
+                        logRepair.describeDamaged(),
+                        !last.equals(Ballot.UNKNOWN) && logRepair.hasBallot());
+    }
+
+    private Stopped stopped(
+            Identity identity, Membership membership, boolean isBlank, @Nullable Damage damage)
+            throws IOException {
+        var description = files.history(identity);
+        membership
+                .addresses()
+                .forEach((id, at) ->
+                        description.addMembersBuilder().setId(id.value()).setPeerAddress(at));
         return new Stopped(
                 identity,
-                remains.membership(),
-                false,
+                membership,
+                description.build(),
+                isBlank,
                 damage,
                 files.superseded(),
                 files.wasForced());
@@ -222,6 +250,9 @@ final class Opened {
     void close() {
         try (var _ = stores) {
             stores = null;
+            if (logRepair != null) {
+                logRepair.close();
+            }
         } catch (IOException failure) {
             LOG.warn("could not close the log or the snapshots: {}", failure.getMessage());
         }

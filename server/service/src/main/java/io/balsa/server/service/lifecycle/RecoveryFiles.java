@@ -6,6 +6,8 @@ import io.balsa.raft.core.EntryId;
 import io.balsa.raft.log.LogStore;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.GrowingFile;
+import io.balsa.raft.transport.Identity;
+import io.balsa.wire.v1.JoinResponse;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +24,7 @@ import java.util.zip.CRC32C;
 ///     FORCED           its last start had `cluster.force_new`
 ///     superseded.txt   why it must not serve again
 ///     dropped-N.txt    committed entries from N on, which a leader has overwritten
-///     dropped-by-M.txt member M has committed entries that its cluster has lost
+///     dropped-by-M.txt member M has committed other entries than this one
 ///
 /// `committed` is a series of checksummed records, of which the last intact one counts. It is only
 /// evidence: a record that is lost makes it older, never wrong. Thread-safe.
@@ -37,28 +39,33 @@ public final class RecoveryFiles {
     private static final String DROPPED = "dropped-";
     private static final String UNFINISHED = "unfinished";
 
-    private static final int RECORD_BYTES = 2 * Long.BYTES + Integer.BYTES;
+    private static final int RECORD_BYTES = 3 * Long.BYTES + Integer.BYTES;
     private static final int FILE_BYTES_MAX = 4_096;
     private static final int BATCH_BYTES = 1 << 20;
 
     private final Disk disk;
     private volatile EntryId committed = EntryId.NONE;
-    private volatile List<EntryId> milestones;
+    private volatile List<JoinResponse.Entry> milestones;
 
     /// Reads the files. Changes nothing.
     public RecoveryFiles(Disk disk) throws IOException {
         this.disk = disk;
-        entries(COMMITTED).forEach(entry -> committed = entry);
+        entries(COMMITTED).forEach(entry -> committed = Survey.id(entry));
         milestones = entries(MILESTONES);
     }
 
-    private List<EntryId> entries(String name) throws IOException {
-        var entries = new ArrayList<EntryId>();
+    private List<JoinResponse.Entry> entries(String name) throws IOException {
+        var entries = new ArrayList<JoinResponse.Entry>();
         for (var bytes = read(name); bytes.remaining() >= RECORD_BYTES; ) {
             var record = bytes.slice(bytes.position(), RECORD_BYTES);
             bytes.position(bytes.position() + RECORD_BYTES);
-            if (record.getInt(2 * Long.BYTES) == checksum(record)) {
-                entries.add(new EntryId(record.getLong(0), record.getLong(Long.BYTES)));
+            if (record.getInt(3 * Long.BYTES) == checksum(record)) {
+                entries.add(
+                        JoinResponse.Entry.newBuilder()
+                                .setTerm(record.getLong(0))
+                                .setIndex(record.getLong(Long.BYTES))
+                                .setLeadership(record.getLong(2 * Long.BYTES))
+                                .build());
             }
         }
         return List.copyOf(entries);
@@ -90,31 +97,40 @@ public final class RecoveryFiles {
 
     private static int checksum(ByteBuffer record) {
         var checksum = new CRC32C();
-        checksum.update(record.slice(0, 2 * Long.BYTES));
+        checksum.update(record.slice(0, 3 * Long.BYTES));
         return (int) checksum.getValue();
     }
 
-    private static ByteBuffer record(EntryId entry) {
-        var record = ByteBuffer.allocate(RECORD_BYTES).putLong(entry.term()).putLong(entry.index());
+    private static ByteBuffer record(JoinResponse.Entry entry) {
+        var record =
+                ByteBuffer.allocate(RECORD_BYTES)
+                        .putLong(entry.getTerm())
+                        .putLong(entry.getIndex())
+                        .putLong(entry.getLeadership());
         return record.putInt(checksum(record)).flip();
     }
 
-    List<EntryId> milestones() {
-        return milestones;
+    /// What shows other members which history this one has.
+    JoinResponse.Builder history(Identity self) {
+        return JoinResponse.newBuilder()
+                .setCluster(self.cluster())
+                .setMemberId(self.member().value())
+                .setCommitted(Survey.entry(committed))
+                .addAllMilestones(milestones);
     }
 
     /// Keeps the committed entry before a later term replaces it.
     ///
     /// @param next the first known entries of that term
-    synchronized void addMilestones(List<EntryId> next) throws IOException {
+    synchronized void addMilestones(List<JoinResponse.Entry> next) throws IOException {
         var all = new ArrayList<>(milestones);
-        all.add(committed);
+        all.add(Survey.entry(committed));
         all.addAll(next);
-        all.removeIf(EntryId.NONE::equals);
+        all.removeIf(entry -> entry.getIndex() == 0);
         setMilestones(all.subList(Math.max(0, all.size() - MILESTONES_MAX), all.size()));
     }
 
-    synchronized void setMilestones(List<EntryId> all) throws IOException {
+    synchronized void setMilestones(List<JoinResponse.Entry> all) throws IOException {
         var content = ByteBuffer.allocate(all.size() * RECORD_BYTES);
         all.forEach(entry -> content.put(record(entry)));
         write(MILESTONES, content.flip());
@@ -135,18 +151,22 @@ public final class RecoveryFiles {
         committed = entry;
         try (var file = disk.grow(COMMITTED)) {
             if (file.size() + RECORD_BYTES <= FILE_BYTES_MAX && file.size() % RECORD_BYTES == 0) {
-                file.append(record(entry));
+                file.append(record(Survey.entry(entry)));
                 if (syncs) {
                     file.sync();
                 }
                 return;
             }
         }
-        write(COMMITTED, record(entry));
+        write(COMMITTED, record(Survey.entry(entry)));
     }
 
-    /// Durably forgets the committed entry, whose loss has been recorded in another way.
+    /// Durably forgets the committed entry, whose loss has been recorded in another way. It remains
+    /// a milestone.
     synchronized void forgetCommitted() throws IOException {
+        if (committed.index() > 0) {
+            addMilestones(List.of());
+        }
         disk.delete(COMMITTED);
         committed = EntryId.NONE;
     }
@@ -175,7 +195,6 @@ public final class RecoveryFiles {
         }
         var name = "%s%d-%d.txt".formatted(DROPPED, first, committed.term());
         disk.rename(UNFINISHED, name);
-        addMilestones(List.of());
         forgetCommitted();
         return name;
     }

@@ -71,6 +71,7 @@ import java.util.stream.Stream;
 /// ## When data is given up
 ///
 /// - **Damaged files are quarantined** once a member has responded that can send all they held.
+/// - **A log is replaced** by one that is complete, durable, and ends no earlier.
 /// - **A removed member's data is deleted** once its cluster has added it again. That took a
 ///   quorum, which has everything that it has.
 /// - **A log without entries is deleted** if its cluster will never form.
@@ -403,7 +404,9 @@ record Rules(Intent intent, Survey survey) {
                     ? new Force()
                     : new Refuse(damage.what() + " It cannot be forced. " + SALVAGE);
         } else if (!disk.superseded().isEmpty()) {
-            return new Refuse(disk.superseded());
+            // The others may not have heard of its history before it stopped.
+            var greeting = hasAsked() ? null : greeting(intent, disk);
+            return greeting != null ? greeting : new Refuse(disk.superseded());
         }
         var stored = disk.membership().addresses().get(self.member());
         var hasMoved =
@@ -416,7 +419,10 @@ record Rules(Intent intent, Survey survey) {
             if (hasMoved && survey.waitedNanos() == 0) { // Later, it could reach itself there.
                 addresses.add(Address.parse(requireNonNull(stored)));
             }
-            return new Ask(addresses, DESCRIBE);
+            var request = JoinRequest.newBuilder().setWantsLog(survey.waitedNanos() > 0);
+            return new Ask(
+                    addresses,
+                    damage == null ? DESCRIBE : request.setCaller(disk.description()).build());
         }
         if (survey.responses().stream().anyMatch(each -> Survey.isFrom(each, self))) {
             return new Refuse(
@@ -439,43 +445,58 @@ record Rules(Intent intent, Survey survey) {
     }
 
     /// The first request of a member that starts with a history; null if it has none, or no peers.
-    static @Nullable Ask greeting(
-            Intent intent, Stopped disk, EntryId committed, List<EntryId> milestones) {
-        var self = disk.identity();
-        var addresses = new Rules(intent, Survey.NONE).others(self, disk.membership());
-        var caller =
-                JoinResponse.newBuilder()
-                        .setCluster(self.cluster())
-                        .setMemberId(self.member().value())
-                        .setCommitted(Survey.entry(committed))
-                        .addAllMilestones(milestones.stream().map(Survey::entry).toList());
-        disk.membership()
-                .addresses()
-                .forEach((id, address) ->
-                        caller.addMembersBuilder().setId(id.value()).setPeerAddress(address));
-        return committed.index() <= 1 || addresses.isEmpty()
+    static @Nullable Ask greeting(Intent intent, Stopped disk) {
+        var addresses = new Rules(intent, Survey.NONE).others(disk.identity(), disk.membership());
+        return disk.description().getCommitted().getIndex() <= 1 || addresses.isEmpty()
                 ? null
-                : new Ask(addresses, JoinRequest.newBuilder().setCaller(caller).build());
+                : new Ask(
+                        addresses, JoinRequest.newBuilder().setCaller(disk.description()).build());
+    }
+
+    /// Whether another member can send all that the damaged one had. In a later term, that may be
+    /// another history, which shows once it has committed as much.
+    ///
+    /// A member that has quarantined its log counts only in an election in which all voters take
+    /// part. So without a leader, it does that only if it cannot restore its log.
+    private static boolean isSource(JoinResponse other, Stopped disk, Damage damage) {
+        var last = Survey.id(other.getLast());
+        var hasLeader =
+                other.getLeaderId() != 0 && other.getLeaderId() != disk.identity().member().value();
+        var committed = disk.description().getCommitted();
+        return (hasLeader || (damage.log() == null && last.compareTo(damage.last()) >= 0))
+                && (other.getCommitted().getIndex() >= committed.getIndex()
+                        || (last.term() == committed.getTerm()
+                                && last.index() >= committed.getIndex()));
     }
 
     private Decision ofDamaged(Stopped disk, Damage damage) {
         var self = disk.identity();
-        var hasSource =
-                survey.from(self.cluster())
-                        .anyMatch(other ->
-                                (other.getLeaderId() != 0
-                                                && other.getLeaderId() != self.member().value())
-                                        || Survey.id(other.getLast()).compareTo(damage.last())
-                                                >= 0);
         var remedy = damage.kind() == Kind.SHORT ? FORCE : SALVAGE;
-        if (!intent.repairs()) {
+        var own = damage.isRestorable() ? damage.log() : null;
+        var plan =
+                own == null
+                        ? null
+                        : LogPlan.of(
+                                damage.last(),
+                                own,
+                                survey.peersOf(self)
+                                        .filter(JoinResponse::hasLog)
+                                        .map(JoinResponse::getLog)
+                                        .toList());
+        if (!survey.conflicts(disk.description()).isEmpty()) {
+            return isOutvoted(disk.description(), disk.membership())
+                    ? new Yield(hasLostWrites(self.member().value()))
+                    : new Wait(damage.what() + " " + hasLostWrites(self.member().value()));
+        } else if (!intent.repairs()) {
             return new Refuse(
                     ("%s Nothing was changed, because raft.repair_data is off. If the cluster has"
                                     + " other members, turn it on, or replace this member. If not:"
                                     + " %s")
                             .formatted(damage.what(), remedy));
-        } else if (hasSource) {
+        } else if (survey.from(self.cluster()).anyMatch(other -> isSource(other, disk, damage))) {
             return new Repair();
+        } else if (plan != null) {
+            return new Decision.Assemble(plan);
         }
         var voters = disk.membership().voters();
         var isAlone =
@@ -499,7 +520,7 @@ record Rules(Intent intent, Survey survey) {
     private Decision ofRunning(Running member) {
         var self = member.identity();
         var state = member.state();
-        var committed = survey.committed(self);
+        var committed = survey.committed(self, member.description());
         if (survey.action() == Action.ADD) {
             return survey.responses().stream()
                     .<Decision>map(added ->
@@ -518,9 +539,13 @@ record Rules(Intent intent, Survey survey) {
             var reason = isBlank(state) ? "" : supersession(member, other);
             if (!reason.isEmpty()) {
                 return new Yield(reason);
-            } else if (Survey.hasOverwritten(other, member.description())) {
-                return new Yield(hasLostWrites(self.member().value()));
-            } else if (Survey.hasOverwritten(member.description(), other)) {
+            }
+        }
+        if (isOutvoted(member.description(), state.membership())) {
+            return new Yield(hasLostWrites(self.member().value()));
+        }
+        for (var other : survey.conflicts(member.description())) {
+            if (!member.reported().contains(other.getMemberId())) {
                 return new Decision.ReportLoss(
                         other.getMemberId(), hasLostWrites(other.getMemberId()));
             }
@@ -543,11 +568,24 @@ record Rules(Intent intent, Survey survey) {
         return step != null ? step : new Resume(committed, problem(member, committed));
     }
 
+    /// Of two histories, the one with a leader or with a majority of the voters goes on.
+    private boolean isOutvoted(JoinResponse own, Membership membership) {
+        var others = survey.conflicts(own);
+        var voters =
+                membership.voters().stream()
+                        .filter(id ->
+                                others.stream()
+                                        .anyMatch(other -> other.getMemberId() == id.value()));
+        return others.stream().anyMatch(Survey::leads)
+                || 2 * voters.count() > membership.voters().size();
+    }
+
     private static String hasLostWrites(long member) {
-        return ("acknowledged writes are lost: member %d has committed entries that its cluster has"
-                        + " overwritten, because a voter returned with an older copy of its data."
-                        + " That member stops. Save its data with 'balsa data salvage', and review"
-                        + " any dropped entries in its recovery directory. Then replace it")
+        return ("acknowledged writes are lost: member %d has committed other entries than its"
+                        + " cluster, because a voter returned with an older copy of its data. A"
+                        + " member stops if the leader or a majority has another history. Save its"
+                        + " data with 'balsa data salvage', and review any dropped entries in its"
+                        + " recovery directory. Then replace it")
                 .formatted(member);
     }
 
@@ -603,7 +641,7 @@ record Rules(Intent intent, Survey survey) {
     private String supersession(Running member, JoinResponse other) {
         var self = member.identity();
         var own = member.description();
-        var leads = other.getLeaderId() != 0 && other.getLeaderId() == other.getMemberId();
+        var leads = Survey.leads(other);
         var isSuperseded =
                 other.getCluster() == self.cluster()
                         ? hasOutgrown(other, leads, member.state())

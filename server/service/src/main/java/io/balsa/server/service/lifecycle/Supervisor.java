@@ -6,13 +6,14 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.balsa.raft.core.Ballot;
 import io.balsa.raft.core.EntryId;
 import io.balsa.raft.core.LogTrust;
 import io.balsa.raft.core.MemberId;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.repair.LogFiles;
 import io.balsa.raft.log.repair.MemberStores;
+import io.balsa.raft.log.snapshot.SnapshotStore;
+import io.balsa.raft.node.RaftState;
 import io.balsa.raft.transport.Identity;
 import io.balsa.raft.transport.PrintableText;
 import io.balsa.server.service.join.JoinRequests;
@@ -47,15 +48,20 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Runs a member's life: asks the [Rules] for the next step, takes it on a [Machine], and asks
 /// again, also while the member runs. The command line, an embedded member and the simulator all
@@ -83,6 +89,8 @@ public final class Supervisor {
 
     /// The peer port may be open to everyone.
     private static final int DESCRIPTIONS_MAX = 64;
+
+    private static final int LOG_READS_MAX = 4;
 
     private final Machine machine;
     private final Scheduler clock;
@@ -231,7 +239,9 @@ public final class Supervisor {
         private final Map<List<Long>, JoinResponse> earlier = new LinkedHashMap<>();
 
         private volatile Holdings holdings = new Empty();
-        private @Nullable Opened opened;
+        private final Semaphore logReads = new Semaphore(LOG_READS_MAX);
+        private final Set<Long> reported = new HashSet<>();
+        private volatile @Nullable Opened opened;
         private volatile @Nullable Started member;
         private volatile String problem = "";
         private volatile boolean mayGrow;
@@ -259,7 +269,7 @@ public final class Supervisor {
         }
 
         private Opened open(Identity identity) throws Exception {
-            var directory = new Opened(machine.open(identity));
+            var directory = new Opened(machine.open(identity), intent.address());
             opened = directory;
             holdings = directory.read(identity);
             return directory;
@@ -284,14 +294,14 @@ public final class Supervisor {
                 for (var next = callers.poll(); next != null; next = callers.poll()) {
                     called.add(next);
                 }
+                called.removeIf(caller -> owner != null && Survey.isFrom(caller, owner));
             }
             var survey =
                     responses.with(
                             responses.action() == Action.ADD ? List.of() : called,
                             List.copyOf(earlier.values()),
                             waits == 0 ? 0 : clock.nanoTime() - firstWaitNanos);
-            var running = member;
-            take(Rules.decide(intent, running == null ? holdings : look(running, survey), survey));
+            take(survey);
             if (responses.action() == Action.DESCRIBE) {
                 responses.responses().forEach(this::remember);
             }
@@ -303,8 +313,10 @@ public final class Supervisor {
             }
         }
 
-        private void take(Decision decision) throws Exception {
-            switch (decision) {
+        private void take(Survey survey) throws Exception {
+            var running = member;
+            switch (Rules.decide(
+                    intent, running == null ? holdings : look(running, survey), survey)) {
                 case Ask ask -> ask(ask);
                 case Start start -> run(start);
                 case Restore(var identity) -> {
@@ -320,13 +332,15 @@ public final class Supervisor {
                     requireNonNull(opened).repair(requireNonNull(stopped().damage()));
                     run(new Start(stopped().identity(), ""));
                 }
+                case Decision.Assemble(var plan) -> assemble(plan);
                 case Wait(var reason) -> pause(reason);
                 case Refuse(var reason) -> throw new Refusal(reason);
-                case Resume(var committed, var why) -> resume(committed, why);
+                case Resume(var committed, var why) -> resume(committed, why, survey);
                 case Decision.ReportLoss(var other, var reason) -> {
                     LOG.error("{}", reason);
-                    requireNonNull(member).log.reportLoss(other, reason);
-                    decideAfter(0);
+                    requireNonNull(running).log.reportLoss(other, reason);
+                    reported.add(other);
+                    take(survey);
                 }
                 case Discard(var reason, var isReplaced) -> discard(reason, isReplaced);
                 case Yield(var reason) -> {
@@ -341,21 +355,63 @@ public final class Supervisor {
             }
         }
 
+        private void assemble(LogPlan plan) throws Exception {
+            LOG.warn(
+                    "{} There is no leader. Restoring that from what is intact on any member",
+                    requireNonNull(stopped().damage()).what());
+            requireNonNull(opened).close();
+            var repair = requireNonNull(opened.logRepair);
+            continueRepair(() -> repair.begin(plan, stopped().identity().cluster()));
+        }
+
+        /// @param progress returns the next request; null once the repair is complete
+        private void continueRepair(Callable<@Nullable Ask> progress) throws Exception {
+            var directory = requireNonNull(opened);
+            var repair = requireNonNull(directory.logRepair);
+            var failure = "";
+            try {
+                var ask = progress.call();
+                if (ask != null) {
+                    listen();
+                    Consumer<Survey> next =
+                            survey -> step(this, () -> continueRepair(() -> repair.accept(survey)));
+                    var _ =
+                            Survey.take(machine.network(), ask, clock, SURVEY_NANOS_MAX, _ -> false)
+                                    .thenAccept(next);
+                    return;
+                }
+            } catch (IOException e) {
+                failure = "cannot restore the log yet: " + e.getMessage();
+            }
+            holdings = directory.read(stopped().identity());
+            if (failure.isEmpty()) {
+                decide(Survey.NONE);
+            } else {
+                pause(failure);
+            }
+        }
+
         private Stopped stopped() {
             return (Stopped) holdings;
         }
 
-        /// A member that has just started does not vote before it has the responses, so it waits
-        /// for them no longer than it would stick to a leader anyway.
         private void ask(Ask ask) throws Exception {
             var running = member;
             askedTerm = running == null ? 0 : running.files.committed().term();
-            ask(ask, running != null && !hasAsked ? intent.electionNanos() : SURVEY_NANOS_MAX);
+            ask(ask, running != null && !hasAsked);
         }
 
-        private void ask(Ask ask, long nanosMax) throws Exception {
+        /// @param isFirst a member that has just started ignores its peers until it has their
+        ///   responses. So it waits only for a leader, and no longer than it would stick to one
+        private void ask(Ask ask, boolean isFirst) throws Exception {
+            var nanosMax = isFirst ? intent.electionNanos() : SURVEY_NANOS_MAX;
+            Predicate<JoinResponse> suffices =
+                    response ->
+                            isFirst
+                                    && Survey.leads(response)
+                                    && response.getCluster() == stopped().identity().cluster();
             var _ =
-                    Survey.take(machine.network(), ask, clock, nanosMax)
+                    Survey.take(machine.network(), ask, clock, nanosMax, suffices)
                             .thenAccept(survey -> step(this, () -> decide(survey)));
         }
 
@@ -387,7 +443,6 @@ public final class Supervisor {
             if (!start.reason().isEmpty()) {
                 LOG.info("{}", PrintableText.of(start.reason()));
             }
-            var isNew = holdings instanceof Empty;
             var identity = start.identity();
             var directory = opened != null ? opened : open(identity);
             if (intent.forcesNew()
@@ -404,11 +459,11 @@ public final class Supervisor {
             var predecessors = files.predecessors();
             var stores = directory.release();
             var log = (GuardedLog) stores.log();
-            // Before a leader can reach it, which may stop a member whose entries were overwritten.
-            var greeting = Rules.greeting(intent, stopped(), files.committed(), files.milestones());
+            // The responses arrive while it starts.
+            var greeting = Rules.greeting(intent, stopped());
             if (greeting != null) {
                 askedTerm = files.committed().term();
-                ask(greeting, intent.electionNanos());
+                ask(greeting, true);
             }
             var running = machine.start(identity, start.initialMembers(), stores);
             log.follow(running.node()::state);
@@ -418,13 +473,11 @@ public final class Supervisor {
                             running,
                             running.joinRequests(() -> permitGrowth(identity)),
                             log,
+                            stores.snapshots(),
                             files,
                             predecessors);
             member = started;
             problem = "";
-            if (!isNew && !stopped().isBlank()) {
-                running.node().trigger().requireEntry(Ballot.UNKNOWN);
-            }
             tick(started);
             if (greeting == null) {
                 decide(Survey.NONE);
@@ -441,18 +494,24 @@ public final class Supervisor {
         private Running look(Started running, Survey survey) {
             var state = running.member.node().state();
             if (survey.action() == null && !NotAMember.isRemoved(state)) {
-                var hasLeader = state.leaderContactAgeNanos() < intent.electionNanos();
-                looksInContact = hasLeader ? looksInContact + 1 : 0;
+                looksInContact = hasLeader(state) ? looksInContact + 1 : 0;
             }
             var isInContact = looksInContact >= LOOKS_IN_CONTACT;
             var isCurrent = hasAsked && askedTerm == running.files.committed().term();
             return new Running(
-                    running.identity, state, running.describe(0), isCurrent, isInContact);
+                    running.identity, state, running.describe(0), isCurrent, isInContact, reported);
         }
 
-        private void resume(EntryId committed, String why) {
+        private boolean hasLeader(RaftState state) {
+            return state.leaderContactAgeNanos() < intent.electionNanos();
+        }
+
+        private void resume(EntryId committed, String why, Survey survey) {
             var running = requireNonNull(member);
             running.member.node().trigger().requireEntry(committed);
+            if (survey.conflicts(running.describe(0)).isEmpty()) {
+                running.member.listenToPeers();
+            }
             if (!hasAsked) {
                 running.member.leadIfAlone();
             } else {
@@ -491,7 +550,12 @@ public final class Supervisor {
             Step take =
                     () -> {
                         var _ =
-                                Survey.take(machine.network(), ask, clock, SURVEY_NANOS_MAX)
+                                Survey.take(
+                                                machine.network(),
+                                                ask,
+                                                clock,
+                                                SURVEY_NANOS_MAX,
+                                                _ -> false)
                                         .thenAccept(survey::complete);
                     };
             clock.execute(() -> step(this, take));
@@ -516,15 +580,59 @@ public final class Supervisor {
                                                     + " initial members"));
         }
 
+        /// Responds on the scheduler. Null if too many requests wait for it.
+        private @Nullable CompletableFuture<JoinResponse> readLog(Callable<JoinResponse> read) {
+            if (!logReads.tryAcquire()) {
+                return null;
+            }
+            var response = new CompletableFuture<JoinResponse>();
+            clock.execute(() -> {
+                logReads.release();
+                try {
+                    response.complete(
+                            equals(attempt) && !end.isDone()
+                                    ? read.call()
+                                    : error("it has stopped"));
+                } catch (Exception failure) {
+                    response.complete(error("it cannot read its log: " + failure.getMessage()));
+                }
+            });
+            return response;
+        }
+
         /// Null if it has nothing to say.
         @Nullable CompletableFuture<JoinResponse> serve(JoinRequest request, String caller) {
             var running = member;
-            if (request.getAction() != Action.DESCRIBE) {
+            var directory = opened;
+            var repair = directory == null ? null : directory.logRepair;
+            if (request.getAction() == Action.READ) {
+                var serves =
+                        holdings instanceof Stopped disk
+                                && disk.identity().cluster() == request.getCluster()
+                                && (running == null
+                                        ? disk.damage() != null
+                                        : !hasLeader(running.member.node().state()));
+                return repair == null || !serves
+                        ? null
+                        : readLog(() ->
+                                repair.serve(request, member == null ? null : member.snapshots));
+            } else if (request.getAction() != Action.DESCRIBE) {
                 return running == null ? null : running.joins.serve(request, caller);
             } else if (running != null) {
-                return completedFuture(running.describe(request.getCaller().getMemberId()));
+                var description = running.describe(request.getCaller().getMemberId());
+                var state = running.member.node().state();
+                if (!request.getWantsLog() || hasLeader(state) || repair == null) {
+                    return completedFuture(description);
+                }
+                return readLog(() ->
+                        description.toBuilder()
+                                .setLog(repair.describe(state.lastEntry(), running.snapshots))
+                                .build());
             } else if (holdings instanceof Stopped disk && disk.damage() != null) {
-                return completedFuture(error("its data is damaged"));
+                var response =
+                        disk.description().toBuilder().mergeFrom(error("its data is damaged"));
+                var log = requireNonNull(disk.damage()).log();
+                return completedFuture((log == null ? response : response.setLog(log)).build());
             }
             return holdings instanceof Empty
                             && intent.way() instanceof Discovery way
@@ -542,6 +650,7 @@ public final class Supervisor {
             Member member,
             JoinRequests joins,
             GuardedLog log,
+            SnapshotStore snapshots,
             RecoveryFiles files,
             List<Long> predecessors) {
         /// @param caller the id of a member that wants to know whether it was removed
@@ -551,7 +660,7 @@ public final class Supervisor {
             var committed = state.committed();
             var description =
                     joins.list(state.membership()).toBuilder()
-                            .setMemberId(state.member().value())
+                            .mergeFrom(files.history(identity).build())
                             .setLeaderId(leader == null ? 0 : leader.value())
                             .setIsForming(
                                     state.logTrust() == LogTrust.UNPROVEN
@@ -560,9 +669,6 @@ public final class Supervisor {
                                     committed.membership().retired().stream()
                                             .anyMatch(id -> id.value() == caller))
                             .setMembershipIndex(committed.index())
-                            .setCommitted(Survey.entry(files.committed()))
-                            .addAllMilestones(
-                                    files.milestones().stream().map(Survey::entry).toList())
                             .addAllPredecessors(predecessors);
             if (state.logTrust() == LogTrust.PROVEN && state.membership().isVoter(state.member())) {
                 description.setLast(Survey.entry(state.lastEntry()));

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 ///
 /// @param action what they were asked; null if nothing has been asked for this decision
 /// @param responses also the descriptions of members that have called this process
+/// @param damaged what members with damaged data say beside their error
 /// @param problems why there is no response, by address
 /// @param rejection an error that repeating the request would not change; empty if there is none
 /// @param earlier the latest description of each member that has responded before
@@ -39,18 +40,25 @@ import java.util.stream.Stream;
 record Survey(
         @Nullable Action action,
         List<JoinResponse> responses,
+        List<JoinResponse> damaged,
         SortedMap<String, String> problems,
         String rejection,
         List<JoinResponse> earlier,
         long waitedNanos) {
-    static final Survey NONE = new Survey(null, List.of(), new TreeMap<>(), "", List.of(), 0);
+    static final Survey NONE =
+            new Survey(null, List.of(), List.of(), new TreeMap<>(), "", List.of(), 0);
 
     private static final String NO_RESPONSE = "no response";
 
-    /// Calls all addresses at once. Completes when all calls have ended or the time is up, and
-    /// never fails.
+    /// Calls all addresses at once. Completes when all calls have ended, a response suffices or the
+    /// time is up, and never fails.
     static CompletableFuture<Survey> take(
-            PeerNetwork network, Decision.Ask ask, Scheduler clock, long timeoutNanos) {
+            PeerNetwork network,
+            Decision.Ask ask,
+            Scheduler clock,
+            long timeoutNanos,
+            Predicate<JoinResponse> suffices) {
+        var isDone = new CompletableFuture<Boolean>();
         var calls = new ConcurrentSkipListMap<String, CompletableFuture<JoinResponse>>();
         var ends = new ArrayList<CompletableFuture<?>>();
         for (var name : ask.addresses()) {
@@ -60,10 +68,17 @@ record Survey(
                             .thenCompose(resolved -> {
                                 calls.remove(name.toString());
                                 calls.putAll(resolved);
+                                for (var call : resolved.values()) {
+                                    var _ =
+                                            call.thenApply(response ->
+                                                    suffices.test(response)
+                                                            && isDone.complete(true));
+                                }
                                 return allEnded(resolved.values());
                             }));
         }
-        return clock.completeOnTimeout(allEnded(ends), false, timeoutNanos)
+        var _ = allEnded(ends).thenApply(isDone::complete);
+        return clock.completeOnTimeout(isDone, false, timeoutNanos)
                 .thenApplyAsync(_ -> of(ask.request().getAction(), calls), clock);
     }
 
@@ -75,6 +90,7 @@ record Survey(
 
     private static Survey of(Action action, Map<String, CompletableFuture<JoinResponse>> calls) {
         var responses = new ArrayList<JoinResponse>();
+        var damaged = new ArrayList<JoinResponse>();
         var problems = new TreeMap<String, String>();
         var rejection = "";
         for (var entry : calls.entrySet()) {
@@ -87,11 +103,15 @@ record Survey(
             } else {
                 var response = call.resultNow();
                 problems.put(entry.getKey(), problem(response));
+                var description = response.toBuilder().clearError().build();
+                if (description.hasCommitted() && problem(description).isEmpty()) {
+                    damaged.add(description);
+                }
                 var isFinal = !response.getIsRetryable() && !response.getError().isEmpty();
                 rejection = isFinal ? response.getError() : rejection;
             }
         }
-        return new Survey(action, responses, problems, rejection, List.of(), 0);
+        return new Survey(action, responses, damaged, problems, rejection, List.of(), 0);
     }
 
     /// Empty if the response can be used.
@@ -100,8 +120,14 @@ record Survey(
             addresses(response).forEach(Address::parse);
             response.getMembersList().forEach(member -> MemberId.of(member.getId()));
             var _ = List.of(id(response.getLast()), id(response.getCommitted()));
-            if (response.getMilestonesCount() > RecoveryFiles.MILESTONES_MAX) {
-                return "invalid response: too many milestones";
+            if (response.getMilestonesCount() > RecoveryFiles.MILESTONES_MAX
+                    || response.getLog().getSpansCount() > LogRepair.SPANS_MAX) {
+                return "invalid response: it is too long";
+            } else if (response.hasLog()) {
+                var _ =
+                        List.of(
+                                Address.parse(response.getLog().getPeerAddress()),
+                                id(response.getLog().getSnapshot().getLast()));
             }
             response.getMilestonesList().forEach(Survey::id);
             return response.getError();
@@ -110,29 +136,47 @@ record Survey(
         }
     }
 
-    /// Whether `newer` has a committed entry of a later term in the place of one that `older` knows
-    /// to be committed. Raft rules that out, unless a voter has lost what it had acknowledged. A
-    /// copy from before `older` joined does not count: that one is outgrown.
-    static boolean hasOverwritten(JoinResponse newer, JoinResponse older) {
-        return newer.getCluster() == older.getCluster()
-                && lists(newer, older.getMemberId())
-                && knownCommitted(older)
-                        .anyMatch(old ->
-                                knownCommitted(newer)
-                                        .anyMatch(later ->
-                                                later.term() > old.term()
-                                                        && later.index() <= old.index()));
+    static boolean leads(JoinResponse member) {
+        return member.getLeaderId() != 0 && member.getLeaderId() == member.getMemberId();
+    }
+
+    /// The members of the same cluster that have another history.
+    List<JoinResponse> conflicts(JoinResponse own) {
+        return peersOf(new Identity(own.getCluster(), MemberId.of(own.getMemberId())))
+                .filter(other -> conflict(own, other))
+                .toList();
+    }
+
+    /// Whether two members of a cluster know different entries to be committed. Raft rules that
+    /// out, unless a voter has lost what it had acknowledged.
+    private static boolean conflict(JoinResponse one, JoinResponse other) {
+        return lists(one, other.getMemberId())
+                && lists(other, one.getMemberId())
+                && knownCommitted(one)
+                        .anyMatch(own ->
+                                knownCommitted(other)
+                                        .anyMatch(theirs ->
+                                                excludes(own, theirs) || excludes(theirs, own)));
+    }
+
+    /// Terms never decrease within a log, and each has one leader.
+    private static boolean excludes(JoinResponse.Entry one, JoinResponse.Entry other) {
+        return one.getTerm() == other.getTerm()
+                ? one.getLeadership() != other.getLeadership()
+                        && one.getLeadership() != 0
+                        && other.getLeadership() != 0
+                : one.getTerm() > other.getTerm() && one.getIndex() <= other.getIndex();
     }
 
     /// An older copy from before a member joined may have gone on alone. What it has committed
-    /// since says nothing about that member's history.
+    /// since says nothing about that member's history. A damaged member may not know its members.
     private static boolean lists(JoinResponse response, long member) {
-        return response.getMembersList().stream().anyMatch(each -> each.getId() == member);
+        return response.getMembersCount() == 0
+                || response.getMembersList().stream().anyMatch(each -> each.getId() == member);
     }
 
-    private static Stream<EntryId> knownCommitted(JoinResponse member) {
-        return Stream.concat(member.getMilestonesList().stream(), Stream.of(member.getCommitted()))
-                .map(Survey::id);
+    private static Stream<JoinResponse.Entry> knownCommitted(JoinResponse member) {
+        return Stream.concat(member.getMilestonesList().stream(), Stream.of(member.getCommitted()));
     }
 
     static EntryId id(JoinResponse.Entry entry) {
@@ -153,13 +197,13 @@ record Survey(
     /// A copy with what the supervisor knows besides.
     Survey with(List<JoinResponse> callers, List<JoinResponse> earlier, long waitedNanos) {
         var all = Stream.concat(responses.stream(), callers.stream()).toList();
-        return new Survey(action, all, problems, rejection, earlier, waitedNanos);
+        return new Survey(action, all, damaged, problems, rejection, earlier, waitedNanos);
     }
 
     /// A copy without the responses of one member.
     Survey without(Identity member) {
         var others = responses.stream().filter(each -> !isFrom(each, member)).toList();
-        return new Survey(action, others, problems, rejection, earlier, waitedNanos);
+        return new Survey(action, others, damaged, problems, rejection, earlier, waitedNanos);
     }
 
     static boolean isFrom(JoinResponse response, Identity member) {
@@ -180,6 +224,7 @@ record Survey(
         return new Survey(
                 action,
                 responses.stream().filter(fits).toList(),
+                damaged,
                 all,
                 rejection,
                 earlier.stream().filter(fits).toList(),
@@ -232,11 +277,18 @@ record Survey(
                 .filter(each -> !each.hasNewcomer() && each.getCluster() == cluster);
     }
 
-    /// The latest entry that a member of this cluster has ever shown to be committed.
-    EntryId committed(Identity self) {
-        return Stream.concat(responses.stream(), earlier.stream())
+    /// What the other members of a cluster say, be they running or damaged.
+    Stream<JoinResponse> peersOf(Identity self) {
+        return Stream.concat(responses.stream(), damaged.stream())
+                .filter(each -> each.getCluster() == self.cluster() && !isFrom(each, self));
+    }
+
+    /// The latest entry that a member with the same history has ever shown to be committed.
+    EntryId committed(Identity self, JoinResponse own) {
+        return Stream.concat(peersOf(self), earlier.stream())
                 .filter(each ->
                         each.getCluster() == self.cluster() && lists(each, self.member().value()))
+                .filter(each -> !conflict(own, each))
                 .map(each -> id(each.getCommitted()))
                 .reduce(EntryId.NONE, BinaryOperator.maxBy(Comparator.naturalOrder()));
     }

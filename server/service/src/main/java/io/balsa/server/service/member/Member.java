@@ -74,7 +74,8 @@ import java.util.function.Supplier;
 
 /// One member without its ports: the Raft node, the store and all services. Thread-safe.
 ///
-/// **Life cycle.** [#start] it, open its ports, then call [#onListening]. End it with [#shutDown].
+/// **Life cycle.** [#start] it, open its ports, then call [#onListening] and [#listenToPeers]. End
+/// it with [#shutDown].
 public final class Member implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
 
@@ -111,6 +112,7 @@ public final class Member implements AutoCloseable {
     private final UpkeepTask upkeep;
     private final QuotaReplication quota;
     private final HealthMonitor health;
+    private final ReportTransport transport;
 
     /// The settings at startup, or those of the last [#reload].
     private volatile MemberSettings latest;
@@ -140,6 +142,7 @@ public final class Member implements AutoCloseable {
         this.environment = environment;
         this.scheduler = runtime.scheduler();
         this.node = core.node;
+        this.transport = core.reports;
         this.deadlines = deadlines(electionNanos);
         this.store = new ReplicatedStore(node, replica, deadlines, storeOptions(raft, replica));
         this.publication = new MemberPublication(store, scheduler);
@@ -344,6 +347,11 @@ public final class Member implements AutoCloseable {
     /// The ports are open.
     public void onListening() {
         readiness.startPolling();
+    }
+
+    /// Lets it vote and follow a leader. Until then, no other member can change its data.
+    public void listenToPeers() {
+        transport.admit();
     }
 
     /// Lets a sole voter lead without waiting for an election timeout.
