@@ -10,6 +10,7 @@ import io.balsa.simulator.world.Choice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -89,9 +90,25 @@ public record Plan(
         return new Plan(seed, members, faultyNanos, workloads, incidents);
     }
 
+    /// The plan of a seed in which all members are damaged at once, after faults that leave their
+    /// disks intact.
+    public static Plan ofRecovery(long seed) {
+        var random = new SplittableRandom(seed);
+        var members = Choice.any(List.of(1, 2, 3, 3, 3, 3, 3, 3, 3, 5), random);
+        var incidents = drawIncidents(random.split(), FAULTY_NANOS_MIN, 1);
+        var harmless = List.of(Fault.CRASH, Fault.KILL, Fault.PARTITION, Fault.PAUSE);
+        incidents.removeIf(incident -> harmless.stream().noneMatch(incident.kind()::equals));
+        var workloads = new TreeMap<>(Map.of(WorkloadKind.RECOVERY, 1));
+        return new Plan(seed, members, FAULTY_NANOS_MIN, workloads, incidents);
+    }
+
     private static SortedMap<WorkloadKind, Integer> drawWorkloads(SplittableRandom random) {
         var kinds = new ArrayList<>(List.of(WorkloadKind.values()));
-        kinds.removeAll(List.of(WorkloadKind.AUTOPILOT, WorkloadKind.CONTINUOUS_BACKUP));
+        kinds.removeAll(
+                List.of(
+                        WorkloadKind.AUTOPILOT,
+                        WorkloadKind.CONTINUOUS_BACKUP,
+                        WorkloadKind.RECOVERY));
         var workloads = new TreeMap<WorkloadKind, Integer>();
         for (var count = random.nextInt(2, 6); count > 0; count--) {
             workloads.put(kinds.get(random.nextInt(kinds.size())), random.nextInt(1, 5));
@@ -147,6 +164,10 @@ public record Plan(
     /// Whether its members find their cluster by themselves.
     public boolean isOfAutopilot() {
         return workloads.containsKey(WorkloadKind.AUTOPILOT);
+    }
+
+    boolean isOfRecovery() {
+        return workloads.containsKey(WorkloadKind.RECOVERY);
     }
 
     boolean has(Fault kind) {

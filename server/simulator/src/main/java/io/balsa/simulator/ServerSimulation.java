@@ -143,15 +143,21 @@ public final class ServerSimulation {
 
     private void runAllPhases() {
         properties.add(NoInternalErrors.of(cluster));
-        properties.add(NoDamageIsServed.of(cluster));
-        properties.add(new ChangesAreAudited(cluster));
+        if (!plan.isOfRecovery()) { // These compare with the ledger, which knows only one history.
+            properties.add(NoDamageIsServed.of(cluster));
+            properties.add(new ChangesAreAudited(cluster));
+        }
         if (plan.workloads().containsKey(WorkloadKind.USERS)) {
             cluster.setAdminToken(WorkloadContext.ADMIN_TOKEN); // All workloads need to know.
         }
         plan.workloads().forEach(this::addWorkload);
-        properties.add(new BudgetsReturnToZero(cluster));
-        if (!plan.isOfAutopilot()) {
+        if (!plan.isOfRecovery()) {
+            properties.add(new BudgetsReturnToZero(cluster));
+        }
+        if (!plan.isOfAutopilot() && !plan.isOfRecovery()) {
             addStorage();
+        }
+        if (!plan.isOfAutopilot()) {
             for (var id = 1; id <= plan.members(); id++) {
                 cluster.add(settings.of(id, 0));
             }

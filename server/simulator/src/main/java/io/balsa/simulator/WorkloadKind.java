@@ -15,6 +15,7 @@ import io.balsa.simulator.workload.lock.LocksWorkload;
 import io.balsa.simulator.workload.operator.MembershipWorkload;
 import io.balsa.simulator.workload.operator.UpgradeWorkload;
 import io.balsa.simulator.workload.recipe.RecipesWorkload;
+import io.balsa.simulator.workload.recovery.RecoveryWorkload;
 import io.balsa.simulator.workload.users.UsersWorkload;
 import io.balsa.simulator.workload.watch.WatchesWorkload;
 
@@ -67,7 +68,11 @@ public enum WorkloadKind {
 
     /// A continuous backup, and restores of it. Its runs are long, so only [Plan#ofBackup] draws
     /// it.
-    CONTINUOUS_BACKUP(ContinuousBackupWorkload::new);
+    CONTINUOUS_BACKUP(ContinuousBackupWorkload::new),
+
+    /// Damage to the disks of all members. It may lose writes, which the other workloads rule out,
+    /// so only [Plan#ofRecovery] has this one.
+    RECOVERY(RecoveryWorkload::new);
 
     @SuppressWarnings("ImmutableEnumChecker") // A constructor reference has no state.
     private final Function<WorkloadContext, Workload> factory;

@@ -91,11 +91,18 @@ public final class SimulateCommand implements Callable<Integer> {
             description = "Run clusters with a continuous backup to an unreliable object store.")
     private boolean isOfBackup;
 
+    @Option(
+            names = "--recovery",
+            description = "Run clusters whose members are all damaged at once.")
+    private boolean isOfRecovery;
+
     @Mixin private OutputOption output = new OutputOption();
 
     private Plan plan(long number) {
         if (isOfBackup) {
             return Plan.ofBackup(number);
+        } else if (isOfRecovery) {
+            return Plan.ofRecovery(number);
         }
         return isOfAutopilot ? Plan.ofAutopilot(number) : Plan.of(number);
     }
@@ -129,8 +136,8 @@ public final class SimulateCommand implements Callable<Integer> {
     }
 
     private void validate() throws CommandLineFailure {
-        if (isOfAutopilot && isOfBackup) {
-            throw CommandLineFailure.usage("use either --autopilot or --backup");
+        if ((isOfAutopilot && isOfBackup) || (isOfRecovery && (isOfAutopilot || isOfBackup))) {
+            throw CommandLineFailure.usage("use either --autopilot, --backup or --recovery");
         }
         if (threads < 1) {
             throw CommandLineFailure.usage("--threads must be at least 1");
@@ -187,7 +194,10 @@ public final class SimulateCommand implements Callable<Integer> {
         }
         out.printf(
                 "%nTo reproduce it: balsa simulate %s--seed %d; add --story for the whole run.%n",
-                (isOfAutopilot ? "--autopilot " : "") + (isOfBackup ? "--backup " : ""), failed);
+                (isOfAutopilot ? "--autopilot " : "")
+                        + (isOfBackup ? "--backup " : "")
+                        + (isOfRecovery ? "--recovery " : ""),
+                failed);
         return text.toString();
     }
 }

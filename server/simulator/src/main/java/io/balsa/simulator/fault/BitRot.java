@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /// Flips one bit in the revision files of a member.
-record BitRot(SimulatedServer member, Ledger ledger, SplittableRandom random) {
+public record BitRot(SimulatedServer member, Ledger ledger, SplittableRandom random) {
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
     private static final int RECORD_BYTES_MIN = 40;
 
@@ -42,7 +42,7 @@ record BitRot(SimulatedServer member, Ledger ledger, SplittableRandom random) {
     }
 
     /// Flips a bit of a record whose revision is not `spared` yet, and adds that revision.
-    void inflictOnAnother(Set<Long> spared) {
+    public void inflictOnAnother(Set<Long> spared) {
         try {
             for (var name : revisionFiles(member).reversed()) {
                 var records = ByteBuffer.wrap(content(name).getBytes(ISO_8859_1));

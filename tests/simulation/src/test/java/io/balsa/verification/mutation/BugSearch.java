@@ -31,7 +31,8 @@ public record BugSearch(Simulator simulator, List<String> workloads) {
         HOSTS(HostSimulation::run, 500),
         SERVER(seed -> ServerSimulation.run(Plan.of(seed)).summary(), 2_000),
         AUTOPILOT(seed -> ServerSimulation.run(Plan.ofAutopilot(seed)).summary(), 500),
-        BACKUP(seed -> ServerSimulation.run(Plan.ofBackup(seed)).summary(), 500);
+        BACKUP(seed -> ServerSimulation.run(Plan.ofBackup(seed)).summary(), 500),
+        RECOVERY(seed -> ServerSimulation.run(Plan.ofRecovery(seed)).summary(), 1_000);
 
         @SuppressWarnings("ImmutableEnumChecker") // It has no state.
         private final LongFunction<Report> simulation;

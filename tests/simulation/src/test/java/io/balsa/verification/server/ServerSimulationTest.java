@@ -22,6 +22,7 @@ import java.util.function.LongFunction;
 class ServerSimulationTest {
     private static final Seeds AUTOPILOT = seeds(Plan::ofAutopilot, "--autopilot ");
     private static final Seeds BACKUP = seeds(Plan::ofBackup, "--backup ");
+    private static final Seeds RECOVERY = seeds(Plan::ofRecovery, "--recovery ");
 
     private static Seeds seeds(LongFunction<Plan> plans, String option) {
         return new Seeds(
@@ -46,6 +47,17 @@ class ServerSimulationTest {
     @Test
     void allPropertiesHoldWithAContinuousBackup() {
         BACKUP.verify(2, List.of(), 1);
+    }
+
+    @Test
+    void recoveryNeverMakesItWorse() {
+        var situations =
+                List.of(
+                        "recovery: the cluster heals",
+                        "recovery: it cannot heal",
+                        "recovery: a member with another history stops",
+                        "recovery: acknowledged writes are lost");
+        RECOVERY.verify(30, situations, 1);
     }
 
     @Test
@@ -84,7 +96,8 @@ class ServerSimulationTest {
 
     @Test
     @Tag("nightly")
-    void soDoesOneOfAutopilotOrOfABackup() {
+    void soDoesOneOfEachOtherKind() {
+        assertIsDeterministic(Plan.ofRecovery(1));
         assertIsDeterministic(Plan.ofAutopilot(1));
         assertIsDeterministic(Plan.ofBackup(1));
     }

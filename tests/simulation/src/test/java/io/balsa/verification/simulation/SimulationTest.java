@@ -48,7 +48,7 @@ class SimulationTest {
 
     @Test
     @Timeout(value = 1, unit = HOURS)
-    void sendsTheFilesOfAStateMachineForSnapshotsAndForRepairs() {
+    void sendsTheFilesOfAStateMachineForSnapshots() {
         seeds(SystemUnderTest.registersInFiles(), "files")
                 .verify(50, RequiredCoverage.OF_STATE_FILES, 1);
     }

@@ -1,0 +1,5 @@
+/// Recovery never makes it worse: what must hold after a [Disaster].
+@NullMarked
+package io.balsa.simulator.property.recovery;
+
+import org.jspecify.annotations.NullMarked;
