@@ -6,6 +6,7 @@ import io.balsa.raft.transport.protocol.InboundStreams;
 import io.balsa.raft.transport.protocol.SocketSettings;
 import io.balsa.raft.transport.protocol.TrafficKind;
 import io.balsa.raft.transport.protocol.TransportProtocol;
+import io.balsa.raft.transport.protocol.TransportProtocol.OutboundStream;
 import io.balsa.tls.netty.NettyTls;
 import io.grpc.DecompressorRegistry;
 import io.grpc.ManagedChannel;
@@ -26,9 +27,6 @@ public final class GrpcProtocol implements TransportProtocol {
     /// The flow-control window. It is fixed, because gRPC's automatic tuning costs one ping per
     /// round trip.
     private static final int WINDOW_BYTES = 4 << 20;
-
-    /// Responses on the stream are small.
-    private static final int RESPONSE_BYTES_MAX = 64 << 10;
 
     private static final long IDLE_SECONDS = 30;
     private static final long GRACE_MILLIS_MAX = 200;
@@ -125,7 +123,7 @@ public final class GrpcProtocol implements TransportProtocol {
                 .withOption(ChannelOption.TCP_NODELAY, family.tcpOption())
                 .withOption(ChannelOption.SO_KEEPALIVE, family.tcpOption())
                 .flowControlWindow(WINDOW_BYTES)
-                .maxInboundMessageSize(RESPONSE_BYTES_MAX)
+                .maxInboundMessageSize(sockets.limits().frameBytesMax())
                 .build();
     }
 

@@ -38,15 +38,15 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
     /// With frames of the target size, this equals gRPC's window.
     private static final int REQUESTS_MAX = 16;
 
-    private static final int RESPONSE_BYTES_MAX = 64 << 10;
-
     private final OutboundChannel connection;
+    private final int frameBytesMax;
     private final String host;
     private final String path;
     private int inFlight;
 
     OutboundRequests(InetSocketAddress address, TrafficKind traffic, SocketSettings sockets) {
         this.connection = new OutboundChannel(address, sockets, this);
+        this.frameBytesMax = sockets.limits().frameBytesMax();
         this.host = address.getHostString() + ":" + address.getPort();
         this.path = RequestPaths.path(traffic);
     }
@@ -54,10 +54,7 @@ final class OutboundRequests extends SimpleChannelInboundHandler<FullHttpRespons
     @Override
     public void open(StreamListener listener) {
         connection.open(
-                listener,
-                new HttpClientCodec(),
-                new HttpObjectAggregator(RESPONSE_BYTES_MAX),
-                this);
+                listener, new HttpClientCodec(), new HttpObjectAggregator(frameBytesMax), this);
     }
 
     @Override

@@ -56,7 +56,19 @@ class PeerClientIT {
         assertThat(executions).hasValue(0);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void deliversAResponseThatHoldsALargeEntry(TransportKind kind) throws IOException {
+        assertThat(call(kind, OPEN, OPEN, "x".repeat(2 << 20)).length()).isEqualTo(4 << 20);
+    }
+
     private String call(TransportKind kind, TransportOptions ofCaller, TransportOptions ofMember)
+            throws IOException {
+        return call(kind, ofCaller, ofMember, "ab");
+    }
+
+    private String call(
+            TransportKind kind, TransportOptions ofCaller, TransportOptions ofMember, String text)
             throws IOException {
         var plaintext = new PeerListener(PeerAddress.parse("127.0.0.1:0"), false, false);
         try (var member = kind.open(new Identity(1, MemberId.of(1)), Map.of(), ofMember);
@@ -67,7 +79,7 @@ class PeerClientIT {
                         .completeOnTimeout(request.concat(request), 120, MILLISECONDS);
             });
             var address = new PeerAddress("127.0.0.1", member.port());
-            return client.call(address, ByteString.copyFromUtf8("ab")).join().toStringUtf8();
+            return client.call(address, ByteString.copyFromUtf8(text)).join().toStringUtf8();
         }
     }
 }

@@ -15,23 +15,22 @@ import java.net.InetSocketAddress;
 /// A connection to another member. Runs on the event loop only.
 final class OutboundTcpStream
         implements OutboundStream, OutboundChannel.FrameWriter, TcpFrameDecoder.Listener {
-    /// Responses are small.
-    private static final int RESPONSE_BYTES_MAX = 64 << 10;
-
     /// The write buffer's water marks: above the high one, the channel is unwritable until it
     /// drains to the low one. A frame of the target size is written in one go.
     private static final WriteBufferWaterMark WAITING_BYTES =
             new WriteBufferWaterMark(128 << 10, 512 << 10);
 
     private final OutboundChannel connection;
+    private final int frameBytesMax;
 
     OutboundTcpStream(InetSocketAddress address, SocketSettings sockets) {
         this.connection = new OutboundChannel(address, sockets, this);
+        this.frameBytesMax = sockets.limits().frameBytesMax();
     }
 
     @Override
     public void open(StreamListener listener) {
-        connection.open(listener, new TcpFrameDecoder(this, RESPONSE_BYTES_MAX));
+        connection.open(listener, new TcpFrameDecoder(this, frameBytesMax));
     }
 
     @Override
@@ -75,7 +74,7 @@ final class OutboundTcpStream
         onEnd(
                 Disconnect.rejection(
                         "it responded with %d bytes, but the limit is %d"
-                                .formatted(bytes, RESPONSE_BYTES_MAX)));
+                                .formatted(bytes, frameBytesMax)));
     }
 
     @Override

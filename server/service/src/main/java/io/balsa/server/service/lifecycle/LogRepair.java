@@ -43,7 +43,7 @@ import java.util.List;
 final class LogRepair {
     static final int SPANS_MAX = 1_000;
 
-    private static final int BATCH_BYTES = 2 << 20;
+    private static final int BATCH_BYTES = 1 << 20;
 
     private final SegmentFiles files;
     private final Disk snapshots;
