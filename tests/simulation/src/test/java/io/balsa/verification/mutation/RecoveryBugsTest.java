@@ -41,7 +41,7 @@ class RecoveryBugsTest {
                 PlantedBug.inService(
                         "a damaged log is restored only from its own remains",
                         "lifecycle/LogPlan",
-                        new Change("offers.add(new Offer(source, span))", "{}")),
+                        new Change("offers.addAll(spans(other, other.getPeerAddress()))", "{}")),
                 HealsOrNamesTheCommand.class);
     }
 

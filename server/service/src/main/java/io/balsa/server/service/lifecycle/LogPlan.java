@@ -1,13 +1,13 @@
 package io.balsa.server.service.lifecycle;
 
 import io.balsa.raft.core.EntryId;
-import io.balsa.server.service.membership.Address;
+import io.balsa.raft.log.repair.LogRemains;
+import io.balsa.raft.log.repair.LogRemains.Piece;
+import io.balsa.raft.log.repair.LogRemains.Span;
 import io.balsa.wire.v1.JoinResponse;
-import io.balsa.wire.v1.JoinResponse.Span;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,27 +19,13 @@ import java.util.List;
 ///
 /// @param lender the member whose snapshot it takes; null for its own, or none
 /// @param base the end of that snapshot
-/// @param pieces the entries after that, in order
+/// @param pieces the entries after that, in order. The file of a span is the address of the member
+///   that has it; empty for this one
 record LogPlan(JoinResponse.@Nullable Log lender, EntryId base, List<Piece> pieces) {
-    /// Entries of one term.
-    ///
-    /// @param source null for the member itself
-    record Piece(@Nullable Address source, EntryId first, long lastIndex) {}
-
-    private record Offer(@Nullable Address source, Span span) {
-        boolean has(long term, long index) {
-            return span.getTerm() == term && span.getFirst() <= index && index <= span.getLast();
-        }
-    }
-
     /// Prefers the member's own data, and then the latest snapshot. Null if something is missing.
     static @Nullable LogPlan of(EntryId last, JoinResponse.Log own, List<JoinResponse.Log> others) {
-        var offers = new ArrayList<Offer>();
-        own.getSpansList().forEach(span -> offers.add(new Offer(null, span)));
-        for (var other : others) {
-            var source = Address.parse(other.getPeerAddress());
-            other.getSpansList().forEach(span -> offers.add(new Offer(source, span)));
-        }
+        var offers = new ArrayList<>(spans(own, ""));
+        others.forEach(other -> offers.addAll(spans(other, other.getPeerAddress())));
         var plan = backFrom(last, null, baseOf(own), offers);
         var lender = others.stream().max(Comparator.comparing(LogPlan::baseOf)).orElse(own);
         return plan != null || baseOf(lender).index() <= baseOf(own).index()
@@ -51,36 +37,28 @@ record LogPlan(JoinResponse.@Nullable Log lender, EntryId base, List<Piece> piec
         return Survey.id(log.getSnapshot().getLast());
     }
 
-    /// All entries of a term come from one leader. Only the step to an earlier term needs a log in
-    /// which both are adjacent.
-    private static @Nullable LogPlan backFrom(
-            EntryId last, JoinResponse.@Nullable Log lender, EntryId base, List<Offer> offers) {
-        var pieces = new ArrayDeque<Piece>();
-        for (var at = last; at.index() > base.index(); ) {
-            var end = at;
-            var offer =
-                    offers.stream()
-                            .filter(each -> each.has(end.term(), end.index()))
-                            .findFirst()
-                            .orElse(null);
-            if (offer == null || at.term() < base.term()) {
-                return null;
-            }
-            var first = new EntryId(at.term(), Math.max(offer.span.getFirst(), base.index() + 1));
-            pieces.addFirst(new Piece(offer.source, first, at.index()));
-            at = new EntryId(termBefore(first, offers), first.index() - 1);
-        }
-        return new LogPlan(lender, base, List.copyOf(pieces));
+    private static List<Span> spans(JoinResponse.Log log, String source) {
+        return log.getSpansList().stream()
+                .map(span ->
+                        new Span(
+                                source,
+                                span.getTerm(),
+                                span.getFirst(),
+                                span.getLast(),
+                                span.getPreviousTerm()))
+                .toList();
     }
 
-    /// The same term, unless a log shows otherwise. If that is wrong, no log has such an entry.
-    private static long termBefore(EntryId entry, List<Offer> offers) {
-        return offers.stream()
-                .map(Offer::span)
-                .filter(span -> span.getTerm() == entry.term() && span.getFirst() == entry.index())
-                .mapToLong(Span::getPreviousTerm)
-                .filter(term -> term > 0 && term < entry.term())
-                .findFirst()
-                .orElse(entry.term());
+    private static @Nullable LogPlan backFrom(
+            EntryId last, JoinResponse.@Nullable Log lender, EntryId base, List<Span> offers) {
+        var pieces = LogRemains.trace(last, base.index(), offers, _ -> false);
+        var count =
+                pieces.stream()
+                        .mapToLong(piece -> piece.lastIndex() - piece.first().index() + 1)
+                        .sum();
+        var isComplete =
+                count >= last.index() - base.index()
+                        && pieces.stream().allMatch(piece -> piece.first().term() >= base.term());
+        return isComplete ? new LogPlan(lender, base, pieces) : null;
     }
 }

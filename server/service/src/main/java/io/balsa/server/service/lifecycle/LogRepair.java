@@ -184,7 +184,7 @@ final class LogRepair {
     private final class Run {
         private final LogPlan plan;
         private final long cluster;
-        private final Deque<LogPlan.Piece> pieces;
+        private final Deque<LogRemains.Piece> pieces;
         private final LogRewrite log;
         private @Nullable DiskSnapshots store;
 
@@ -232,10 +232,10 @@ final class LogRepair {
             }
             while (!pieces.isEmpty()) {
                 var next = pieces.getFirst();
-                var source = next.source();
-                if (source != null) {
+                var source = next.span().file();
+                if (!source.isEmpty()) {
                     request.setFirst(Survey.entry(next.first())).setLastIndex(next.lastIndex());
-                    return new Ask(List.of(source), request.build());
+                    return new Ask(List.of(Address.parse(source)), request.build());
                 }
                 append(read(next.first(), next.lastIndex()));
             }
@@ -268,10 +268,9 @@ final class LogRepair {
 
         private void append(List<Entry> entries) throws IOException {
             log.append(entries);
-            var piece = pieces.removeFirst();
-            var next = new EntryId(piece.first().term(), piece.first().index() + entries.size());
-            if (next.index() <= piece.lastIndex()) {
-                pieces.addFirst(new LogPlan.Piece(piece.source(), next, piece.lastIndex()));
+            var rest = pieces.removeFirst().after(entries.getLast().id().index());
+            if (rest.first().index() <= rest.lastIndex()) {
+                pieces.addFirst(rest);
             }
         }
     }

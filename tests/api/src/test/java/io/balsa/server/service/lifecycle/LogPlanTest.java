@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.raft.core.EntryId;
-import io.balsa.server.service.lifecycle.LogPlan.Piece;
-import io.balsa.server.service.membership.Address;
 import io.balsa.wire.v1.JoinResponse;
 import io.balsa.wire.v1.JoinResponse.Span;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Which entries belong to a damaged log.
 class LogPlanTest {
-    private static final Address OTHER = Address.parse("other:2380");
+    private static final String OTHER = "other:2380";
     private static final EntryId LAST = new EntryId(2, 9);
 
     /// The frame that replaced entries 5 to 7 is damaged, so no index is missing.
@@ -33,7 +33,7 @@ class LogPlanTest {
 
     private static JoinResponse.Log log(Span... spans) {
         return JoinResponse.Log.newBuilder()
-                .setPeerAddress(OTHER.toString())
+                .setPeerAddress(OTHER)
                 .addAllSpans(List.of(spans))
                 .build();
     }
@@ -46,11 +46,7 @@ class LogPlanTest {
 
         var plan = LogPlan.of(LAST, OWN, List.of(log(span(2, 5, 7, 1))));
 
-        assertThat(requireNonNull(plan).pieces())
-                .containsExactly(
-                        new Piece(null, new EntryId(1, 1), 4),
-                        new Piece(OTHER, new EntryId(2, 5), 7),
-                        new Piece(null, new EntryId(2, 8), 9));
+        assertThat(pieces(plan)).containsExactly("1/1-4", "2/5-7" + OTHER, "2/8-9");
     }
 
     @Test
@@ -59,11 +55,14 @@ class LogPlanTest {
         var other = log().toBuilder();
         other.getSnapshotBuilder().setLast(Survey.entry(base));
 
-        assertThat(LogPlan.of(LAST, OWN, List.of(other.build())))
-                .isEqualTo(
-                        new LogPlan(
-                                other.build(),
-                                base,
-                                List.of(new Piece(null, new EntryId(2, 8), 9))));
+        var plan = LogPlan.of(LAST, OWN, List.of(other.build()));
+
+        assertThat(pieces(plan)).containsExactly("2/8-9");
+        assertThat(requireNonNull(plan).lender()).isEqualTo(other.build());
+    }
+
+    private static Stream<String> pieces(@Nullable LogPlan plan) {
+        return requireNonNull(plan).pieces().stream()
+                .map(piece -> piece.first() + "-" + piece.lastIndex() + piece.span().file());
     }
 }
