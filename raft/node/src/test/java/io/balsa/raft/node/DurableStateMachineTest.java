@@ -181,7 +181,8 @@ class DurableStateMachineTest {
         disk.logBehind(FOURTH, BALLOT, commands(FOURTH, 2, 2));
         disk.snapshot(new SnapshotMetadata(FOURTH, ALONE), DurableStateMachine.upTo(FOURTH, 3));
         var letters = "word-5".length() + "word-6".length() + "new".length();
-        var bytesMax = 4L * NodeLimits.ENTRY_BYTES + letters + bytesMore;
+        var blank = Entry.blank(FOURTH, 1).payloadBytes();
+        var bytesMax = 4L * NodeLimits.ENTRY_BYTES + letters + blank + bytesMore;
         var policy = new SnapshotPolicy(Long.MAX_VALUE, bytesMax, Long.MAX_VALUE);
 
         assertThat(takesSnapshotAfterTwoMore(DurableStateMachine.upTo(SIXTH, 5), policy))

@@ -200,6 +200,10 @@ public record MemberStores(LogStore log, DiskSnapshots snapshots, List<String> r
                 latest.stream().transferTo(OutputStream.nullOutputStream());
             }
         }
+        var ballot = log.recovery().ballot();
+        if (ballot.repairing() && ballot.term() < log.recovery().log().lastEntry().term()) {
+            throw new CorruptLogException("the ballot was lost, and the log is not replaced yet.");
+        }
         var base = log.recovery().log().previous();
         if (base.index() > covered) {
             throw new CorruptLogException(

@@ -11,6 +11,7 @@ import io.balsa.raft.log.disk.DiskFile;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /// Finds the last entry of a log that is corrupt somewhere before it. The last frame identifies
 /// that entry, and can be read without the frames before it.
@@ -44,11 +45,31 @@ final class CorruptLogEnd {
 
     /// The segment in `file`, whatever its position in the log.
     static Segment open(DiskFile file) throws IOException {
-        var header = SegmentHeader.read(file);
+        var header = headerOf(file);
         if (header.bytes() != file.size()) {
             throw LogFormat.corruption(file.name(), file.size(), "the file is truncated");
         }
         return new Segment(header, file);
+    }
+
+    /// The name and the first marker stand in for a corrupt header. A marker is valid only in the
+    /// segment that it was written to.
+    private static SegmentHeader headerOf(DiskFile file) throws IOException {
+        try {
+            return SegmentHeader.read(file);
+        } catch (CorruptLogException corrupt) {
+            var number = Segment.numberOf(file.name());
+            var slot = ByteBuffer.allocate(SLOT_BYTES);
+            file.read(SegmentHeader.BYTES, slot);
+            var first =
+                    FrameMarker.at(
+                            slot.clear(), new FrameMarker.Place(number, SegmentHeader.BYTES));
+            if (first == null || file.size() % SegmentedLog.PAGE_BYTES != 0) {
+                throw corrupt;
+            }
+            return new SegmentHeader(
+                    number, first.previous(), EntryId.NONE, Math.toIntExact(file.size()));
+        }
     }
 
     /// The last entry at the end of this segment. Null if it was never used: the previous segment

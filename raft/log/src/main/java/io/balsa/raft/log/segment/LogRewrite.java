@@ -32,9 +32,9 @@ public final class LogRewrite implements Closeable {
         this.segmentBytes = segmentBytes;
         this.last = base;
         deleteDrafts();
-        var old = SegmentReport.files(disk);
-        var number = old.isEmpty() ? 1 : 1 + Long.parseLong(old.getLast().replaceAll("\\D", ""));
-        first = new SegmentHeader(number, 0, base, segmentBytes);
+        var number =
+                SegmentReport.files(disk).stream().mapToLong(Segment::numberOf).max().orElse(0);
+        first = new SegmentHeader(number + 1, 0, base, segmentBytes);
         writer = new FrameWriter(segmentBytes);
         segment = create(first);
     }
@@ -46,7 +46,7 @@ public final class LogRewrite implements Closeable {
         }
         try (var ballots = BallotFile.open(disk)) {
             ballots.repair();
-            return true;
+            return !Ballot.UNKNOWN.equals(ballots.ballot().lost());
         } catch (CorruptLogException _) {
             return false;
         }

@@ -48,6 +48,11 @@ final class Segment {
         return "%010d%s".formatted(number, SUFFIX);
     }
 
+    /// The number in the name of a segment, quarantined or not; 0 if there is none.
+    static long numberOf(String name) {
+        return name.matches("\\d{10}\\..*") ? Long.parseLong(name.substring(0, 10)) : 0;
+    }
+
     static boolean isName(String name) {
         return name.endsWith(SUFFIX);
     }
