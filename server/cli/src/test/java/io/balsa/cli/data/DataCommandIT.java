@@ -424,6 +424,41 @@ class DataCommandIT {
         assertThat(salvaged()).contains("size", "large");
     }
 
+    /// The compare names a revision, which the missing entry has shifted.
+    @Test
+    void salvagesNoWriteAgainThatTheRevisionFilesHaveMadeUpFor() throws Exception {
+        var server = start("segmented");
+        var address = TestCluster.endpoint(server);
+        TestCluster.await(() -> TestCluster.leads(server));
+        for (var command :
+                List.of(
+                        "put other damaged",
+                        "put other again",
+                        "put account old",
+                        "txn --if-revision account 5 --put account new")) {
+            assertThat(CliRunner.run((command + " -e " + address).split(" ")).exitCode()).isZero();
+        }
+        server.close();
+        var segment = Path.of(data, "log", "0000000001.log");
+        flipABit(segment, Files.readString(segment, ISO_8859_1).indexOf("damaged"));
+
+        assertThat(salvage(data)).contains("have made up for the writes up to revision 6");
+        assertThat(salvaged()).contains("again", "new").doesNotContain("old");
+    }
+
+    @Test
+    void salvagesNoDirectoriesOfDifferentHistories() throws Exception {
+        var copy = copyOfData();
+        for (var each : List.of(copy, data)) {
+            data = each;
+            var server = start("segmented");
+            putUntilASnapshot(server);
+            server.close();
+        }
+
+        assertThat(salvage(data, copy)).contains("1 and 2 of the list have different histories");
+    }
+
     /// Returns the standard error.
     private String salvage(String... directories) throws IOException {
         var file = directory.resolve("salvaged.db");

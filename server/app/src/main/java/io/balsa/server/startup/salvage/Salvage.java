@@ -1,5 +1,6 @@
 package io.balsa.server.startup.salvage;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 
 import io.balsa.kv.store.KvStore;
@@ -78,7 +79,7 @@ public final class Salvage {
     /// place, and not changed. Returns what is missing, as sentences.
     ///
     /// @param scratch a directory for the revisions that are repaired, or only in the log
-    /// @throws IOException if there is no data, or it is of different clusters
+    /// @throws IOException if there is no data, or it is of different clusters or histories
     public static List<String> write(
             List<Source> sources, Path scratch, OutputStream out, Progress progress)
             throws IOException {
@@ -91,6 +92,7 @@ public final class Salvage {
         if (sources.stream().anyMatch(source -> source.cluster != cluster && source.cluster != 0)) {
             throw new IOException("the directories belong to different clusters");
         }
+        checkOneHistory(sources);
         try (var parts = new OpenResources()) {
             progress.report("reading the index for", 0);
             var log = parts.add(new SalvagedLog(sources.stream().map(Source::log).toList()));
@@ -119,6 +121,22 @@ public final class Salvage {
             return List.copyOf(salvage.missing);
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
+        }
+    }
+
+    private static void checkOneHistory(List<Source> sources) throws IOException {
+        var histories = new ArrayList<RecoveryFiles>();
+        for (var source : sources) {
+            var next = new RecoveryFiles(source.recovery);
+            for (var i = 0; i < histories.size(); i++) {
+                if (next.conflictsWith(histories.get(i))) {
+                    throw new IOException(
+                            ("directories %d and %d of the list have different histories, because a member returned"
+                                            + " with an older copy of its data. Salvage them separately")
+                                    .formatted(i + 1, histories.size() + 1));
+                }
+            }
+            histories.add(next);
         }
     }
 
@@ -231,9 +249,12 @@ public final class Salvage {
                 entries = log.after(last.index())) {
             var first = entries.getFirst().id().index();
             if (first > last.index() + 1) {
-                bridge(first - 1, sources);
+                bridge(first - 1, log, sources);
             }
-            entries.forEach(this::apply);
+            entries.stream()
+                    .filter(entry -> entry.id().index() > last.index())
+                    .toList()
+                    .forEach(this::apply);
             store.upkeep().sync();
             progress.report(
                     "replaying the log for",
@@ -244,13 +265,14 @@ public final class Salvage {
             committed = Math.max(committed, new RecoveryFiles(source.recovery).committed().index());
         }
         if (committed > last.index()) {
-            bridge(committed, sources);
+            bridge(committed, log, sources);
         }
     }
 
     /// Makes up for missing entries, as far as the revision files have their writes. That can be
     /// done only once, because the revisions differ from there on.
-    private void bridge(long lastMissing, List<Source> sources) throws IOException {
+    private void bridge(long lastMissing, SalvagedLog log, List<Source> sources)
+            throws IOException {
         var entries = "log entries %d to %d".formatted(last.index() + 1, lastMissing);
         var before = store.revision();
         if (isBridged) {
@@ -262,11 +284,59 @@ public final class Salvage {
             for (var source : sources) {
                 files.add(source.revisions);
             }
+            var lastPut = files.lastPut();
+            if (lastPut != null && lastPut.modRevision() > before) {
+                skipWrites(log, lastEntryWith(lastPut, log));
+            }
             files.changedAfter(before).forEach(this::write);
             missing.add(
                     ("%s. The revision files have made up for the writes up to revision %d;"
                                     + " later entries may have had other results")
                             .formatted(entries, Math.max(before, files.revision())));
+        }
+    }
+
+    /// No file says which entry a revision came from, but a put has its key and its value. Returns
+    /// 0 if it is in none of the remaining entries.
+    private long lastEntryWith(KeyValue put, SalvagedLog log) throws IOException {
+        var key = new String(put.key().array(), ISO_8859_1);
+        var value = new String(put.value().array(), ISO_8859_1);
+        var found = 0L;
+        for (var entries = log.after(last.index());
+                !entries.isEmpty();
+                entries = log.after(entries.getLast().id().index())) {
+            for (var entry : entries) {
+                var payload = ISO_8859_1.decode(entry.payload()).toString();
+                if (isWrite(entry) && payload.contains(key) && payload.contains(value)) {
+                    found = entry.id().index();
+                }
+            }
+        }
+        return found;
+    }
+
+    /// The revision files have the results of these writes. Applied once more, at other revisions,
+    /// their compares would fail.
+    private void skipWrites(SalvagedLog log, long lastIndex) throws IOException {
+        while (last.index() < lastIndex) {
+            for (var entry : log.after(last.index())) {
+                if (entry.id().index() <= lastIndex && isWrite(entry)) {
+                    last = entry.id();
+                } else if (entry.id().index() <= lastIndex) {
+                    apply(entry);
+                }
+            }
+        }
+    }
+
+    private static boolean isWrite(Entry entry) {
+        try {
+            var command =
+                    entry.kind() == Entry.Kind.COMMAND ? CommandReader.read(entry.payload()) : null;
+            return (command instanceof Command.OnBehalfOf(_, var inner) ? inner : command)
+                    instanceof Command.Execute;
+        } catch (MalformedCommandException _) {
+            return false;
         }
     }
 

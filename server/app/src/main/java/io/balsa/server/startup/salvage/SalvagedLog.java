@@ -18,14 +18,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /// The most up-to-date of several members' logs, any of which may be corrupt or quarantined. Where
 /// it is, its entries come from another log that is known to match it (Raft §5.3). Not thread-safe.
 final class SalvagedLog implements Closeable {
     private static final int BATCH_BYTES = 8 << 20;
 
-    private final Map<Span, Reader> readers = new IdentityHashMap<>();
+    private final IdentityHashMap<Span, Reader> readers = new IdentityHashMap<>();
     private final List<LogStore> opened = new ArrayList<>();
     private final List<Piece> pieces;
     private boolean isProven;

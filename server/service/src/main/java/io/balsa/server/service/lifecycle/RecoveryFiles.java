@@ -110,6 +110,17 @@ public final class RecoveryFiles {
         return record.putInt(checksum(record)).flip();
     }
 
+    /// Whether the two members of a cluster have committed different entries.
+    public boolean conflictsWith(RecoveryFiles other) {
+        return Survey.conflict(
+                history(Identity.NONE).build(), other.history(Identity.NONE).build());
+    }
+
+    /// Whether it has a milestone of this term or a later one.
+    boolean hasMilestone(long term) {
+        return !milestones.isEmpty() && milestones.getLast().getTerm() >= term;
+    }
+
     /// What shows other members which history this one has.
     JoinResponse.Builder history(Identity self) {
         return JoinResponse.newBuilder()
@@ -144,6 +155,11 @@ public final class RecoveryFiles {
     /// The latest entry that the member had stored and knew to be committed.
     public EntryId committed() {
         return committed;
+    }
+
+    /// Takes note of a later entry that another file has, without writing anything.
+    void raiseCommitted(EntryId entry) {
+        committed = entry;
     }
 
     /// Records a later entry. That survives the end of the process, and with `syncs` a power cut.

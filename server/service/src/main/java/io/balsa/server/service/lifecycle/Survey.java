@@ -147,9 +147,19 @@ record Survey(
                 .toList();
     }
 
+    /// Also whether a member has an entry of a later term than `term` in the place of a committed
+    /// one. That becomes a conflict once it is committed too.
+    boolean mayConflict(JoinResponse own, long term) {
+        return !conflicts(own).isEmpty()
+                || from(own.getCluster())
+                        .filter(other ->
+                                lists(other, own.getMemberId()) && other.getLast().getTerm() > term)
+                        .anyMatch(other -> excludes(other.getLast(), own.getCommitted()));
+    }
+
     /// Whether two members of a cluster know different entries to be committed. Raft rules that
     /// out, unless a voter has lost what it had acknowledged.
-    private static boolean conflict(JoinResponse one, JoinResponse other) {
+    static boolean conflict(JoinResponse one, JoinResponse other) {
         return lists(one, other.getMemberId())
                 && lists(other, one.getMemberId())
                 && knownCommitted(one)

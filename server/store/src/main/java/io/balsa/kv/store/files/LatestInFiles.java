@@ -8,6 +8,8 @@ import io.balsa.kv.store.model.ValueUnavailableException;
 import io.balsa.raft.log.disk.Disk;
 import io.balsa.raft.log.disk.DiskFile;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,6 +28,7 @@ public final class LatestInFiles implements Closeable {
 
     private long revision = Checkpoint.NONE.revision();
     private long cleanedAt;
+    private @Nullable Change lastPut;
 
     private record Change(ValueAddress address, KeyValue result) {}
 
@@ -55,6 +58,11 @@ public final class LatestInFiles implements Closeable {
                     || (other.address.equals(address) && other.result.isLost())) {
                 latest.put(result.key(), new Change(address, result));
             }
+            if (result.version() > 0
+                    && !result.isLost()
+                    && (lastPut == null || lastPut.address.isBefore(address))) {
+                lastPut = new Change(address, result);
+            }
             revision = Math.max(revision, record.revision());
         }
     }
@@ -83,6 +91,12 @@ public final class LatestInFiles implements Closeable {
     /// The last revision of which anything was found.
     public long revision() {
         return revision;
+    }
+
+    /// The result of the last put that is intact, even if its key was deleted since; null if there
+    /// is none.
+    public @Nullable KeyValue lastPut() {
+        return lastPut == null ? null : lastPut.result;
     }
 
     /// Deletions before this revision may have been cleaned away, unlike the keys that they
